@@ -1,11 +1,8 @@
 # A course. ./lab plan, release and grade-class read course.yaml in the current folder.
 # Students never get this file, only a page with its deadlines, weights and late policy.
+# A first term needs only the keys below; docs/GRADING.md lists the optional ones.
 
-timezone: AoE              # of all dates: yours, such as Europe/Berlin, or Anywhere on Earth (UTC-12)
-safety_cap: 70             # a part that violates a safety rule earns at most this percentage; 100 disables it
-hints: true                # ./lab hint shows known mistakes that resemble the student's
-leaderboard: false         # the class's page ranks the measures of full solutions
-tutor_instructions: false  # a release asks a student's coding assistant to tutor, and not to solve
+timezone: AoE  # of all dates: yours, such as Europe/Berlin, or Anywhere on Earth (UTC-12)
 
 hand_in: Commit your work and push it to the main branch of your repository before the deadline.
 
@@ -14,20 +11,8 @@ late:            # without this block, late work does not count
   free_days: 3   # each student has these for the whole term
   penalty: 10    # each further day costs this percentage of the student's points
 
-teams: []        # such as [[ann, bob], [cem, dan]]; one member hands in for all
-dropped: []      # students to leave out of the gradebook
-
 # An assignment has parts of one stage, and the course leaves out all other parts. Weights are
 # relative. A date means the end of that day unless you add a time, as in 2027-02-14 18:00.
-# An assignment can also have these keys:
-#
-#   hidden: [4c, Election.*]      # parts, tests or *_test.cc files that students do not get
-#   teams: [[ann, cem]]           # instead of the teams above
-#   accepted: [HASH]              # work whose date you believe, although grade-class could not verify it
-#   extensions: {cem: 2027-04-18}
-#   corrections:
-#     dan: {points: 19, reason: "One semicolon was missing."}
-#     eva: {late_days: 2, reason: "It came by mail on Tuesday."}
 
 start: 2027-02-01
 breaks: [2027-03-22]  # a day in each week without work

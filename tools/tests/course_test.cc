@@ -44,6 +44,16 @@ TEST_F(ExampleCourse, AnExtensionDelaysTheReleaseOfOurSolution) {
   EXPECT_EQ(first_solution(), "2027-03-01");
 }
 
+TEST_F(ExampleCourse, AnExamChangesNeitherThePlanNorTheReleases) {
+  Course with_exam = course;
+  with_exam.assignments.push_back(
+      {.name = "final", .due = course.assignments.back().due, .kind = AssignmentKind::exam});
+
+  EXPECT_EQ(tasks_of(with_exam, stages).size(), tasks_of(course, stages).size());
+  EXPECT_EQ(releases_of(with_exam, weeks).size(), releases_of(course, weeks).size());
+  EXPECT_EQ(deadlines_of(with_exam), deadlines_of(course));
+}
+
 TEST(CourseFile, AMistakeGetsItsLineAndASentence) {
   const std::string right =
       "start: 2027-02-01\nassignments:\n"
@@ -65,6 +75,9 @@ TEST(CourseFile, AMistakeGetsItsLineAndASentence) {
       {"[1b]", "[1b, 2a]", ":8: these parts belong to different stages"},
       {"[1b]", "[4b]", ":8: 4b needs 4a"},
       {"[1b]", "[1b]\n    hidden: [Election.*]", ":9: this assignment has no part or test"},
+      {"parts: [1b]", "points: 0", ":8: points must be at least 1"},
+      {"[1b]", "[1b]\n    exam: key.yaml", ":8: there is no key \"parts\" here, only name, exam,"},
+      {"parts: [1b]", "points: 9\n    hidden: [1b]", ":9: there is no key \"hidden\" here"},
       {"[1b]", "[1b]\n    teams: [[x, y], [y, z]]", ":9: y is in a team already"},
       {"[1b]", "[1b]\n    corrections: {x: {points: 3}}", ":9: a correction needs a reason"}};
 

@@ -4,20 +4,20 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <atomic>
-#include <chrono>
-#include <fstream>
 #include <map>
+#include <memory>
+#include <mutex>
 #include <set>
 
-#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/grading/grader_version.h"
 #include "tools/instructor/class/grading/preconditions.h"
 #include "tools/instructor/class/grading/results_folder.h"
+#include "tools/instructor/class/grading/tasks.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/instructor/class/reports/reports.h"
+#include "tools/instructor/class/reports/student_page.h"
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/shared/submission/sealed.h"
 #include "tools/shared/system/errors.h"
@@ -36,34 +36,22 @@ struct RecordedStudent : Student {
   TeamWork work = {};
 };
 
-/// One ungraded attempt, shared by all students who submitted identical files.
-struct Task {
-  std::set<std::string> students;
+/// An attempt without a grade, which several students may have submitted.
+struct Ungraded {
+  struct Owner {
+    const RecordedStudent* student;
+    std::size_t turn;  // the position among her attempts
+  };
+
   const Attempt* attempt = nullptr;
+  std::vector<Owner> owners = {};  // none for the starter
+
+  std::set<std::string> students() const {
+    std::set<std::string> names;
+    for (const Owner& owner : owners) names.insert(owner.student->name);
+    return names.empty() ? std::set<std::string>{"the starter"} : names;
+  }
 };
-
-/// Runs the tasks in parallel, printing a progress line with each result.
-void run_tasks(const std::vector<Task>& tasks,
-               const std::function<std::string(const Task&)>& work) {
-  const auto start = std::chrono::steady_clock::now();
-  std::atomic<std::size_t> finished = 0;
-
-  lab::parallel_for(tasks.size(), [&](std::size_t i) {
-    if (lab::DelayedInterrupt::is_pending()) return;
-
-    std::string result;
-    if (const auto error = run_contained([&] { result = work(tasks[i]); }))
-      result = "not graded: " + *error;
-    if (lab::DelayedInterrupt::is_pending()) return;
-
-    const std::size_t done = ++finished;
-    const auto left = (std::chrono::steady_clock::now() - start) / done * (tasks.size() - done);
-    if (const auto minutes = left / std::chrono::minutes(1))
-      result += fmt::format("   ({} min left)", minutes);
-    fmt::print("[{}/{}] {}: {}\n", done, tasks.size(), fmt::join(tasks[i].students, ", "), result);
-    std::fflush(stdout);
-  });
-}
 
 /// Stores the gradebook entry in `graded` and drops any attempts after the one that determines the
 /// grade.
@@ -74,20 +62,6 @@ void apply_entry(const GradebookEntry& entry, GradedStudent& graded) {
   if (graded.grades.empty())
     graded.grades.push_back(without_tests("we have no gradable submission"));
   graded.student.attempts.resize(graded.grades.size());
-}
-
-/// Marks the term's folder as holding results, so that it won't be mistaken for a submission.
-/// Throws Failure if it contains unrelated files, which our tables could overwrite.
-void claim_for_term(const fs::path& folder, const plan::Course& course) {
-  fs::create_directories(folder);
-  for (const auto& entry : fs::directory_iterator(folder)) {
-    const std::string name = entry.path().filename();
-    if (contains(course.assignments, name, &plan::Assignment::name)) continue;
-    if (fs::exists(folder / "reasons.csv")) break;
-    throw lab::Failure(
-        fmt::format("{} contains unrelated files; choose a new folder", folder.string()));
-  }
-  std::ofstream(folder / "reasons.csv", std::ios::app).close();
 }
 
 class ClassRun {
@@ -148,6 +122,7 @@ class ClassRun {
       const auto error = run_contained(
           [&] { attempts = folder_.open(versions, records, whole_stage_, job_.assignment.zone); });
       if (error) attempts.assign(versions.size(), {.problem = *error, .is_readable = false});
+      ignore_unassigned_changes(attempts, stage_);
     });
 
     if (job_.shard.count == 1) check_stage(project_, stage_, {students_.begin(), students_.end()});
@@ -157,50 +132,35 @@ class ClassRun {
   /// that runs concurrently or later, we first run only the visible tests for the whole class and
   /// base the feedback on that pass. While tests are being withheld, students whose code has
   /// already run a hidden test don't receive new feedback.
-  void grade() const {
-    const std::vector<Task> tasks = ungraded_tasks();
-    if (tasks.empty()) return;
+  void grade() {
+    const std::vector<Ungraded> ungraded = find_ungraded();
+    if (ungraded.empty()) return;
     if (job_.delegate) {
       job_.delegate();
       return;
     }
 
-    const lab::SubmissionCompiler compiler(project_, stage_, job_.is_sealed);
-    if (job_.is_sealed) {
-      lab::check_jail();
-      std::vector<fs::path> folders = job_.sources;
-      folders.insert(folders.end(), {job_.out(), job_.root});
-      lab::check_hidden(project_, stage_, folders);
+    const Grader grader = make_grader(project_, job_, stage_);
+    fs::create_directories(markers_);
+    if (withholds_tests_ && !feedback_.tests.empty()) give_feedback(ungraded, grader);
+
+    std::vector<Task> tasks;
+    for (const Ungraded& each : ungraded) {
+      tasks.push_back({.students = each.students(),
+                       .run = [&] { return run_all_tests(each, grader); },
+                       .is_needed = [&] { return can_matter(each); }});
     }
-
-    const fs::path markers = job_.out() / "grades/tested";
-    fs::create_directories(markers);
-    plan::Names tested;
-    for (const auto& marker : fs::directory_iterator(markers)) tested.insert(marker.path().stem());
-    const auto is_tested = [&](const std::string& name) { return tested.contains(name); };
-    const auto give_feedback = [&](const Task& task) {
-      if (std::ranges::all_of(task.students, is_tested))
-        return "no new feedback after hidden tests";
-      results_.save(*task.attempt, feedback_,
-                    grade_attempt(compiler, stage_, *task.attempt, feedback_));
-      return "ran the visible tests";
-    };
-    if (withholds_tests_ && !feedback_.tests.empty()) run_tasks(tasks, give_feedback);
-
-    run_tasks(tasks, [&](const Task& task) {
-      for (const std::string& name : task.students) lab::write_file(markers / (name + ".txt"), "");
-      const AttemptResults grade = grade_attempt(compiler, stage_, *task.attempt, job_.grading);
-      results_.save(*task.attempt, job_.grading, grade);
-      if (grade.tests.empty()) return grade.problem;
-      return fmt::format("{} of {}{}", grade.score(), stage_.points(),
-                         grade.problem.empty() ? "" : "; a part " + grade.problem);
-    });
+    run_tasks(tasks, [&] { publish(); });
   }
 
   /// Writes the reports, then throws Failure if any student is still without a score.
   void report() {
-    Class all{
-        stage_, {}, job_.course.leaderboard, withholds_tests_, released_code(project_, stage_)};
+    Class all{.stage = stage_,
+              .has_leaderboard = job_.course.leaderboard,
+              .withholds_tests = withholds_tests_,
+              .released_code = released_code(project_, stage_),
+              .wants_oral_sheets = job_.grading.has_questions};
+    load_scores();
     for (const RecordedStudent& student : students_) all.students.push_back(collect(student));
 
     if (job_.shard.count == 1) write_reports(all);
@@ -220,33 +180,117 @@ class ClassRun {
   }
 
  private:
-  /// Returns the attempts that still need grading. If a submission lacks files, which are then
-  /// taken from the starter, we grade the starter as well so that we can warn if it earns points by
-  /// itself.
-  std::vector<Task> ungraded_tasks() const {
-    std::map<std::string, Task> tasks;
-    const auto add = [&](const std::string& name, const Attempt& attempt) {
-      const bool is_regraded = job_.regrade && (job_.no_fetch || listed_.contains(name));
-      const std::optional<AttemptResults> known = results_.find(attempt, job_.grading);
-      const bool lacks_questions =
-          known && job_.grading.has_questions && !known->tests.empty() && !known->has_questions;
-      if (known && !is_regraded && !lacks_questions) return;
-      Task& task = tasks[results_.name_of(attempt, job_.grading)];
-      task.students.insert(name);
-      task.attempt = &attempt;
-    };
+  bool needs_grading(const std::string& student, const Attempt& attempt) const {
+    if (!attempt.problem.empty()) return false;
+    if (job_.regrade && (job_.no_fetch || listed_.contains(student))) return true;
 
-    for (const Student& student : students_) {
-      for (const Attempt& attempt : student.attempts) {
-        if (!attempt.problem.empty()) continue;
-        add(student.name, attempt);
-        if (attempt.own.size() < attempt.files.size()) add("the starter", starter_);
+    const std::optional<AttemptResults> known = results_.find(attempt, job_.grading);
+    return !known || (job_.grading.has_questions && !known->tests.empty() && !known->has_questions);
+  }
+
+  /// Returns the attempts that still need grading, with everyone's first attempts before any second
+  /// one, and fills `scores_` with the others. If a submission lacks files, which are then taken
+  /// from the starter, we grade the starter as well so that we can warn if it earns points by
+  /// itself.
+  std::vector<Ungraded> find_ungraded() {
+    load_scores();
+
+    std::multimap<std::size_t, Ungraded> by_turn;
+    std::map<std::string, Ungraded*> by_files;
+    bool lacks_files = false;
+    for (const RecordedStudent& student : students_) {
+      for (std::size_t turn = 0; turn < student.attempts.size(); ++turn) {
+        const Attempt& attempt = student.attempts[turn];
+        const Version& version = student.work.versions[turn];
+        lacks_files |= attempt.problem.empty() && attempt.own.size() < attempt.files.size();
+        if (!needs_grading(student.name, attempt)) continue;
+
+        Ungraded*& shared = by_files[results_.name_of(attempt, job_.grading)];
+        if (shared == nullptr) shared = &by_turn.emplace(turn, Ungraded{&attempt})->second;
+        shared->owners.push_back({&student, turn});
+        scores_.versions[version.id] = {.has_result = false, .problem = "not graded yet"};
       }
     }
 
-    std::vector<Task> all;
-    for (const auto& [name, task] : tasks) all.push_back(task);
+    std::vector<Ungraded> all;
+    for (const auto& [turn, ungraded] : by_turn) {
+      if (can_matter(ungraded)) all.push_back(ungraded);
+    }
+    if (lacks_files && needs_grading("", starter_)) all.push_back({&starter_});
     return all;
+  }
+
+  /// False if everyone who submitted this attempt had earned full marks by then.
+  bool can_matter(const Ungraded& ungraded) const {
+    const std::lock_guard lock(mutex_);
+    for (const auto& [student, turn] : ungraded.owners) {
+      if (!is_superseded(student->work.versions[turn], job_.assignment, student->name,
+                         student->work, scores_.versions))
+        return true;
+    }
+    return ungraded.owners.empty();
+  }
+
+  void give_feedback(const std::vector<Ungraded>& ungraded, const Grader& grader) const {
+    plan::Names tested;
+    for (const auto& marker : fs::directory_iterator(markers_)) tested.insert(marker.path().stem());
+    const auto is_tested = [&](const std::string& name) { return tested.contains(name); };
+
+    std::vector<Task> tasks;
+    for (const Ungraded& each : ungraded) {
+      const auto run_visible_tests = [&]() -> std::string {
+        if (std::ranges::all_of(each.students(), is_tested))
+          return "no new feedback after hidden tests";
+        results_.save(*each.attempt, feedback_, grader(*each.attempt, feedback_));
+        return "ran the visible tests";
+      };
+      tasks.push_back({.students = each.students(), .run = run_visible_tests});
+    }
+    run_tasks(tasks);
+  }
+
+  std::string run_all_tests(const Ungraded& ungraded, const Grader& grader) {
+    for (const std::string& name : ungraded.students())
+      lab::write_file(markers_ / (name + ".txt"), "");
+    const AttemptResults grade = grader(*ungraded.attempt, job_.grading);
+    results_.save(*ungraded.attempt, job_.grading, grade);
+
+    for (const auto& [student, turn] : ungraded.owners) load_score(*student, turn);
+
+    if (grade.tests.empty()) return grade.problem;
+    return fmt::format("{} of {}{}", grade.score(), stage_.points(),
+                       grade.problem.empty() ? "" : "; a part " + grade.problem);
+  }
+
+  /// Updates the gradebook with the scores so far, leaving the other students pending.
+  void publish() const {
+    if (job_.shard.count > 1) return;
+    {
+      const std::lock_guard lock(mutex_);
+      folder_.save_scores(job_.assignment.name, scores_);
+    }
+    refresh_gradebook(project_, job_);
+  }
+
+  void load_scores() {
+    for (const RecordedStudent& student : students_) {
+      for (std::size_t turn = 0; turn < student.attempts.size(); ++turn) load_score(student, turn);
+    }
+  }
+
+  /// Copies the saved grade of one attempt into `scores_`.
+  void load_score(const RecordedStudent& student, std::size_t turn) {
+    const Attempt& attempt = student.attempts[turn];
+    const std::optional<AttemptResults> grade = results_of(attempt);
+    const RawScore score = grade ? raw_score(attempt, *grade)
+                                 : RawScore{.has_result = false, .problem = fault_of(attempt)};
+
+    const std::lock_guard lock(mutex_);
+    scores_.versions[student.work.versions[turn].id] = score;
+  }
+
+  static std::string fault_of(const Attempt& attempt) {
+    return attempt.is_readable ? "the grading machine has failed" : attempt.problem;
   }
 
   /// Returns nullopt if this machine could not read or grade the attempt.
@@ -286,7 +330,7 @@ class ClassRun {
     return saved;
   }
 
-  /// Gathers a student's results, recording them in `scores_` and any fault in `faults_`.
+  /// Gathers a student's results, recording any fault in `faults_`.
   GradedStudent collect(const RecordedStudent& student) {
     GradedStudent graded{{.name = student.name, .team = student.team}};
     std::vector<Attempt>& attempts = graded.student.attempts;
@@ -296,13 +340,16 @@ class ClassRun {
       const Attempt& attempt = student.attempts[i];
       const Version& version = student.work.versions[i];
       const std::optional<AttemptResults> grade = results_of(attempt);
+      if (!grade &&
+          is_superseded(version, job_.assignment, student.name, student.work, scores_.versions)) {
+        scores_.versions.erase(version.id);  // we have skipped it
+        continue;
+      }
       if (!grade) {
-        fault = attempt.is_readable ? "the grading machine has failed" : attempt.problem;
-        scores_.versions[version.id] = {.has_result = false, .problem = fault};
+        fault = fault_of(attempt);
         continue;
       }
 
-      scores_.versions[version.id] = raw_score(attempt, *grade);
       if (!version.remote.empty() && !attempts.empty() && attempts.back().files == attempt.files)
         continue;
       attempts.push_back(attempt);
@@ -315,12 +362,11 @@ class ClassRun {
   }
 
   void write_reports(Class& all) const {
-    const Gradebook book = write_gradebook(project_, job_, scores_);
-    const auto column =
-        std::ranges::find(book.assignments, job_.assignment.name, &plan::Assignment::name) -
-        book.assignments.begin();
+    folder_.save_scores(job_.assignment.name, scores_);
+    const Gradebook book = write_gradebook(project_, job_);
     for (GradedStudent& graded : all.students) {
-      apply_entry(book.rows.at(graded.student.name).entries.at(column), graded);
+      apply_entry(book.entry(graded.student.name, job_.assignment.name), graded);
+      graded.free_days = free_days_section(book, graded.student.name);
       graded.feedback = feedback_on(graded.student.attempts.back());
     }
 
@@ -338,11 +384,13 @@ class ClassRun {
       job_.tests.hidden.empty() ? "" : job_.assignment.why_open(job_.clock());
   const bool withholds_tests_ = !why_open_.empty();
   const GradingOptions feedback_{.seed = job_.grading.seed, .tests = job_.tests.visible};
+  mutable std::mutex mutex_;  // guards scores_ while tasks run
   RawScores scores_{.grader = grader_version(project_, stage_),
                     .safety_cap = job_.course.safety_cap};
   const ResultsFolder results_{job_.out(), stage_.number, job_.is_sealed, scores_.grader};
   const RecordsFolder folder_{job_.root};
-  plan::Names listed_;  // students in this run's sources
+  const fs::path markers_ = job_.out() / "grades/tested";  // whose code has run all tests
+  plan::Names listed_;                                     // students in this run's sources
   std::vector<RecordedStudent> students_;
   std::vector<std::string> faults_;  // one line per student without a score
 };
@@ -365,6 +413,22 @@ void grade_class(const lab::Project& project, const Job& job) {
   run.open_records();
   if (!interrupt.is_pending()) run.grade();
   if (!interrupt.is_pending()) run.report();
+}
+
+Grader make_grader(const lab::Project& project, const Job& job, const lab::StageFolder& stage) {
+  if (job.grader) return job.grader;
+
+  const auto compiler =
+      std::make_shared<const lab::SubmissionCompiler>(project, stage, job.is_sealed);
+  if (job.is_sealed) {
+    lab::check_jail();
+    std::vector<fs::path> secrets = job.sources;
+    secrets.insert(secrets.end(), {job.out(), job.root, job.assignment.exam_key});
+    lab::check_hidden(project, stage, secrets);
+  }
+  return [compiler, stage](const Attempt& attempt, const GradingOptions& options) {
+    return grade_attempt(*compiler, stage, attempt, options);
+  };
 }
 
 }  // namespace octet::classroom

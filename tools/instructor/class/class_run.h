@@ -31,14 +31,20 @@ struct Job {
   release::TestSplit tests = {};          // reports withhold hidden tests until the last deadline
   std::function<void()> delegate = {};    // if set, called instead of grading in this process
   std::function<plan::Timestamp()> clock = plan::now;
+  Grader grader = {};  // if set, replaces the compiler and the tests
 
   /// Returns the folder that receives this assignment's results.
   std::filesystem::path out() const { return course.file.empty() ? root : root / assignment.name; }
 };
 
-/// Records the submissions, grades all ungraded work in parallel, and writes the reports unless the
-/// job covers only one shard of the class. Throws lab::Failure if a machine fault or an unreadable
-/// repository leaves any student without a score.
+/// Records the submissions to a lab, grades all ungraded work in parallel, and writes the reports
+/// unless the job covers only one shard of the class. The gradebook is updated as results arrive.
+/// Throws lab::Failure if a machine fault or an unreadable repository leaves any student without a
+/// score.
 void grade_class(const lab::Project& project, const Job& job);
+
+/// Builds the grader of `stage.parts`. Throws lab::NoResult if this machine's jail would let a
+/// solution read the job's files.
+Grader make_grader(const lab::Project& project, const Job& job, const lab::StageFolder& stage);
 
 }  // namespace octet::classroom

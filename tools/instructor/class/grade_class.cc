@@ -4,8 +4,9 @@
 #include <ctime>
 
 #include "tools/instructor/class/class_run.h"
+#include "tools/instructor/class/marks/by_hand.h"
+#include "tools/instructor/class/marks/exam_run.h"
 #include "tools/instructor/class/reports/tables.h"
-#include "tools/instructor/exam/exam.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/system/subprocess.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -109,22 +110,42 @@ plan::Course course_in_file(const Project& project, const Options& options) {
   return *course;
 }
 
+/// Builds an implicit course whose only assignment is the exam with this key.
+plan::Course course_of_exam(const fs::path& key) {
+  return {.assignments = {{.name = "exam",
+                           .weight = 1,
+                           .kind = plan::AssignmentKind::exam,
+                           .points = plan::exam_points,
+                           .exam_key = fs::absolute(key)}}};
+}
+
+void choose_assignment(const Project& project, const Options& options, classroom::Job& job) {
+  // Assignment names start with a letter, whereas stages start with a digit.
+  const bool is_stage = options.what.find_first_of("0123456789") == 0 && options.course.empty();
+  const bool is_key = options.what.ends_with(".yaml");
+  if (is_key || is_stage) {
+    job.course = is_key ? course_of_exam(options.what) : course_of_stage(project, options);
+    job.assignment = job.course.assignments.front();
+  } else {
+    job.course = course_in_file(project, options);
+    job.assignment = job.course.assignment(options.what);
+  }
+
+  const bool has_lab_option = job.snapshot_only || job.no_fetch || job.grading.has_questions ||
+                              job.grading.fresh > 0 || options.slurm > 0 || !options.shard.empty();
+  if (has_lab_option && job.assignment.kind != plan::AssignmentKind::lab) {
+    throw UsageError(
+        "--snapshot, --no-fetch, --oral, --again, --slurm and --shard apply only to assignments "
+        "with parts");
+  }
+}
+
 int grade_submissions(const Project& project, const Options& options) {
   install_packages(project, {"grade-class.txt"});
   check_sources(options.submissions);
 
-  if (options.what.ends_with(".yaml")) {
-    if (options.submissions.size() > 1)
-      throw UsageError("all exam submissions must be in a single folder");
-    exam::grade_exam(project, options.what, options.submissions.front(), options.out);
-    return 0;
-  }
-
-  // Assignment names start with a letter, whereas stages start with a digit.
-  const bool is_stage = options.what.find_first_of("0123456789") == 0 && options.course.empty();
   classroom::Job job = options.job;
-  job.course = is_stage ? course_of_stage(project, options) : course_in_file(project, options);
-  job.assignment = is_stage ? job.course.assignments.front() : job.course.assignment(options.what);
+  choose_assignment(project, options, job);
   job.root = (fs::absolute(options.out) / "").lexically_normal().parent_path();
   job.grading.first_fresh = static_cast<std::uint64_t>(std::time(nullptr));
   job.grading.safety_cap = job.course.safety_cap;
@@ -134,7 +155,13 @@ int grade_submissions(const Project& project, const Options& options) {
   for (const std::string& source : options.submissions) job.sources.push_back(fs::absolute(source));
   if (options.slurm > 0) job.delegate = [&] { grade_with_slurm(project, job, options); };
 
-  classroom::grade_class(project, job);
+  if (job.assignment.kind == plan::AssignmentKind::exam) {
+    classroom::grade_exam(project, job);
+  } else if (job.assignment.kind == plan::AssignmentKind::by_hand) {
+    classroom::grade_by_hand(project, job);
+  } else {
+    classroom::grade_class(project, job);
+  }
   return 0;
 }
 

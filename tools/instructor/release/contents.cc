@@ -9,33 +9,22 @@
 #include "tools/shared/system/files.h"
 
 namespace octet::release {
-namespace {
-
-/// "stage 1", "stages 1 and 2" or "stages 1 to 3".
-std::string stages_to(int last) {
-  if (last == 1) return "stage 1";
-  return fmt::format("stages 1 {} {}", last == 2 ? "and" : "to", last);
-}
-
-}  // namespace
 
 std::string describe(const Contents& contents) {
-  std::vector<std::string> solved = contents.solved_parts;
-  if (contents.solutions > 0) solved.insert(solved.begin(), stages_to(contents.solutions));
-  if (solved.empty()) return stages_to(contents.through);
-  return fmt::format("{}, with our solution{} of {}", stages_to(contents.through),
-                     contents.solutions > 1 || solved.size() > 1 ? "s" : "",
-                     fmt::join(solved, ", "));
+  if (contents.through == 1) return "stage 1";
+  return fmt::format("stages 1 {} {}", contents.through == 2 ? "and" : "to", contents.through);
 }
 
 std::string message_of(const Contents& contents) {
-  std::string message = fmt::format("Hand out {}\n\nOctet-stages: {}\nOctet-solutions: {}\n",
-                                    describe(contents), contents.through, contents.solutions);
+  std::string message =
+      fmt::format("Hand out {}{}\n\nOctet-stages: {}\n", describe(contents),
+                  contents.solved_parts.empty() ? "" : ", with solutions", contents.through);
   message += fmt::format("Octet-version: {}\n", octet_version);
 
   const auto add = [&](const char* key, const std::vector<std::string>& words) {
     if (!words.empty()) message += fmt::format("{}: {}\n", key, fmt::join(words, " "));
   };
+  add("Octet-parts", contents.parts);
   add("Octet-solved-parts", contents.solved_parts);
   add("Octet-left-out", contents.left_out);
   add("Octet-hidden", contents.hidden_tests);
@@ -58,6 +47,7 @@ Contents contents_of(const std::string& message) {
     if (key == "Octet-tutor:") contents.has_tutor_instructions = true;
 
     for (std::string word; words >> word;) {
+      if (key == "Octet-parts:") contents.parts.push_back(word);
       if (key == "Octet-solved-parts:") contents.solved_parts.push_back(word);
       if (key == "Octet-left-out:") contents.left_out.push_back(word);
       if (key == "Octet-hidden:") contents.hidden_tests.push_back(word);

@@ -9,9 +9,9 @@ namespace octet::release {
 
 /// Specifies what a release to students includes.
 struct Contents {
-  int through = 0;                             // last stage included
-  int solutions = 0;                           // last stage whose solution is included
-  std::vector<std::string> solved_parts = {};  // additional solutions, such as "4d"
+  int through = 0;    // last stage included
+  int solutions = 0;  // requests the solutions of all included parts through this stage
+  std::vector<std::string> solved_parts = {};  // requests individual solutions, such as "4d"
   std::vector<std::string> hidden_tests = {};  // withheld tests, such as "4e" or "Reads.*"
   std::vector<std::string> left_out = {};      // skipped stages and parts, such as "3" or "1e"
   bool has_hints = true;                       // include the data for ./lab hint
@@ -20,12 +20,14 @@ struct Contents {
   std::string hand_in_page = {};               // the text of HANDING-IN.md
   int major_version = 0;                       // Octet's version; set only by contents_of()
   int safety_cap = grading::default_safety_cap;
+  std::vector<std::string> parts = {};  // the included parts; set only by itemized()
 };
 
-/// Returns a summary such as "stages 1 to 3, with our solutions of stages 1 and 2".
+/// Returns a summary such as "stages 1 to 3".
 std::string describe(const Contents& contents);
 
-/// Encodes `contents` as a commit message, which the next release will parse using contents_of().
+/// Encodes itemized() contents as a commit message, which the next release will parse using
+/// contents_of(). Messages from before version 5.2 name whole stages and have no `parts`.
 std::string message_of(const Contents& contents);
 Contents contents_of(const std::string& message);
 

@@ -222,9 +222,10 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
   }
 
   if (unused.empty()) return;
-  throw lab::UsageError(fmt::format(
-      "cannot hide {}: this release has no such part, test or file; see ./lab grade N --list",
-      *unused.begin()));
+  throw lab::UsageError(
+      fmt::format("cannot hide {}: your last commit has no such part, test or file in the released "
+                  "stages; commit it if it is new, or see ./lab grade N --list",
+                  *unused.begin()));
 }
 
 void remove_tests_of_left_out(const fs::path& tree, const lab::StageFolder& stage) {

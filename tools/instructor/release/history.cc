@@ -11,6 +11,7 @@
 #include "runtime/text/count_of.h"
 #include "runtime/version.h"
 #include "tools/instructor/release/git.h"
+#include "tools/instructor/release/syllabus.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
@@ -24,17 +25,30 @@ constexpr auto starters = ":(glob)stage*/starter/**";
 constexpr auto my_tests = ":(glob)stage*/my-tests/**";
 
 /// Returns the commit of the last release, or "" if the tree has no release.
-std::string find_release(const fs::path& course) {
+std::string find_release(const fs::path& course, const std::string& tip = "HEAD") {
   if (!fs::exists(course / ".git")) return {};  // or git would search the parent directories
-  const lab::Captured found =
-      Git(course).try_run({"log", "-1", "--format=%H", fmt::format("--grep={}", release_pattern)});
+  const lab::Captured found = Git(course).try_run(
+      {"log", "-1", "--format=%H", fmt::format("--grep={}", release_pattern), tip, "--"});
   return found.status == 0 ? found.output.substr(0, found.output.find('\n')) : "";
 }
 
-std::string last_release(const fs::path& course) {
-  const std::string commit = find_release(course);
+std::string last_release(const fs::path& course, const std::string& tip = "HEAD") {
+  const std::string commit = find_release(course, tip);
   if (!commit.empty()) return commit;
   throw lab::Failure(fmt::format("{} was not created by ./lab release", course.string()));
+}
+
+/// Returns `stages` with only the parts that the release in `commit` declares.
+Stages as_released(Stages stages, const Git& git, const std::string& commit) {
+  for (lab::StageFolder& stage : stages) {
+    const fs::path file = stage.folder.filename() / "CMakeLists.txt";
+    const std::string declarations =
+        git.try_run({"cat-file", "blob", commit + ":" + file.string()}).output;
+    std::erase_if(stage.parts, [&](const lab::Part& part) {
+      return declarations.find("add_part(" + part.id + " ") == std::string::npos;
+    });
+  }
+  return stages;
 }
 
 /// Returns all modified and untracked files in the work tree.
@@ -63,20 +77,23 @@ void rewrite_digests(const lab::Project& project, const fs::path& tree) {
 
 }  // namespace
 
-void begin_history(const fs::path& tree, const Contents& contents) {
+void begin_history(const lab::Project& project, const fs::path& tree, const Contents& contents) {
   const Git git(tree);
   git({"init", "--quiet", "--template=", "--initial-branch=main"});
   git({"add", "--all"});
-  git({"commit", "--quiet", "--message", message_of(contents)});
+  git({"commit", "--quiet", "--message", message_of(itemized(project.stages(), contents))});
 }
 
 bool has_release(const fs::path& course) {
   return !find_release(course).empty();
 }
 
-Contents last_contents(const fs::path& course) {
-  const Contents contents =
-      contents_of(Git(course)({"log", "-1", "--format=%B", last_release(course)}));
+Contents last_contents(const lab::Project& project, const fs::path& course,
+                       const std::string& commit) {
+  const Git git(course);
+  const std::string release = last_release(course, commit);
+  const Contents contents = contents_of(git({"log", "-1", "--format=%B", release}));
+
   const int version = contents.major_version;
   if (version != std::stoi(octet_version)) {
     throw lab::Failure(
@@ -84,7 +101,10 @@ Contents last_contents(const fs::path& course) {
                     "version {1} (CHANGELOG.md)",
                     octet_version, version));
   }
-  return contents;
+
+  // A message without a list of parts names whole stages, which means the parts that they had then.
+  if (!contents.parts.empty()) return contents;
+  return itemized(as_released(project.stages(), git, release), contents);
 }
 
 Draft draft_release(const lab::Project& project, const fs::path& course, const fs::path& tree,
@@ -118,7 +138,8 @@ Draft draft_release(const lab::Project& project, const fs::path& course, const f
         fmt::format("{} is already up to date{}", course.string(), removed_files(draft)));
   }
 
-  draft.commit = git({"commit-tree", git({"write-tree"}), "-p", last, "-m", message_of(contents)});
+  const std::string message = message_of(itemized(project.stages(), contents));
+  draft.commit = git({"commit-tree", git({"write-tree"}), "-p", last, "-m", message});
   return draft;
 }
 

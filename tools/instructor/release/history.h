@@ -12,14 +12,16 @@
 namespace octet::release {
 
 /// Turns a tree into a new repository with one commit.
-void begin_history(const std::filesystem::path& tree, const Contents& contents);
+void begin_history(const lab::Project& project, const std::filesystem::path& tree,
+                   const Contents& contents);
 
 /// True if `course` is a repository created by ./lab release.
 bool has_release(const std::filesystem::path& course);
 
-/// Returns the contents of the latest release in `course`. Throws Failure if there is none or if
-/// this version of Octet cannot update it.
-Contents last_contents(const std::filesystem::path& course);
+/// Returns the itemized() contents of the latest release in the history of `commit`. Throws Failure
+/// if there is none or if this version of Octet cannot update it.
+Contents last_contents(const lab::Project& project, const std::filesystem::path& course,
+                       const std::string& commit = "HEAD");
 
 /// Release that has been committed to the course repository but not yet merged into a branch.
 struct Draft {

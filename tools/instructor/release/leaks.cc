@@ -11,6 +11,8 @@
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/instructor/release/git.h"
+#include "tools/instructor/release/history.h"
+#include "tools/shared/project/plain.h"
 #include "tools/shared/project/release_list.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
@@ -83,6 +85,20 @@ SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
 
   for (const auto& [line, file] : given) secret.erase(line);
   return secret;
+}
+
+/// Returns the folders, such as "stage2-x/reference/rpc/", of the solutions that `given` doesn't
+/// list.
+std::vector<std::string> unnamed_solutions(const lab::Project& project, const Contents& given) {
+  std::vector<std::string> folders;
+  for (const lab::StageFolder& stage : project.stages()) {
+    for (const lab::Part& part : stage.parts) {
+      if (contains(given.solved_parts, part.id)) continue;
+      for (const fs::path& ours : {stage.folder / "reference", plain_reference(stage)})
+        folders.push_back(ours.lexically_relative(project.root()) / part.folder / "");
+    }
+  }
+  return folders;
 }
 
 /// Scans the lines added by commits for runs that match an unreleased solution.
@@ -169,10 +185,16 @@ std::vector<std::string> find_leaks(const lab::Project& project, const fs::path&
   };
 
   const lab::ReleaseList list(project);
+  const std::vector<std::string> unnamed =
+      unnamed_solutions(project, last_contents(project, course, commit));
   std::set<std::string> secrets;
   for (const std::string& file : git.lines(log({"--name-only", "--diff-filter=d"}))) {
-    if (list.first_stage_of(file) != lab::ReleaseList::secret) continue;
-    secrets.insert(file + " is only for the staff");
+    if (list.first_stage_of(file) == lab::ReleaseList::secret)
+      secrets.insert(file + " is only for the staff");
+    for (const std::string& folder : unnamed) {
+      if (file.starts_with(folder))
+        secrets.insert(folder + " is a solution that no release has named");
+    }
   }
 
   LeakScanner search(unreleased);

@@ -9,9 +9,10 @@
 namespace octet::release {
 
 /// Scans the course repository's history up to `commit` for files that the ReleaseList marks as
-/// secret, and for lines from unreleased solutions in code, documents and SVG figures. Returns one
-/// message per finding. We ignore lines that also appear in the starter, api/ or a released
-/// solution, as well as the history up to `known`, which students already have.
+/// secret, for solutions that no release has named, and for lines from unreleased solutions in
+/// code, documents and SVG figures. Returns one message per finding. We ignore lines that also
+/// appear in the starter, api/ or a released solution, as well as the history up to `known`, which
+/// students already have.
 std::vector<std::string> find_leaks(const lab::Project& project,
                                     const std::filesystem::path& course, const std::string& commit,
                                     const std::string& known = "");

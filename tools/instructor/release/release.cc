@@ -10,6 +10,7 @@
 #include "tools/instructor/release/hidden_tests.h"
 #include "tools/instructor/release/history.h"
 #include "tools/instructor/release/leaks.h"
+#include "tools/instructor/release/next_release.h"
 #include "tools/instructor/release/students_tree.h"
 #include "tools/instructor/release/syllabus.h"
 #include "tools/shared/project/parts.h"
@@ -25,89 +26,16 @@ namespace fs = std::filesystem;
 
 struct Options {
   std::string through;
-  std::vector<std::string> solutions;
-  std::vector<std::string> hide;
-  std::vector<std::string> leave_out;
+  release::Request request;
   std::string course_file;
-  std::optional<plan::Course> course;  // the parsed course file
   std::string out;
   bool update = false;
-  bool early = false;
   bool measures = true;
   bool correct_starters = false;
   std::string check;
   std::string gradescope;
-  std::string exam;  // path to the roster
-  std::uint64_t seed = 0;
+  exam::Options exam;
 };
-
-/// Appends the values in `more` to `words`, skipping duplicates.
-std::vector<std::string> with_words(std::vector<std::string> words,
-                                    const std::vector<std::string>& more) {
-  for (const std::string& word : more) {
-    if (!contains(words, word)) words.push_back(word);
-  }
-  return words;
-}
-
-std::vector<std::string> left_out_of(const Project& project, const Options& options,
-                                     const release::Contents& last) {
-  return options.course ? release::all_but(project.stages(), options.course->parts())
-                        : with_words(last.left_out, options.leave_out);
-}
-
-/// Rejects an update that removes a part, or that would ship a new part together with its solution
-/// without an explicit --solutions.
-void check_parts(const Project& project, const Options& options, const release::Contents& last,
-                 const release::Contents& next) {
-  const auto lost = release::parts_only_in(project.stages(), last, next);
-  if (!lost.empty()) {
-    throw UsageError(fmt::format("students already have {}, and an update cannot take parts away",
-                                 fmt::join(lost, ", ")));
-  }
-
-  const auto added = release::parts_only_in(project.stages(), next, last);
-  if (added.empty() || std::stoi(added.front()) > last.solutions || !options.solutions.empty())
-    return;
-  throw UsageError(fmt::format(
-      "part {} would be released together with our solution; if you want that, add --solutions {}",
-      added.front(), last.solutions));
-}
-
-/// Applies the options on top of the `last` release, from which unspecified settings are inherited.
-release::Contents contents_of(const Project& project, const Options& options,
-                              const release::Contents& last) {
-  release::Contents contents = last;
-  if (!options.through.empty()) contents.through = project.stage(options.through).number;
-  contents.hidden_tests = with_words(last.hidden_tests, options.hide);
-  contents.left_out = left_out_of(project, options, last);
-  if (options.course) release::follow_course(*options.course, contents);
-  if (contents.through == 0)
-    throw UsageError("specify the last stage to release, such as --through 1");
-
-  for (const std::string& word : options.solutions) {
-    const StageFolder stage = project.stage(word.substr(0, 1));
-    if (stage.number > contents.through) {
-      throw UsageError(fmt::format(
-          "cannot release the solution to stage {} before the stage itself", stage.number));
-    }
-    if (word.size() == 1) {
-      contents.solutions = stage.number;
-    } else {
-      check_part_ids(stage, {word});
-      contents.solved_parts = with_words(contents.solved_parts, {word});
-    }
-  }
-
-  if (contents.through < last.through || contents.solutions < last.solutions) {
-    throw UsageError(fmt::format("students already have {}", describe(last)));
-  }
-  check_parts(project, options, last, contents);
-  if (options.course && !options.early)
-    release::check_deadlines(*options.course, solved_parts(project.stages(), last),
-                             solved_parts(project.stages(), contents), plan::now());
-  return contents;
-}
 
 void expect_no_leaks(const std::vector<std::string>& leaks) {
   if (leaks.empty()) return;
@@ -116,12 +44,12 @@ void expect_no_leaks(const std::vector<std::string>& leaks) {
       "nothing was written, because the locations above reveal solutions; fix them first");
 }
 
-void print_result(const Project& project, const fs::path& out, const release::Contents& contents,
+void print_result(const fs::path& out, const release::Contents& contents,
                   const std::string& exception = "") {
   fmt::print("{} has {}{}\n", out.string(), describe(contents), exception);
 
   if (!contents.left_out.empty()) fmt::print("Left out: {}\n", fmt::join(contents.left_out, ", "));
-  const std::set<std::string> solved = solved_parts(project.stages(), contents);
+  const std::vector<std::string>& solved = contents.solved_parts;
   if (!solved.empty()) fmt::print("Solved: {}\n", fmt::join(solved, ", "));
   fmt::print("Hints: {}\n", contents.has_hints ? "yes" : "no");
   if (contents.hidden_tests.empty()) return;
@@ -138,8 +66,9 @@ std::string write_tree(const Project& project, const Options& options,
                            ReleaseList::file, fmt::join(unlisted, "\n  "));
   }
 
+  const auto is_solved = [&](const Part& part) { return contains(contents.solved_parts, part.id); };
   for (StageFolder stage : release::syllabus(project.stages(), contents)) {
-    if (stage.number <= contents.solutions || stage.parts.empty()) continue;
+    if (std::ranges::all_of(stage.parts, is_solved)) continue;
     if (options.measures) compare::release_measurements(project, stage, tree, options.out);
     stage.folder = tree / stage.folder.filename();
     if (started_parts(stage).empty()) continue;
@@ -164,18 +93,19 @@ void check_new(const Project& project, const fs::path& out) {
 }
 
 int make_tree(const Project& project, const Options& options, const fs::path& out) {
-  const release::Contents contents = contents_of(project, options, {});
+  const release::Contents contents =
+      next_release(project.stages(), {}, options.request, plan::now());
   check_new(project, out);
 
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
   const fs::path tree = folder.path() / "tree";
   const std::string warnings = write_tree(project, options, contents, tree);
-  begin_history(tree, contents);
+  begin_history(project, tree, contents);
   expect_no_leaks(release::find_leaks(project, tree, "HEAD"));
   fs::rename(tree, out);
 
-  print_result(project, out, contents);
+  print_result(out, contents);
   const int last = release::last_stage(release::syllabus(project.stages(), contents));
   fmt::print("Try it: cd {} && ./lab grade {}\n{}", out.string(), last, warnings);
   return 0;
@@ -210,17 +140,26 @@ void warn_of_history(const std::vector<std::string>& tests) {
       tests.size(), fmt::join(tests, ", "));
 }
 
+void warn_of_open_solutions(const release::Request& request, const release::Contents& last) {
+  if (!request.course) return;
+  const std::string open = release::why_open(*request.course, last.solved_parts, plan::now());
+  if (!open.empty()) fmt::print(stderr, "students already have our solution, although {}\n", open);
+}
+
 int update(const Project& project, const Options& options, const fs::path& out) {
   if (!release::has_release(out)) {
     throw Failure(
         fmt::format("{} has no release yet; make the first one without --update", out.string()));
   }
-  if (!options.course && fs::exists(out / "deadlines.txt")) {
+  if (!options.request.course && fs::exists(out / "deadlines.txt")) {
     throw UsageError(
         fmt::format("{} was released from a course file; pass it with --course", out.string()));
   }
 
-  const release::Contents contents = contents_of(project, options, release::last_contents(out));
+  const release::Contents last = release::last_contents(project, out);
+  const release::Contents contents =
+      next_release(project.stages(), last, options.request, plan::now());
+
   const TemporaryFolder folder;
   const std::string warnings = write_tree(project, options, contents, folder.path() / "tree");
   const release::Draft draft = release::draft_release(project, out, folder.path() / "tree",
@@ -230,14 +169,15 @@ int update(const Project& project, const Options& options, const fs::path& out) 
 
   print_changes(draft);
   fmt::print("\n");
-  print_result(project, out, contents, removed_files(draft));
+  print_result(out, contents, removed_files(draft));
   warn_of_history(release::hidden_too_late(project, out, draft.commit));
+  warn_of_open_solutions(options.request, last);
   fmt::print("Hand it out: git -C {} push\n{}", out.string(), warnings);
   return 0;
 }
 
 int check(const Project& project, const fs::path& tree) {
-  release::last_contents(tree);  // throws unless this is a student tree
+  release::last_contents(project, tree);  // throws unless this is a student tree
   const std::vector<std::string> leaks = release::find_leaks(project, tree, "HEAD");
   for (const std::string& leak : leaks) fmt::print("{}\n", leak);
   if (leaks.empty())
@@ -246,33 +186,35 @@ int check(const Project& project, const fs::path& tree) {
 }
 
 int make_autograder(const Project& project, const Options& options, const fs::path& out) {
-  const StageFolder stage = options.course ? options.course->assignment(options.gradescope).stage
-                                           : project.stage(options.gradescope);
+  const std::optional<plan::Course>& from_file = options.request.course;
+  const StageFolder stage = from_file ? from_file->assignment(options.gradescope).stage
+                                      : project.stage(options.gradescope);
+  if (from_file && stage.parts.empty())
+    throw UsageError(options.gradescope + " has no parts, so it has no autograder");
   if (fs::exists(out)) throw Failure(fmt::format("{} exists; choose a new file", out.string()));
-  const plan::Course course = options.course.value_or(plan::Course());
-  release::write_autograder(
-      project, stage,
-      {.left_out = left_out_of(project, options, {}), .safety_cap = course.safety_cap},
-      release::split_tests(course, stage), out);
+
+  const plan::Course course = from_file.value_or(plan::Course());
+  const release::Contents contents{
+      .left_out = from_file ? release::all_but(project.stages(), course.parts())
+                            : options.request.leave_out,
+      .safety_cap = course.safety_cap};
+  release::write_autograder(project, stage, contents, release::split_tests(course, stage), out);
   fmt::print("{} is the autograder of stage {}\n", out.string(), stage.number);
   return 0;
 }
 
-int make_exam(const Project& project, Options options, const fs::path& out) {
-  const release::Contents contents = contents_of(project, options, {});
-  options.solutions = {options.through};
-  contents_of(project, options, {});  // checks the deadlines, since an exam reveals our solutions
-
+int make_exam(const Project& project, const Options& options, const fs::path& out) {
   check_new(project, out);
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
-  exam::write_exam(project, contents, options.exam, options.seed, folder.path() / "exam");
+  const std::string summary =
+      exam::write_exam(project, options.request, options.exam, folder.path() / "exam");
   fs::rename(folder.path() / "exam", out);
 
   fmt::print(
-      "{} has the exam.\nGive each student octet/ and her own folder from students/, but keep "
+      "{} has the exam.\n{}Give each student octet/ and her own folder from students/, but keep "
       "key.yaml private.\n",
-      out.string());
+      out.string(), summary);
   return 0;
 }
 
@@ -284,25 +226,27 @@ int run_release(const Project& project, Options options) {
     throw UsageError(fmt::format("specify where to write the release, such as --out {}", example));
   }
 
-  options.course = plan::find_course(options.course_file, project);
-  if (options.course && !(options.hide.empty() && options.leave_out.empty())) {
+  release::Request& request = options.request;
+  if (!options.through.empty()) request.through = project.stage(options.through).number;
+  request.course = plan::find_course(options.course_file, project);
+  if (request.course && !(request.hide.empty() && request.leave_out.empty())) {
     throw UsageError(fmt::format("{} determines the parts and the hidden tests; edit it instead",
-                                 options.course->file.string()));
+                                 request.course->file.string()));
   }
 
   const DelayedInterrupt interrupt("run the same command again");
   const fs::path out = (fs::absolute(options.out) / "").lexically_normal().parent_path();
   if (!options.gradescope.empty()) return make_autograder(project, options, out);
-  if (!options.exam.empty()) return make_exam(project, options, out);
+  if (!options.exam.roster.empty()) return make_exam(project, options, out);
   return options.update ? update(project, options, out) : make_tree(project, options, out);
 }
 
 void define(CLI::App& app, Options& options) {
   app.add_option("--through", options.through);
-  app.add_option("--solutions", options.solutions)->delimiter(',')->allow_extra_args(false);
-  app.add_flag("--early", options.early);
-  app.add_option("--hide", options.hide)->allow_extra_args(false);
-  app.add_option("--leave-out", options.leave_out)->delimiter(',')->allow_extra_args(false);
+  app.add_option("--solutions", options.request.solutions)->delimiter(',')->allow_extra_args(false);
+  app.add_flag("--early", options.request.is_early);
+  app.add_option("--hide", options.request.hide)->allow_extra_args(false);
+  app.add_option("--leave-out", options.request.leave_out)->delimiter(',')->allow_extra_args(false);
   app.add_option("--course", options.course_file);
   app.add_option("--out", options.out);
   app.add_flag("--update", options.update);
@@ -312,10 +256,10 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--check", options.check);
   app.add_option("--gradescope", options.gradescope);
 
-  CLI::Option* const seed = app.add_option("--seed", options.seed);
-  seed->needs(app.add_option("--exam", options.exam)
-                  ->needs(seed)
-                  ->excludes("--update", "--solutions", "--gradescope"));
+  CLI::Option* const exam = app.add_option("--exam", options.exam.roster)
+                                ->excludes("--update", "--solutions", "--gradescope");
+  exam->needs(app.add_option("--seed", options.exam.seed)->needs(exam));
+  app.add_option("--bugs", options.exam.bugs)->needs(exam);
 }
 
 const Subcommand subcommand("release", define, run_release);

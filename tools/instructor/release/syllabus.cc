@@ -163,33 +163,18 @@ void follow_course(const plan::Course& course, Contents& contents) {
   }
 }
 
-void check_deadlines(const plan::Course& course, const std::set<std::string>& last,
-                     const std::set<std::string>& next, plan::Timestamp now) {
-  for (const plan::Assignment& assignment : course.assignments) {
-    const auto count_in = [&](const std::set<std::string>& solved) {
-      return std::ranges::count_if(assignment.stage.parts,
-                                   [&](auto& part) { return solved.contains(part.id); });
-    };
-
-    const std::string open = assignment.why_open(now);
-    if (count_in(next) == 0 || open.empty()) continue;
-    if (count_in(next) > count_in(last)) {
-      throw lab::UsageError(fmt::format(
-          "students could still hand in our solution: {}; leave out --solutions until then", open));
-    }
-    fmt::print(stderr, "students already have our solution, although {}\n", open);
-  }
-}
-
-std::vector<std::string> parts_only_in(const Stages& all, const Contents& one,
-                                       const Contents& other) {
-  std::vector<std::string> ids;
+Contents itemized(const Stages& all, Contents contents) {
+  contents.parts.clear();
   for (const lab::StageFolder& stage : all) {
     for (const lab::Part& part : stage.parts) {
-      if (has_part(one, part.id) && !has_part(other, part.id)) ids.push_back(part.id);
+      if (has_part(contents, part.id)) contents.parts.push_back(part.id);
     }
   }
-  return ids;
+
+  const std::set<std::string> solved = solved_parts(all, contents);
+  contents.solved_parts.assign(solved.begin(), solved.end());
+  contents.solutions = 0;
+  return contents;
 }
 
 int last_stage(const Stages& stages) {

@@ -29,13 +29,9 @@ std::vector<std::string> all_but(const Stages& all, const std::vector<std::strin
 /// `contents.through`.
 void follow_course(const plan::Course& course, Contents& contents);
 
-/// Throws UsageError if `next` would release our solution to an assignment that is still open.
-void check_deadlines(const plan::Course& course, const std::set<std::string>& last,
-                     const std::set<std::string>& next, plan::Timestamp now);
-
-/// Returns the IDs of the parts included in `one` but not in `other`.
-std::vector<std::string> parts_only_in(const Stages& all, const Contents& one,
-                                       const Contents& other);
+/// Lists the parts and the solutions in `contents` one by one. A release records these lists rather
+/// than whole stages, because a stage can later gain a part that nobody has asked to release.
+Contents itemized(const Stages& all, Contents contents);
 
 /// Returns the number of the last stage with any parts, which has to exist.
 int last_stage(const Stages& stages);

@@ -10,7 +10,8 @@ register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READ
 set(stages 1 2 3 4 5 6 7 8)
 list(TRANSFORM stages PREPEND whole-stage-)
 add_lab_test(term COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/term 1 8 SHARES lab_staff LABELS term PROPERTIES COST 1500 RUN_SERIAL ON
-             READS whole-lab ${stages} */selftest/finale "stage*#structure" "README.md#structure" "docs/*#structure")
+             READS whole-lab ${stages} */selftest/finale */selftest/term-extras template/*
+                   "stage*#structure" "README.md#structure" "docs/*#structure")
 set(class READS whole-lab whole-stage-2 graders/attacks/*)
 add_suite(class class SHARES grade_2_judge ${class} PROPERTIES COST 300)
 add_suite(attacks attacks BUILDS worker_2_attacks SHARES grade_2_judge ${class} docs/SEALED.md PROPERTIES COST 200)

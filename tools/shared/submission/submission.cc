@@ -1,6 +1,7 @@
 #include "tools/shared/submission/submission.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
@@ -16,6 +17,7 @@
 #include "runtime/support/open_without_links.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/source/tokens.h"
+#include "tools/shared/submission/places.h"
 #include "tools/shared/system/errors.h"
 
 namespace octet::lab {
@@ -136,6 +138,20 @@ std::vector<fs::path> used_files(const fs::path& folder, const std::vector<fs::p
   }
 }
 
+void explain_choice(const PlaceChoice& choice, Submission& submission) {
+  const auto as_folder = [](const fs::path& place) { return (place.empty() ? "." : place) / ""; };
+  std::vector<std::string> names;
+  for (const fs::path& place : choice.chosen)
+    names.push_back(printable_line(as_folder(place).string()));
+  const std::string chosen = fmt::format("{}", fmt::join(names, ", "));
+
+  if (choice.is_ambiguous)
+    submission.ambiguity = fmt::format("contains several solutions ({})", chosen);
+  for (const fs::path& place : choice.ignored)
+    submission.refused.push_back(
+        {as_folder(place), fmt::format("is not used, because {} is", chosen)});
+}
+
 /// Maps submitted files to paths in starter/.
 class Destinations {
  public:
@@ -198,13 +214,12 @@ void check_depth(int depth) {
 
 Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   Submission submission;
-  std::vector<fs::path> files = files_in(folder, stage);
-  const auto is_outside = [](const fs::path& file) { return !contains(file, fs::path("starter")); };
-  // If the submission contains a starter/ folder, ignore everything outside of it.
-  if (!std::ranges::all_of(files, is_outside)) std::erase_if(files, is_outside);
-
   const std::vector<fs::path> known =
       files_in(stage.folder / name_of(SolutionKind::starter), stage);
+  const PlaceChoice choice = choose_place(folder, files_in(folder, stage), known, stage);
+  explain_choice(choice, submission);
+
+  std::vector<fs::path> files = choice.files;
   if (is_over_limits(folder, files)) files = used_files(folder, files, known, stage);
   if (files.size() > max_files) {
     throw DoesNotCompile(

@@ -29,6 +29,8 @@ struct Submission {
   std::vector<File> taken = {};
   std::vector<std::filesystem::path> missing = {};  // starter files absent from the submission
   std::vector<Refused> refused = {};                // excludes tool artifacts such as .DS_Store
+  /// If not empty, explains that we can't tell which of several solutions to grade (places.h).
+  std::string ambiguity = {};
 };
 
 /// Throws DoesNotCompile if a submission's folders are nested too deeply.

@@ -79,17 +79,25 @@ std::vector<variants::Variant> read_variants(const fs::path& folder) {
 
 Pool read_pool(const lab::StageFolder& stage, const lab::Part& part, const char* file) {
   const fs::path folder = pool_folder(stage, part);
-  if (!exists(folder / file)) return {};
+  Pool pool = read_pool_file(folder / file);
+  if (folder == stage.grader() / part.folder) return pool;
 
-  const std::vector<variants::Variant> known = read_variants(folder);
+  const std::set<std::string> tests = lab::tests_of(stage.folder.parent_path(), stage);
+  std::erase_if(pool.drills, [&](const Drill& drill) { return !tests.contains(drill.test); });
+  return pool;
+}
+
+Pool read_pool_file(const fs::path& file) {
+  if (!exists(file)) return {};
+
+  const std::vector<variants::Variant> known = read_variants(file.parent_path());
   const auto variant = [&](const lab::YamlValue& name) {
     const auto found = std::ranges::find(known, name.text(), &variants::Variant::name);
     if (found == known.end()) name.must_be("the name of an entry in this part's catalogs");
     return *found;
   };
 
-  const lab::YamlValue top = lab::YamlValue::load(folder / file);
-  const std::set<std::string> tests = lab::tests_of(stage.folder.parent_path(), stage);
+  const lab::YamlValue top = lab::YamlValue::load(file);
   Pool pool;
   for (const lab::YamlValue& entry : top.or_empty("drills").list()) {
     entry.entries({"mutant", "difficulty", "test", "rule", "report", "explanation", "source"});
@@ -104,9 +112,7 @@ Pool read_pool(const lab::StageFolder& stage, const lab::Part& part, const char*
       drill.difficulty = difficulty->text();
       if (!contains(difficulties, drill.difficulty)) difficulty->must_be("easy, medium or hard");
     }
-
-    if (tests.contains(drill.test) || folder == stage.grader() / part.folder)
-      pool.drills.push_back(drill);
+    pool.drills.push_back(drill);
   }
 
   for (const lab::YamlValue& name : top.or_empty("hunt").list()) pool.hunt.push_back(variant(name));

@@ -44,6 +44,10 @@ inline std::filesystem::path pool_folder(const lab::StageFolder& stage, const la
 Pool read_pool(const lab::StageFolder& stage, const lab::Part& part,
                const char* file = practice_file);
 
+/// Reads a pool whose catalogs are in the same folder, wherever that is. Returns an empty pool if
+/// the file is missing.
+Pool read_pool_file(const std::filesystem::path& file);
+
 /// Adds a part's practice pool to a students' tree, with only the catalog entries that it needs.
 void release_pool(const lab::StageFolder& stage, const lab::Part& part,
                   const std::filesystem::path& tree);

@@ -58,7 +58,7 @@ Correction Assignment::correction_for(const std::string& student) const {
 }
 
 double Assignment::max_points() const {
-  double sum = 0;
+  double sum = points;
   for (const lab::Part& part : stage.parts) sum += part.points;
   return sum;
 }

@@ -42,10 +42,22 @@ struct Correction {
   std::string student = {};
 };
 
-/// Parts of one stage that are due together.
+/// No number of days in a course can exceed this.
+inline constexpr int max_days_in_term = 365;
+
+/// An exam awards one point for each of a student's bugs.
+inline constexpr int exam_points = 3;
+
+enum class AssignmentKind {
+  lab,     // parts of one stage that are due together
+  exam,    // a debugging exam, which has no teams or late days
+  by_hand  // the staff enters the scores
+};
+
+/// One column of the gradebook.
 struct Assignment {
   std::string name = {};        // also used as a folder name
-  lab::StageFolder stage = {};  // restricted to this assignment's parts
+  lab::StageFolder stage = {};  // restricted to a lab's parts, and otherwise empty
   Timestamp due = Timestamp::max();
   TimeZone zone = {};     // the course's time zone
   int max_late_days = 0;  // work submitted after this many late days is ignored
@@ -55,6 +67,9 @@ struct Assignment {
   ByStudent<Extension> extensions = {};
   ByStudent<Correction> corrections = {};
   std::set<std::string> accepted = {};  // hashes of commits and uploads with trusted dates
+  AssignmentKind kind = AssignmentKind::lab;
+  int points = 0;                       // unless it is a lab
+  std::filesystem::path exam_key = {};  // an exam's key.yaml
 
   bool has_deadline() const { return due != Timestamp::max(); }
 
@@ -69,7 +84,10 @@ struct Assignment {
   /// empty one.
   Correction correction_for(const std::string& student) const;
 
-  /// The points of all parts, including challenges.
+  /// The points that count as 100%.
+  int full_points() const { return points + stage.points(); }
+
+  /// The most that a student can earn, including challenges.
   double max_points() const;
 
   /// Explains why submissions are still possible at `time`, or returns an empty string once all
@@ -84,7 +102,7 @@ struct Course {
   std::string hand_in = {};                  // tells students where to submit, in Markdown
   std::optional<TimeZone> zone = {};         // if the file specifies one
   Names dropped = {};                        // students who have left the course
-  std::vector<Assignment> assignments = {};  // nonempty, sorted by deadline
+  std::vector<Assignment> assignments = {};  // sorted by deadline; at least one is a lab
   int free_late_days = 0;                    // per student for the whole term
   double late_penalty = 0;                   // percent per late day beyond the free ones
   bool hints = true;                         // whether releases support ./lab hint

@@ -16,7 +16,6 @@ using lab::YamlValue;
 
 using Stages = std::vector<lab::StageFolder>;
 
-constexpr int max_days_in_term = 365;
 constexpr std::size_t hash_digits = 40;
 
 Date read_day(const YamlValue& value) {
@@ -81,7 +80,10 @@ lab::StageFolder read_parts(const YamlValue& list, const Stages& stages,
   }
 
   if (std::ranges::all_of(parts, &lab::Part::challenge)) {
-    list.fail("these parts are challenges, which give only a bonus; add another part");
+    list.fail(
+        fmt::format("these parts are challenges, which give only a bonus; add a regular part, or "
+                    "delete CHALLENGE from the declaration of {} in its stage's CMakeLists.txt",
+                    parts.front().id));
   }
   return lab::with_only(*std::ranges::find(stages, number, &lab::StageFolder::number), parts);
 }
@@ -112,10 +114,40 @@ Correction read_correction(const std::string& student, const YamlValue& value, d
   return correction;
 }
 
-/// `course` must already contain the earlier assignments.
-Assignment read_assignment(const YamlValue& value, const Course& course, const Stages& stages) {
+/// Tells the kinds apart by their keys, and rejects any keys that don't apply.
+AssignmentKind read_kind(const YamlValue& value) {
+  if (value.find("exam")) {
+    value.entries({"name", "exam", "due", "weight", "extensions", "corrections"});
+    return AssignmentKind::exam;
+  }
+  if (value.find("points") && !value.find("parts")) {
+    value.entries({"name", "points", "due", "weight", "teams", "extensions", "corrections"});
+    return AssignmentKind::by_hand;
+  }
   value.entries({"name", "parts", "due", "weight", "hidden", "teams", "extensions", "corrections",
                  "accepted"});
+  return AssignmentKind::lab;
+}
+
+/// Reads what the assignment consists of, according to its kind.
+void read_contents(const YamlValue& value, const Course& course, const Stages& stages,
+                   Assignment& assignment) {
+  constexpr int max_points = 1000;
+  if (assignment.kind == AssignmentKind::lab) {
+    assignment.stage = read_parts(value.at("parts"), stages, course.parts());
+  } else if (assignment.kind == AssignmentKind::exam) {
+    assignment.points = exam_points;
+    assignment.exam_key =
+        std::filesystem::absolute(course.file).parent_path() / value.at("exam").text();
+  } else {
+    assignment.points = value.at("points").number(max_points);
+    if (assignment.points == 0) value.at("points").must_be("at least 1");
+  }
+}
+
+/// `course` must already contain the earlier assignments.
+Assignment read_assignment(const YamlValue& value, const Course& course, const Stages& stages) {
+  const AssignmentKind kind = read_kind(value);
   const YamlValue name = value.at("name");
   if (!std::regex_match(name.text(), std::regex(R"([A-Za-z][\w-]*)"))) {
     name.must_be("one word that begins with a letter, such as raft-1");
@@ -126,13 +158,14 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
 
   const TimeZone zone = course.zone.value_or(TimeZone());
   Assignment assignment{.name = name.text(),
-                        .stage = read_parts(value.at("parts"), stages, course.parts()),
                         .due = course.assignments.empty()
                                    ? read_due(value.at("due"), zone, course.start, "the start")
                                    : read_due(value.at("due"), zone, course.assignments.back().due,
                                               "the previous deadline"),
                         .zone = zone,
-                        .weight = value.at("weight").number(1000.0)};
+                        .weight = value.at("weight").number(1000.0),
+                        .kind = kind};
+  read_contents(value, course, stages, assignment);
 
   for (const YamlValue& word : value.or_empty("hidden").list()) {
     assignment.hidden.push_back(read_hidden(word, assignment.stage));
@@ -185,13 +218,15 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
   const std::vector<Team> teams = read_teams(top.or_empty("teams"));
   for (const YamlValue& value : top.at("assignments").list()) {
     Assignment assignment = read_assignment(value, course, stages);
-    assignment.max_late_days = max_late_days;
-    assignment.teams = value.find("teams") ? read_teams(value.at("teams")) : teams;
+    if (assignment.kind != AssignmentKind::exam) {
+      assignment.max_late_days = max_late_days;
+      assignment.teams = value.find("teams") ? read_teams(value.at("teams")) : teams;
+    }
     course.assignments.push_back(std::move(assignment));
   }
 
-  if (course.assignments.empty())
-    top.at("assignments").must_be("a list of at least one assignment");
+  if (course.parts().empty())
+    top.at("assignments").must_be("a list of at least one assignment with parts");
   return course;
 }
 

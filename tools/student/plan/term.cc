@@ -74,6 +74,7 @@ std::string as_course_file(const std::vector<Week>& weeks, const std::string& ex
 std::vector<Task> tasks_of(const Course& course, const std::vector<lab::StageFolder>& stages) {
   std::vector<Task> tasks;
   for (const Assignment& assignment : course.assignments) {
+    if (assignment.kind != AssignmentKind::lab) continue;
     for (Task& task : named_tasks(stages, lab::ids_of(assignment.stage.parts))) {
       task.due = assignment.zone.to_text(assignment.due);
       tasks.push_back(std::move(task));
@@ -112,6 +113,7 @@ std::vector<Release> releases_of(const Course& course, const std::vector<Week>& 
 
     next.solutions = next.through;
     for (const Assignment& assignment : course.assignments) {
+      if (assignment.kind != AssignmentKind::lab) continue;
       const Timestamp midnight = assignment.zone.read(to_string(next.day) + " 00:00").value();
       if (!assignment.why_open(midnight).empty())
         next.solutions = std::min(next.solutions, assignment.stage.number - 1);
@@ -126,6 +128,7 @@ std::vector<Release> releases_of(const Course& course, const std::vector<Week>& 
 std::string deadlines_of(const Course& course) {
   std::string text;
   for (const Assignment& assignment : course.assignments) {
+    if (assignment.kind != AssignmentKind::lab) continue;
     text += fmt::format("{}  {}: {}\n", assignment.zone.to_text(assignment.due), assignment.name,
                         fmt::join(lab::ids_of(assignment.stage.parts), ", "));
   }

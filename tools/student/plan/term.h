@@ -30,7 +30,7 @@ struct Release {
 /// start of the first week after all of its late days and extensions.
 std::vector<Release> releases_of(const Course& course, const std::vector<Week>& weeks);
 
-/// Generates deadlines.txt for a students' tree, with one line per assignment such as
+/// Generates deadlines.txt for a students' tree, with one line per lab such as
 /// "2027-02-14 23:59 +0100  sockets: 1a, 1b".
 std::string deadlines_of(const Course& course);
 

@@ -62,6 +62,12 @@ std::string zero_score(const std::vector<Part>& parts) {
   return core > 0 ? fmt::format("0/{}", core) : fmt::format("0/{} bonus", bonus);
 }
 
+/// Such a submission gets no score rather than 0, although the machine isn't at fault.
+class AmbiguousSubmission : public Failure {
+ public:
+  using Failure::Failure;
+};
+
 }  // namespace
 
 int grade_submission(const GradingJob& job) {
@@ -72,6 +78,9 @@ int grade_submission(const GradingJob& job) {
   std::string remarks;
   try {
     const Submission submission = read_submission(job.submission, job.stage);
+    if (!submission.ambiguity.empty())
+      throw AmbiguousSubmission("the submission " + submission.ambiguity + "; keep only one");
+
     remarks = remarks_on(submission, job);
     if (!remarks.empty()) fmt::print(stderr, "{}\n", remarks);
 
@@ -83,6 +92,9 @@ int grade_submission(const GradingJob& job) {
     const std::string reason = fmt::format("{}\n\n{}", compile_error.what(), remarks);
     gradescope::write(job.settings.gradescope,
                       {{"score", 0}, {"output", reason}, {"stdout_visibility", "visible"}});
+    throw;
+  } catch (const AmbiguousSubmission& problem) {
+    gradescope::write(job.settings.gradescope, {{"output", problem.what()}});
     throw;
   } catch (const std::exception& problem) {
     // Omitting the score makes Gradescope report an autograder failure.

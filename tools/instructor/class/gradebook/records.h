@@ -48,11 +48,22 @@ struct StudentRecord {
 
 using AssignmentRecord = plan::ByStudent<StudentRecord>;
 
+/// A student's result in an exam, or in an assignment that is graded by hand.
+struct Mark {
+  double points = 0;
+  int late_days = 0;
+  std::string comment = {};   // for the student
+  std::string problem = {};   // why there is no result yet
+  plan::Timestamp time = {};  // when we recorded it
+};
+using Marks = plan::ByStudent<Mark>;
+
 struct Records {
   std::map<std::string, RepositoryRecord> repositories = {};  // by remote, for all assignments
   std::map<std::string, AssignmentRecord> assignments = {};   // by name
   std::set<plan::Timestamp> fetches = {};                     // when we tried to fetch repositories
   std::map<std::string, std::set<plan::Timestamp>> runs = {};  // collection times, by assignment
+  std::map<std::string, Marks> marks = {};                     // by assignment
 };
 
 /// Test score for one version of a student's work, before any penalty.
@@ -65,6 +76,7 @@ struct RawScore {
   std::string warning = {};       // for the staff, such as a sign of backdating
   std::string remarks = {};       // notes on files and branches, which can explain a zero
   std::string needs_review = {};  // why the score might be unfairly low
+  std::string comment = {};       // from a Mark
 };
 
 /// Scores from the latest grading run of an assignment, which can be recomputed from the records.

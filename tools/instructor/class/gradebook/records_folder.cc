@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "runtime/contains.h"
@@ -33,6 +34,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RepositoryRecord, snapshots, problem)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Upload, digest, time, is_marked_late)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StudentRecord, remotes, uploads, first_seen, group, collected,
                                    problem)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Mark, points, late_days, comment, problem, time)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Records, repositories, assignments, fetches, runs)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScore, points, has_result, problem, commit, file,
                                                 warning, remarks, needs_review)
@@ -50,16 +52,35 @@ Value load(const fs::path& file) try {
   throw lab::Failure(fmt::format("{} is damaged; restore it from a backup", file.string()));
 }
 
+/// Loads each NAME.json in `folder`.
+template <class Value>
+std::map<std::string, Value> load_all(const fs::path& folder) {
+  std::map<std::string, Value> all;
+  for (const fs::directory_entry& file : fs::directory_iterator(folder)) {
+    if (file.path().extension() == ".json") all[file.path().stem()] = load<Value>(file);
+  }
+  return all;
+}
+
 }  // namespace
 
 RecordsFolder::RecordsFolder(const fs::path& results)
     : folder_(fs::absolute(results) / "_records") {
   fs::create_directories(folder_ / "scores");
+  fs::create_directories(folder_ / "marks");
 }
 
 Records RecordsFolder::read() const {
   const bool is_new = !fs::exists(folder_ / "records.json") && fs::is_empty(folder_ / "scores");
-  return is_new ? Records() : load<Records>(folder_ / "records.json");
+  Records records = is_new ? Records() : load<Records>(folder_ / "records.json");
+  records.marks = load_all<Marks>(folder_ / "marks");
+  return records;
+}
+
+void RecordsFolder::add_marks(const std::string& assignment, const Marks& marks) const {
+  Marks all = marks;
+  all.merge(read().marks[assignment]);
+  replace_json(folder_ / "marks" / (assignment + ".json"), all);
 }
 
 void RecordsFolder::add(const std::string& assignment, const std::vector<Student>& students,
@@ -131,11 +152,7 @@ std::vector<Attempt> RecordsFolder::open(const std::vector<Version>& versions,
 }
 
 std::map<std::string, RawScores> RecordsFolder::read_scores() const {
-  std::map<std::string, RawScores> all;
-  for (const fs::directory_entry& file : fs::directory_iterator(folder_ / "scores")) {
-    if (file.path().extension() == ".json") all[file.path().stem()] = load<RawScores>(file);
-  }
-  return all;
+  return load_all<RawScores>(folder_ / "scores");
 }
 
 void RecordsFolder::save_scores(const std::string& assignment, const RawScores& scores) const {
@@ -207,6 +224,18 @@ Attempt RecordsFolder::open_upload(const Upload& upload, const lab::StageFolder&
   attempt.files = lab::with_starter_files(submission, stage);
   if (upload.is_marked_late) attempt.remarks += "Canvas marks this submission as late\n";
   return attempt;
+}
+
+void claim_for_term(const fs::path& folder, const plan::Course& course) {
+  fs::create_directories(folder);
+  for (const auto& entry : fs::directory_iterator(folder)) {
+    const std::string name = entry.path().filename();
+    if (contains(course.assignments, name, &plan::Assignment::name)) continue;
+    if (fs::exists(folder / "reasons.csv")) break;
+    throw lab::Failure(
+        fmt::format("{} contains unrelated files; choose a new folder", folder.string()));
+  }
+  std::ofstream(folder / "reasons.csv", std::ios::app).close();
 }
 
 }  // namespace octet::classroom

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -16,6 +17,7 @@ namespace octet::classroom {
 ///     repositories/DIGEST/  a bare repository with the commits of all snapshots
 ///     uploads/DIGEST/       the files of an upload
 ///     scores/NAME.json      the RawScores of an assignment
+///     marks/NAME.json       the Marks of an exam, or of an assignment that is graded by hand
 ///
 /// Every function throws lab::Failure if a file is corrupt or cannot be written.
 class RecordsFolder {
@@ -30,6 +32,9 @@ class RecordsFolder {
   /// Adds these students' uploads and a new snapshot of their repositories.
   void add(const std::string& assignment, const std::vector<Student>& students,
            const std::function<plan::Timestamp()>& clock) const;
+
+  /// Replaces the marks of these students, and keeps everyone else's.
+  void add_marks(const std::string& assignment, const Marks& marks) const;
 
   /// Loads the files for each of `versions`, preserving their order.
   std::vector<Attempt> open(const std::vector<Version>& versions, const Records& records,
@@ -47,5 +52,9 @@ class RecordsFolder {
 
   std::filesystem::path folder_;
 };
+
+/// Marks the term's folder as holding results, so that it won't be mistaken for a submission.
+/// Throws Failure if it contains unrelated files, which our tables could overwrite.
+void claim_for_term(const std::filesystem::path& folder, const plan::Course& course);
 
 }  // namespace octet::classroom

@@ -177,6 +177,11 @@ plan::Names students_of(const plan::Course& course, const Records& records) {
   }
 
   students.merge(partners);
+  for (const plan::Assignment& assignment : course.assignments) {
+    if (!records.marks.contains(assignment.name)) continue;
+    for (const auto& [name, mark] : records.marks.at(assignment.name)) students.insert(name);
+  }
+
   for (const std::string& name : course.dropped) students.erase(name);
   return students;
 }

@@ -51,8 +51,8 @@ struct TeamWork {
 TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
                  const Records& records);
 
-/// Returns the students who have submitted anything and their partners, except those who have
-/// dropped the course.
+/// Returns the students who have submitted anything or have a mark, and their partners, except
+/// those who have dropped the course.
 plan::Names students_of(const plan::Course& course, const Records& records);
 
 }  // namespace octet::classroom

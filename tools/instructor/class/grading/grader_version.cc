@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <regex>
 #include <set>
 
@@ -57,21 +58,76 @@ std::string safety_list(const lab::StageFolder& stage, const lab::Part& part) {
   return std::regex_search(text, found, declaration) ? found.str(1) : "";
 }
 
+/// Source code by its path in the tree.
+using Code = std::map<fs::path, std::string>;
+
+/// Returns the folder name of the part that a file of a stage or of its grader belongs to, or "".
+std::string owner_of(const fs::path& file, const std::vector<lab::StageFolder>& stages) {
+  for (const lab::StageFolder& stage : stages) {
+    if (!contains(file, stage.folder.filename())) continue;
+    for (const lab::Part& part : stage.compiled_parts()) {
+      const bool is_adapter =
+          file.parent_path().filename() == "adapters" && file.stem() == part.folder;
+      if (is_adapter || contains(file, fs::path(part.folder))) return part.folder;
+    }
+  }
+  return {};
+}
+
+/// Drops the files of the parts that `stage.parts` neither link nor include, directly or
+/// indirectly. Otherwise, adding or editing any part would invalidate the grades of all later
+/// stages.
+Code without_unrelated_parts(const Code& all, const lab::StageFolder& stage,
+                             const std::vector<lab::StageFolder>& stages) {
+  Code kept;
+  std::map<std::string, Code> unrelated;  // by part folder
+  for (const auto& file : all) {
+    const std::string owner = owner_of(file.first, stages);
+    (owner.empty() ? kept : unrelated[owner]).insert(file);
+  }
+
+  std::vector<std::string> related;
+  const auto follow_includes = [&](const Code& code) {
+    for (const auto& [file, text] : code) {
+      if (*file.begin() != "graders" && !file.string().starts_with("stage")) continue;
+      for (const auto& [folder, files] : unrelated) {
+        if (text.find(folder + "/") != text.npos) related.push_back(folder);
+      }
+    }
+  };
+  follow_includes(kept);
+  for (const lab::Part& part : stage.parts) {
+    related.push_back(part.folder);
+    related.insert(related.end(), part.links.begin(), part.links.end());
+  }
+
+  while (!related.empty()) {
+    auto part = unrelated.extract(related.back());
+    related.pop_back();
+    if (!part) continue;
+    follow_includes(part.mapped());
+    kept.merge(part.mapped());
+  }
+  return kept;
+}
+
 }  // namespace
 
 std::string grader_version(const lab::Project& project, const lab::StageFolder& stage) {
-  std::string all;
-  for (const lab::Part& part : stage.parts)
-    all += fmt::format("{}={} {}\n", part.id, part.points, safety_list(stage, part));
-
+  Code code;
   for (const fs::path& folder : grading_folders(project, stage)) {
     for (const fs::path& file : lab::tree_files(folder, {".h", ".cc", ".cmake"})) {
       const std::string name = file.lexically_relative(project.root());
       if (name == "runtime/version.h" || name.find("/tests/") != name.npos) continue;
-      const std::string code = without_comment_lines(file);
-      all += fmt::format("{} {}\n{}", name, code.size(), code);
+      code[name] = without_comment_lines(file);
     }
   }
+
+  std::string all;
+  for (const lab::Part& part : stage.parts)
+    all += fmt::format("{}={} {}\n", part.id, part.points, safety_list(stage, part));
+  for (const auto& [file, text] : without_unrelated_parts(code, stage, project.stages()))
+    all += fmt::format("{} {}\n{}", file.string(), text.size(), text);
   return hex_digest(all);
 }
 

@@ -77,6 +77,7 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
                                std::to_string(options.safety_cap)});
   lab::add_each(grader, "--part", lab::ids_of(stage.parts));
   lab::add_each(grader, "--test", {options.tests.begin(), options.tests.end()});
+  if (options.is_verdict_only) grader.emplace_back("--verdict-only");
 
   const fs::path traces = folder.path() / "traces";
   AttemptResults grade{grade_with_seed(grader, traces, options.seed), {.first_seed = options.seed}};

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "tools/instructor/class/grading/attempt_results.h"
@@ -17,7 +18,11 @@ struct GradingOptions {
   bool has_questions = false;
   std::set<std::string> tests = {};  // tests to run, or empty for all
   int safety_cap = grading::default_safety_cap;
+  bool is_verdict_only = false;  // skip the counterexamples
 };
+
+/// grade_attempt() with a given compiler and stage.
+using Grader = std::function<AttemptResults(const Attempt&, const GradingOptions&)>;
 
 /// Compiles an attempt and grades `stage.parts`. Throws if grading fails through no fault of the
 /// student.

@@ -36,6 +36,31 @@ std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
   return folders;
 }
 
+/// Returns the files that can affect the assignment's score. We drop the folders of other parts,
+/// unless its programs link them or a remaining file mentions them, as an #include would.
+lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::StageFolder& stage) {
+  std::set<std::string> unused;
+  for (const lab::Part& part : stage.left_out) unused.insert(part.folder);
+  for (const lab::Part& part : stage.parts) {
+    for (const std::string& linked : part.links) unused.erase(linked);
+  }
+
+  lab::SolutionFiles relevant;
+  for (bool has_grown = true; has_grown;) {
+    has_grown = false;
+    for (const auto& file : files) {
+      const bool is_unused = unused.contains(file.first.substr(0, file.first.find('/')));
+      if (is_unused || !relevant.insert(file).second) continue;
+
+      const auto is_mentioned = [&](const std::string& folder) {
+        return file.second.find(folder + "/") != std::string::npos;
+      };
+      has_grown |= std::erase_if(unused, is_mentioned) > 0;
+    }
+  }
+  return relevant;
+}
+
 std::string cpp_examples_in(const std::string& page) {
   std::string code;
   bool is_example = false;
@@ -87,6 +112,27 @@ lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::stri
   std::erase_if(files, [&](const auto& file) { return file.first.starts_with(folder + "/"); });
   files.merge(lab::with_starter_files({}, stage));
   return files;
+}
+
+void ignore_unassigned_changes(std::vector<Attempt>& attempts, const lab::StageFolder& stage) {
+  for (std::size_t i = 1; i < attempts.size(); ++i) {
+    const Attempt& previous = attempts[i - 1];
+    Attempt& attempt = attempts[i];
+    if (!previous.problem.empty() || !attempt.problem.empty()) continue;
+    if (previous.files == attempt.files) continue;
+
+    const lab::SolutionFiles relevant = relevant_files(attempt.files, stage);
+    const auto is_treated_alike = [&](const auto& file) {
+      return previous.replaced.contains(file.first) == attempt.replaced.contains(file.first);
+    };
+    if (relevant != relevant_files(previous.files, stage) ||
+        !std::ranges::all_of(relevant, is_treated_alike))
+      continue;
+
+    attempt.files = previous.files;
+    attempt.own = previous.own;
+    attempt.replaced = previous.replaced;
+  }
 }
 
 std::vector<std::string> released_code(const lab::Project& project, const lab::StageFolder& stage) {

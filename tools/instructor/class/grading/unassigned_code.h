@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/instructor/class/submissions/handed_in.h"
 #include "tools/shared/project/project.h"
 #include "tools/shared/project/sources.h"
 
@@ -27,6 +28,10 @@ bool has_unclear_origin(const std::string& error, const lab::SolutionFiles& file
 /// Replaces one folder of a solution with the starter's version.
 lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
                                        const lab::StageFolder& stage);
+
+/// Gives each attempt the files of the previous one if they differ only in code that the assignment
+/// neither links nor includes, such as a start on the next assignment. Both then share one grade.
+void ignore_unassigned_changes(std::vector<Attempt>& attempts, const lab::StageFolder& stage);
 
 /// Returns the code that students are free to copy, apart from the starter: api/, the examples in
 /// the stage's lessons, and our solutions of the parts that the assignment builds on. We can't tell

@@ -22,33 +22,85 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Catches misspelled student names, which would silently disable a correction or an extension. An
-/// unknown name is an error in a correction, but only a warning in an extension, since that student
-/// might not have submitted yet.
-void check_decisions(const plan::Course& course, const Records& records, const Gradebook& book) {
-  const plan::Names known = students_of(course, records);
-  const auto problem_with = [&](const std::string& student, const std::string& where) {
-    if (known.contains(student) || course.dropped.contains(student)) return std::string();
-    return fmt::format("{}: no student named \"{}\" has submitted anything", where, student);
-  };
+/// Describes the entries of `decisions` whose names are probably misspelled, which would silently
+/// disable them.
+std::vector<std::string> unknown_names(const auto& decisions, const plan::Course& course,
+                                       const plan::Names& known) {
+  std::vector<std::string> problems;
+  for (const auto& [student, decision] : decisions) {
+    if (known.contains(student) || course.dropped.contains(student)) continue;
+    problems.push_back(
+        fmt::format("{}: no student named \"{}\" has submitted anything", decision.where, student));
+  }
+  return problems;
+}
 
-  for (const plan::Assignment* const assignment : book.assignments) {
-    for (const auto& [student, extension] : assignment->extensions) {
-      const std::string problem = problem_with(student, extension.where);
-      if (!problem.empty()) fmt::print(stderr, "{}\n", problem);
-    }
-    for (const auto& [student, correction] : assignment->corrections) {
-      const std::string problem = problem_with(student, correction.where);
-      if (!problem.empty()) throw lab::Failure(problem + "; correct the name");
-    }
+/// The gradebook together with what it was computed from.
+struct Books {
+  Records records;
+  std::map<std::string, RawScores> scores;
+  Gradebook gradebook = {};
+  std::vector<fs::path> tables = {};  // the files that we have written
+};
+
+void write_tables(const Job& job, Books& books) {
+  const auto write = [&](const std::string& name, const std::string& table) {
+    replace_file(job.root / name, table);
+    books.tables.push_back(job.root / name);
+  };
+  write("gradebook.csv", gradebook_table(books.gradebook));
+  write("reasons.csv", reasons_table(books.gradebook));
+
+  Sheet sheet = sheet_of(books.gradebook);
+  sheet.is_worksheet = job.course.file.empty();
+  for (const auto& [platform, table] : tables_for_platforms()) {
+    const bool is_stale = fs::exists(job.root / (platform + ".csv"));  // refresh any old export
+    if (is_stale || contains(job.formats, platform)) write(platform + ".csv", table(sheet));
+  }
+}
+
+Books update_books(const lab::Project& project, const Job& job) {
+  const RecordsFolder folder(job.root);
+  const lab::FileLock lock(project, folder.lock_file().c_str(), "with the records");
+  Books books{folder.read(), folder.read_scores()};
+  for (const plan::Assignment& each : job.course.assignments)
+    books.records.assignments.try_emplace(each.name);
+  books.gradebook = make_gradebook(job.course, books.records, books.scores);
+
+  const plan::Names known = students_of(job.course, books.records);
+  for (const plan::Assignment* const assignment : books.gradebook.assignments) {
+    const auto problems = unknown_names(assignment->corrections, job.course, known);
+    if (!problems.empty()) throw lab::Failure(problems.front() + "; correct the name");
+  }
+
+  write_tables(job, books);
+  return books;
+}
+
+/// An unknown name in an extension is no error, since that student might not have submitted yet.
+void warn_of_extensions(const plan::Course& course, const Books& books) {
+  const plan::Names known = students_of(course, books.records);
+  for (const plan::Assignment* const assignment : books.gradebook.assignments) {
+    for (const std::string& problem : unknown_names(assignment->extensions, course, known))
+      fmt::print(stderr, "{}\n", problem);
   }
 }
 
 void warn_of_old_scores(const lab::Project& project, const plan::Course& course,
-                        const std::map<std::string, RawScores>& all) {
-  for (const auto& [name, scores] : all) {
-    if (!contains(course.assignments, name, &plan::Assignment::name)) {
-      fmt::print(stderr, "{} is no longer in the course file, so its grades don't count\n", name);
+                        const Books& books) {
+  const auto counts = [&](const std::string& name) {
+    return contains(books.gradebook.assignments, name, &plan::Assignment::name);
+  };
+  const auto warn_of_removal = [](const std::string& name) {
+    fmt::print(stderr, "{} is no longer in the course file, so its grades don't count\n", name);
+  };
+  for (const auto& [name, marks] : books.records.marks) {
+    if (!counts(name)) warn_of_removal(name);
+  }
+
+  for (const auto& [name, scores] : books.scores) {
+    if (!counts(name) || course.assignment(name).kind != plan::AssignmentKind::lab) {
+      warn_of_removal(name);
     } else if (scores.grader != grader_version(project, course.assignment(name).stage)) {
       fmt::print(stderr, "the tests of {} have changed; to apply them, grade it again\n", name);
     } else if (scores.safety_cap != course.safety_cap) {
@@ -64,7 +116,9 @@ void print_remarks(const Gradebook& book, const plan::Assignment& current,
   std::string unverified;
 
   for (const auto& [student, row] : book.rows) {
-    if (!submitted.contains(student) && current.team_of(student).size() > 1)
+    const bool is_partner =
+        current.kind == plan::AssignmentKind::lab && current.team_of(student).size() > 1;
+    if (is_partner && !submitted.contains(student))
       students["these partners have no submission, so check their names"].push_back(student);
     for (std::size_t i = 0; i < row.entries.size(); ++i) {
       const GradebookEntry& entry = row.entries[i];
@@ -115,6 +169,11 @@ void write_oral_sheets(const Class& all, const ResultsFolder& results) {
                   quiz::sheet(name + ", for the staff", questions, quiz::Answers::shown, root));
   }
 
+  if (count == 0 && all.wants_oral_sheets) {
+    fmt::print(stderr,
+               "wrote no oral sheets: questions come from passing tests that simulate a student's "
+               "own nodes, and these submissions have none\n");
+  }
   if (count == 0) return;
   if (all.withholds_tests)
     fmt::print(stderr,
@@ -168,35 +227,26 @@ void write_pages(const Class& all, const ResultsFolder& results) {
   if (!problems.empty()) throw lab::Failure("wrote all reports except these:" + problems);
 }
 
-Gradebook write_gradebook(const lab::Project& project, const Job& job, const RawScores& current) {
-  const RecordsFolder folder(job.root);
-  const lab::FileLock lock(project, folder.lock_file().c_str(), "with the records");
-  folder.save_scores(job.assignment.name, current);
+void write_mark_pages(const Gradebook& book, const Job& job) {
+  const fs::path folder = job.out() / "students";
+  fs::create_directories(folder);
+  for (const auto& [student, row] : book.rows)
+    replace_file(folder / (student + ".html"), mark_page(book, job.assignment, student));
+  fmt::print("{}/\n", fs::proximate(folder).string());
+}
 
-  Records records = folder.read();
-  for (const plan::Assignment& each : job.course.assignments)
-    records.assignments.try_emplace(each.name);
-  const std::map<std::string, RawScores> scores = folder.read_scores();
+Gradebook write_gradebook(const lab::Project& project, const Job& job) {
+  const Books books = update_books(project, job);
+  warn_of_extensions(job.course, books);
+  warn_of_old_scores(project, job.course, books);
+  print_remarks(books.gradebook, job.assignment, books.records.assignments.at(job.assignment.name));
 
-  Gradebook book = make_gradebook(job.course, records, scores);
-  check_decisions(job.course, records, book);
-  warn_of_old_scores(project, job.course, scores);
-  print_remarks(book, job.assignment, records.assignments.at(job.assignment.name));
+  for (const fs::path& table : books.tables) fmt::print("{}\n", fs::proximate(table).string());
+  return books.gradebook;
+}
 
-  const auto write = [&](const std::string& name, const std::string& table) {
-    replace_file(job.root / name, table);
-    fmt::print("{}\n", fs::proximate(job.root / name).string());
-  };
-  write("gradebook.csv", gradebook_table(book));
-  write("reasons.csv", reasons_table(book));
-
-  Sheet sheet = sheet_of(book);
-  sheet.is_worksheet = job.course.file.empty();
-  for (const auto& [platform, table] : tables_for_platforms()) {
-    const bool is_stale = fs::exists(job.root / (platform + ".csv"));  // refresh any old export
-    if (is_stale || contains(job.formats, platform)) write(platform + ".csv", table(sheet));
-  }
-  return book;
+void refresh_gradebook(const lab::Project& project, const Job& job) {
+  update_books(project, job);
 }
 
 }  // namespace octet::classroom

@@ -9,9 +9,15 @@ namespace octet::classroom {
 /// Writes results.csv and the HTML reports for a class.
 void write_pages(const Class& all, const ResultsFolder& results);
 
-/// Saves the assignment's scores, recomputes the gradebook and writes its tables, printing this
-/// assignment's warnings and every entry that isn't final. Throws lab::Failure if a correction
+/// Writes each student's report for an exam, or for an assignment that is graded by hand.
+void write_mark_pages(const Gradebook& book, const Job& job);
+
+/// Recomputes the gradebook from the records and the saved scores, and writes its tables. Prints
+/// this assignment's warnings and every entry that isn't final. Throws lab::Failure if a correction
 /// refers to an unknown student.
-Gradebook write_gradebook(const lab::Project& project, const Job& job, const RawScores& current);
+Gradebook write_gradebook(const lab::Project& project, const Job& job);
+
+/// Like write_gradebook(), but prints nothing.
+void refresh_gradebook(const lab::Project& project, const Job& job);
 
 }  // namespace octet::classroom

@@ -16,6 +16,7 @@ struct GradedStudent {
   std::vector<AttemptResults> grades = {};
   GradebookEntry entry = {};
   std::optional<AttemptResults> feedback = {};  // results from before any hidden test ran
+  std::string free_days = {};                   // see free_days_section()
 
   const AttemptResults& grade() const { return grades.back(); }
   double score() const { return grade().score().value(); }
@@ -30,6 +31,7 @@ struct Class {
   bool has_leaderboard = false;
   bool withholds_tests = false;  // if set, student reports show only points and `feedback`
   std::vector<std::string> released_code = {};  // ignored by the similarity check
+  bool wants_oral_sheets = false;
 };
 
 /// Failure statistics for a test that some students fail.

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/reports/html.h"
 
@@ -87,6 +88,7 @@ std::string student_page(const Class& all, const GradedStudent& student) {
   std::string html = fmt::format("<h1>Stage {}: {}</h1><p class='total'>{}", all.stage.number,
                                  all.stage.name, xml_escaped(student.student.name));
   html += student.is_pending() ? "<p>Your grade is pending.\n" : scorecard(all, student);
+  html += student.free_days;
 
   const AttemptResults shown =
       all.withholds_tests
@@ -110,6 +112,42 @@ std::string student_page(const Class& all, const GradedStudent& student) {
   if (!remarks.empty()) html += "<h2>Your files</h2><pre>" + xml_escaped(remarks) + "</pre>\n";
   html += failures(all, shown);
   return page(fmt::format("{}, stage {}", student.student.name, all.stage.number), html);
+}
+
+std::string mark_page(const Gradebook& book, const plan::Assignment& assignment,
+                      const std::string& student) {
+  const GradebookEntry& entry = book.entry(student, assignment.name);
+  std::string html = fmt::format("<h1>{}</h1><p class='total'>{}", xml_escaped(assignment.name),
+                                 xml_escaped(student));
+  if (entry.points) {
+    html +=
+        fmt::format("<p>Your grade is {} at <b>{} of {} points</b>: {}\n", to_text(entry.status),
+                    *entry.points, assignment.full_points(), xml_escaped(entry.rule));
+  } else {
+    html += "<p>Your grade is pending.\n";
+  }
+  return page(student + ", " + assignment.name, html + free_days_section(book, student));
+}
+
+std::string free_days_section(const Gradebook& book, const std::string& student) {
+  const GradebookRow& row = book.rows.at(student);
+  std::string uses;
+  for (std::size_t i = 0; i < row.entries.size(); ++i) {
+    const GradebookEntry& entry = row.entries[i];
+    if (entry.free_days == 0) continue;
+    uses += fmt::format("<tr><td>{}<td>{}<td class='number'>{} of {} points<td>{}\n",
+                        xml_escaped(book.assignments[i]->name),
+                        count_of(static_cast<std::size_t>(entry.free_days), "free day"),
+                        entry.points.value_or(0), book.assignments[i]->full_points(),
+                        to_text(entry.status));
+  }
+  if (uses.empty()) return {};
+
+  return fmt::format(
+      "<h2>Free late days</h2><p>We spend your free days where they raise your total the most. If "
+      "a later assignment gains more from them, they move there, so your latest report is the one "
+      "that counts. You have {} left.\n<table>{}</table>\n",
+      row.free_days_left, uses);
 }
 
 bool has_feedback(const std::string& page) {

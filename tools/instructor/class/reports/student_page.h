@@ -16,6 +16,14 @@ namespace octet::classroom {
 ///     Not written yet: locations in the code, with the tests that need them
 std::string student_page(const Class& all, const GradedStudent& student);
 
+/// Renders the report for an exam, or for an assignment that is graded by hand.
+std::string mark_page(const Gradebook& book, const plan::Assignment& assignment,
+                      const std::string& student);
+
+/// Renders the section of a report that explains where the student's free late days have gone, or
+/// returns "" if she has used none.
+std::string free_days_section(const Gradebook& book, const std::string& student);
+
 /// True if `page` is a report that withholds hidden tests but gives feedback from the visible ones.
 bool has_feedback(const std::string& page);
 

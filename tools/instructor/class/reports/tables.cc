@@ -114,7 +114,7 @@ std::string reasons_table(const Gradebook& book) {
       const GradebookEntry& entry = row.entries[i];
       const RawScore score = entry.score.value_or(RawScore());
       text += fmt::format("{},{},{},{},{},{},{},{},{},{}\n", csv_cell(student), assignment.name,
-                          cell_of(entry.points), assignment.stage.points(), assignment.weight,
+                          cell_of(entry.points), assignment.full_points(), assignment.weight,
                           entry.score ? cell_of(score.points) : "", score.commit, score.file,
                           csv_cell(entry.explanation()), to_text(entry.status));
     }
@@ -125,7 +125,7 @@ std::string reasons_table(const Gradebook& book) {
 Sheet sheet_of(const Gradebook& book) {
   Sheet sheet;
   for (const plan::Assignment* const assignment : book.assignments) {
-    sheet.columns.emplace_back(assignment->name, assignment->stage.points());
+    sheet.columns.emplace_back(assignment->name, assignment->full_points());
   }
 
   for (const auto& [student, row] : book.rows) {

@@ -1,7 +1,6 @@
 #include "tools/instructor/class/submissions/handed_in.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -308,14 +307,12 @@ Attempt read_attempt(const lab::StageFolder& stage,
   Attempt attempt;
   try {
     const fs::path folder = unpack(scratch.path());
-    if (const auto conflicts = conflicting_solutions(folder, stage); !conflicts.empty()) {
-      throw ReadError(
-          printable_line(fmt::format("contains several solutions ({}); keep one, or give each "
-                                     "student a folder in the class's folder",
-                                     fmt::join(conflicts, ", "))));
+    const lab::Submission submission = lab::read_submission(folder, stage);
+    if (!submission.ambiguity.empty()) {
+      throw ReadError(submission.ambiguity +
+                      "; keep one, or give each student a folder in the class's folder");
     }
 
-    const lab::Submission submission = lab::read_submission(folder, stage);
     attempt.remarks = lab::remarks(submission);
     attempt.signs = lab::find_suspicious_code(submission, stage.files);
     attempt.problem = lab::why_no_work(submission, stage);

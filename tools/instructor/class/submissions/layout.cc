@@ -1,7 +1,7 @@
 #include "tools/instructor/class/submissions/layout.h"
 
 #include <algorithm>
-#include <map>
+#include <set>
 
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
@@ -55,28 +55,24 @@ bool has_uploads(const fs::path& folder, const lab::StageFolder& stage) {
   return archives > 0 && candidates_in(folder, stage).size() > 1;
 }
 
+/// True if two subfolders have a version of the same file, as those of different students would.
+bool has_several_solutions(const fs::path& parent, const lab::StageFolder& stage) {
+  const lab::SolutionFiles starter = lab::with_starter_files({}, stage);
+  std::set<fs::path> seen;
+  for (const fs::path& folder : candidates_in(parent, stage)) {
+    if (!fs::is_directory(folder)) continue;
+    for (const auto& file : lab::read_submission(folder, stage).taken) {
+      if (starter.contains(file.to) && !seen.insert(file.to).second) return true;
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 bool is_inside_submission(const std::string& name, const lab::StageFolder& stage) {
   return name == "starter" || name == stage.folder.filename() ||
          contains(stage.parts, name, &lab::Part::folder);
-}
-
-std::set<std::string> conflicting_solutions(const fs::path& submission,
-                                            const lab::StageFolder& stage) {
-  const lab::SolutionFiles starter = lab::with_starter_files({}, stage);
-  std::map<fs::path, std::string> first_with;
-  std::set<std::string> conflicts;
-
-  for (const fs::path& folder : candidates_in(unwrapped(submission, stage), stage)) {
-    if (!fs::is_directory(folder)) continue;
-    for (const auto& file : lab::read_submission(folder, stage).taken) {
-      if (!starter.contains(file.to)) continue;
-      const auto [first, is_first] = first_with.emplace(file.to, folder.filename());
-      if (!is_first) conflicts.insert({first->second, folder.filename().string()});
-    }
-  }
-  return conflicts;
 }
 
 std::string misplaced_work(const fs::path& submission, const lab::StageFolder& stage) {
@@ -102,7 +98,7 @@ fs::path folder_of_students(const fs::path& folder, const lab::StageFolder& stag
   fs::path inner = unwrapped(folder, stage);
   // Only a Gradescope export has submission_metadata.yml.
   if (inner == folder || fs::exists(inner / "submission_metadata.yml")) return inner;
-  return has_uploads(inner, stage) || !conflicting_solutions(inner, stage).empty() ? inner : folder;
+  return has_uploads(inner, stage) || has_several_solutions(inner, stage) ? inner : folder;
 } catch (const std::runtime_error&) {
   return folder;  // the error will be reported when we read the submission
 }

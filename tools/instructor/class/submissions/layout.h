@@ -1,7 +1,6 @@
 #pragma once
 
 #include <filesystem>
-#include <set>
 #include <string>
 
 #include "tools/shared/project/project.h"
@@ -11,11 +10,6 @@ namespace octet::classroom {
 /// True if `name` is that of a folder normally found inside a submission: "starter", the stage's
 /// folder or a part's folder.
 bool is_inside_submission(const std::string& name, const lab::StageFolder& stage);
-
-/// Returns the subfolders of `submission` that contain competing solutions, making it unclear which
-/// to grade. The result is empty for an ordinary submission.
-std::set<std::string> conflicting_solutions(const std::filesystem::path& submission,
-                                            const lab::StageFolder& stage);
 
 /// Returns a remark about a file that looks like misnamed or misplaced work, or "" if there is
 /// none.

@@ -13,9 +13,9 @@
 
 #include "runtime/parse.h"
 #include "runtime/process/child_process.h"
-#include "runtime/read_file.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/archive.h"
+#include "tools/instructor/class/submissions/text_files.h"
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/subprocess.h"
@@ -180,17 +180,6 @@ std::string default_branch(const std::string& remote) {
     if (line.starts_with(mark)) return line.substr(mark.size(), line.find('\t') - mark.size());
   }
   return {};
-}
-
-/// Reads a text file as UTF-8, handling the byte order marks and UTF-16 that Windows editors
-/// produce.
-std::string read_as_utf8(const fs::path& file) {
-  std::string text = read_file(file);
-  if (text.starts_with("\xef\xbb\xbf")) return text.substr(3);
-  if (!text.starts_with("\xff\xfe") && !text.starts_with("\xfe\xff")) return text;
-  const lab::Captured converted = lab::capture({"iconv", "-f", "UTF-16", "-t", "UTF-8", file});
-  if (converted.status == 0) return converted.output;
-  throw lab::Failure(fmt::format("cannot decode {}; save it as UTF-8", file.string()));
 }
 
 std::string repository_name(const std::string& remote) {

@@ -68,12 +68,13 @@ TEST(ReadClass, MoodleNamesAreStableAcrossAssignments) {
 TEST(ReadClass, AFolderWithSeveralSolutionsHasNoScore) {
   const Fixture fixture;
   for (const char* const folder : {"cem", "cem/old", "monday/ann", "monday/bob"}) {
-    fixture.hand_in(fs::path(folder) / source);
+    fixture.hand_in(fs::path(folder) / source, std::string("auto code = \"") + folder + "\";");
   }
+
   EXPECT_EQ(fixture.read().at(0).attempts.at(0).problem, "");
   const Attempt section = fixture.read().at(1).attempts.at(0);
   EXPECT_FALSE(section.is_readable);
-  EXPECT_TRUE(section.problem.starts_with("contains several solutions (ann, bob)"));
+  EXPECT_TRUE(section.problem.starts_with("contains several solutions (ann/, bob/)"));
 }
 
 TEST(ReadClass, StudentsAreSortedAndHaveTheStartersFiles) {

@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include <climits>
+#include <cmath>
 
 #include "runtime/contains.h"
 #include "runtime/random.h"
@@ -30,7 +31,7 @@ using History = std::vector<ModelCommit>;
 /// gradebook's code.
 struct Model {
   struct Homework {
-    int full = 0, due_day = 0;
+    int full = 0, due_day = 0, weight = 0;
     std::map<std::string, int> extra_days = {};
     plan::Team team = {};
     std::string mailed_by = {};
@@ -40,10 +41,12 @@ struct Model {
     Status status = Status::pending;
     std::optional<double> points = {};
     std::string lateness = {};  // what the student is told about being late, if anything
+    int free = 0;               // free days used
   };
 
   int hour = 0, max_days = 3, free_days = 2, penalty = 10;
-  std::map<std::string, Homework> homework = {{"a", {40, 5}}, {"b", {60, 7}}};
+  std::map<std::string, Homework> homework = {{"a", {.full = 40, .due_day = 5, .weight = 2}},
+                                              {"b", {.full = 60, .due_day = 7, .weight = 5}}};
   std::map<std::string, History> repositories;
   std::map<std::string, std::vector<std::pair<int, History>>> fetches;  // (hour, history)
   std::set<int> runs;
@@ -74,7 +77,7 @@ struct Model {
     return {std::max(last.points, proven), 0};
   }
 
-  Result entry(const std::string& student, const Homework& work, int& free) const {
+  Result entry(const std::string& student, const Homework& work, int free) const {
     const plan::Team team = work.team.contains(student) ? work.team : plan::Team{student};
     int due = work.due_day, fetched = INT_MAX, best = 0, used = 0;
     for (const auto& [name, days] : work.extra_days) {
@@ -108,9 +111,8 @@ struct Model {
         is_perfect || (fetched > due + max_days && std::ranges::none_of(claimed, is_open));
     if (fetched <= due || (!is_final && best == 0)) return {Status::pending, {}};
 
-    free -= used;
     return {is_final ? Status::final : Status::provisional, best / 100.0,
-            lateness(days_late.value_or(has_mail ? work.mailed_days : 0), used)};
+            lateness(days_late.value_or(has_mail ? work.mailed_days : 0), used), used};
   }
 
   std::string lateness(int days, int free) const {
@@ -120,15 +122,42 @@ struct Model {
                        std::min(100, penalty * (days - free)));
   }
 
+  /// Tries every way of dividing the free days. In a tie, the first assignment gets more of them.
   std::vector<Result> row(const std::string& student) const {
-    int left = free_days, all = free_days, none = 0;
-    const Result a = entry(student, homework.at("a"), left);
-    Result b = entry(student, homework.at("b"), left);
-    if (a.status != Status::final && b.status == Status::final &&
-        entry(student, homework.at("b"), all).points !=
-            entry(student, homework.at("b"), none).points)
-      b.status = Status::provisional;
-    return {a, b};
+    const std::vector<Result> a = useful_entries(student, homework.at("a"));
+    const std::vector<Result> b = useful_entries(student, homework.at("b"));
+    std::vector<Result> best;
+    for (const Result& in_a : a) {
+      for (const Result& in_b : b) {
+        const bool is_affordable = in_a.free + in_b.free <= free_days;
+        if (is_affordable && (best.empty() || worth({in_a, in_b}) >= worth(best)))
+          best = {in_a, in_b};
+      }
+    }
+
+    // Days can still move between the two while either is open.
+    if (best[0].status == Status::final && best[1].status == Status::final) return best;
+    if (a.size() > 1 && best[0].status == Status::final) best[0].status = Status::provisional;
+    if (b.size() > 1 && best[1].status == Status::final) best[1].status = Status::provisional;
+    return best;
+  }
+
+  /// Returns the entry without free days, and each one in which a further day gains points.
+  std::vector<Result> useful_entries(const std::string& student, const Homework& work) const {
+    std::vector<Result> entries = {entry(student, work, 0)};
+    for (int free = 1; free <= std::min(free_days, max_days); ++free) {
+      const Result next = entry(student, work, free);
+      if (next.points.value_or(0) > entries.back().points.value_or(0)) entries.push_back(next);
+    }
+    return entries;
+  }
+
+  /// A whole number that is proportional to the weighted total.
+  long worth(const std::vector<Result>& row) const {
+    const Homework& a = homework.at("a");
+    const Homework& b = homework.at("b");
+    return std::lround(100 * row[0].points.value_or(0)) * a.weight * b.full +
+           std::lround(100 * row[1].points.value_or(0)) * b.weight * a.full;
   }
 };
 
@@ -142,6 +171,7 @@ plan::Course course_of(const Model& model, const lab::StageFolder& stage) {
   for (const auto& [name, work] : model.homework) {
     plan::Assignment assignment{name, stage, end_of(work.due_day), zone, model.max_days};
     assignment.stage.parts = {stage.parts.at(course.assignments.size())};
+    assignment.weight = work.weight;
     assignment.teams = {work.team};
     assignment.accepted = model.accepted;
     for (const auto& [student, days] : work.extra_days)
@@ -420,6 +450,44 @@ TEST(RandomTerms, AThousandAgreeWithTheModel) {
   for (std::uint64_t seed = 1; seed <= 1000 && !HasFailure(); ++seed) {
     SCOPED_TRACE(fmt::format("seed {}", seed));
     RandomTerm<StubbedTerm>(term, seed).play();
+  }
+}
+
+/// Ann and Bob hand in the same versions of up to six assignments, but Bob adds some more.
+TEST(RandomTerms, DoingMoreNeverLowersATotal) {
+  constexpr int max_days = 5;
+  for (std::uint64_t seed = 1; seed <= 1000 && !HasFailure(); ++seed) {
+    Random random(seed, "more");
+    const auto below = [&](int bound) { return static_cast<int>(random.below(bound)); };
+    plan::Course course{.free_late_days = below(7), .late_penalty = 5.0 * below(12)};
+    Records records;
+    std::map<std::string, RawScores> scores;
+
+    const auto hand_in = [&](const plan::Assignment& assignment, const plan::Names& students) {
+      const Upload upload{std::to_string(random.below(1'000'000'000)),
+                          noon(1 + below(max_days + 2))};
+      scores[assignment.name].versions[upload.digest + " 1a=20"].points = below(21);
+      for (const std::string& student : students) {
+        StudentRecord& record = records.assignments[assignment.name][student];
+        record.uploads.push_back(upload);
+        record.first_seen[upload.digest] = record.collected = noon(28);
+      }
+    };
+    for (int count = 1 + below(6); count > 0; --count) {
+      plan::Assignment assignment{.name = std::to_string(count),
+                                  .due = noon(1),
+                                  .max_late_days = max_days,
+                                  .weight = 1.0 + below(12)};
+      assignment.stage.parts = {{.id = "1a", .folder = "", .title = "", .points = 20}};
+      for (int both = 1 + below(2); both > 0; --both) hand_in(assignment, {"ann", "bob"});
+      for (int extra = below(3); extra > 0; --extra) hand_in(assignment, {"bob"});
+      course.assignments.push_back(assignment);
+    }
+
+    const Gradebook book = make_gradebook(course, records, scores);
+    EXPECT_GE(book.rows.at("bob").total.value(), book.rows.at("ann").total.value())
+        << "seed " << seed;
+    EXPECT_GE(book.rows.at("bob").free_days_left, 0) << "seed " << seed;
   }
 }
 

@@ -71,7 +71,8 @@ TEST(ReadClass, AnOlderStarterDoesNotHideAReadErrorOnAnotherBranch) {
     git init -q -b master "$0" && cd "$0" && git config user.name ann && git config user.email a@b
     mkdir echo && echo "// older starter" >echo/codec.cc && git add . && git commit -q -m first
     git checkout -q -b work && echo "int mine;" >echo/codec.cc && mkdir one two
-    cp -r echo one && mv echo two && git add . && git commit -q -m work && git checkout -q master)");
+    cp -r echo one && mv echo two && echo "int other;" >two/echo/codec.cc
+    git add . && git commit -q -m work && git checkout -q master)");
   const Attempt attempt = fetch(fixture, "ann.git");
   EXPECT_FALSE(attempt.is_readable);
   EXPECT_HAS(attempt.problem, "contains several solutions");

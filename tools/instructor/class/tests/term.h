@@ -107,4 +107,13 @@ class Term {
   std::vector<Attempt> solutions_;
 };
 
+/// Stands in for the tests of `part`, by reading the score from the solution.
+inline AttemptResults fake_grade(const Attempt& attempt, const std::string& part) {
+  return scoring(std::stoi(attempt.files.at(fmt::format("{0}/{0}.cc", part))), part);
+}
+
+inline plan::Timestamp noon(int day_of_february) {
+  return plan::Date(std::chrono::February / day_of_february / 2027) + std::chrono::hours(12);
+}
+
 }  // namespace octet::classroom

@@ -27,10 +27,6 @@ class TermTest : public testing::Test, public Term {
  protected:
   TermTest() { set_course("due: 2027-02-07"); }
 
-  static plan::Timestamp noon(int day_of_february) {
-    return plan::Date(std::chrono::February / day_of_february / 2027) + std::chrono::hours(12);
-  }
-
   /// Writes course.yaml, adding `keys` to the echo assignment and `top` at the top level.
   void set_course(const std::string& keys, const std::string& top = "") const {
     write_with_folders(path("course.yaml"),
@@ -73,10 +69,10 @@ TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
   push("ann", 20, "2a", 80);
 
   push("cem", 7, "1a", 10);
-  push("cem", 8, "1a", 30);                            // one day late, which is free
-  const std::string late = push("cem", 17, "1b", 60);  // 3 days late, 1 of them free: 48 points
+  push("cem", 8, "1a", 30);  // one day late: a free day would gain 1.5% here,
+  const std::string late = push("cem", 17, "1b", 60);  // but 3% on these three late days
   push("cem", 21, "2a", 70);
-  push("cem", 22, "2a", 75);  // 67.5 after the penalty, so 70 counts
+  push("cem", 22, "2a", 75);  // worth only 2.5% with a free day, so 70 counts
 
   push("dan", 11, "1a", 40);   // four days late: 0 points
   push("dan", 20, "1b", 54);   // within the extension
@@ -87,7 +83,7 @@ TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
   push("eva", 21, "2a", 5);  // corrected to 95
 
   grade_on(28);
-  EXPECT_HAS(read("gradebook.csv"), "\ncem,30,75,1,final\n");
+  EXPECT_HAS(read("gradebook.csv"), "\ncem,30,75,1,echo is provisional\n");
   for (const char* name : {"clocks", "store", "clocks"}) grade_on(28, name);
 
   // The total is 20 * echo / 40 + 30 * store / 60 + 50 * clocks / 100.
@@ -95,15 +91,16 @@ TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
             "student,echo,store,clocks,weighted total,free late days left,status\n"
             "ann,40,45,80,82.5,2,final\n"  // 20 + 22.5 + 40
             "bob,40,45,80,82.5,2,final\n"
-            "cem,30,48,70,74,0,final\n"      // 15 + 24 + 35
+            "cem,27,54,70,75.5,0,final\n"    // 13.5 + 27 + 35
             "dan,0,54,100,77,0,final\n"      // 0 + 27 + 50
             "eva,20,30,95,72.5,2,final\n");  // 10 + 15 + 47.5
   const std::pair<const char*, std::string> expected[] = {
       {"canvas.csv",
        "Section,echo,store,clocks\nPoints Possible,,,,,40,60,100\nann,,,ann,,40,45,80\n"},
       {"moodle.csv", "address,echo,store,clocks\n,ann,,40,45,80\n"},
-      {"reasons.csv", "\ncem,store,48,60,30,60," + late + ",store/grades/stage1-seed1-"},
-      {"reasons.csv", "3 days late (1 free): 20% penalty"},
+      {"reasons.csv", "\ncem,store,54,60,30,60," + late + ",store/grades/stage1-seed1-"},
+      {"reasons.csv", "3 days late (2 free): 10% penalty"},
+      {"clocks/students/cem.html", "<td>store<td>2 free days<td class='number'>54 of 60 points"},
       {"reasons.csv", "course.yaml:16): One semicolon was missing."},
       {"clocks/students/cem.html",
        "70 of 100 points</b><p>Your grade is final at 70 points: on time"}};
@@ -311,6 +308,21 @@ TEST_F(TermTest, ChangedSafetyTestsAreReported) {
   push("ann", 6, "1a", 30);
   grade_on(20);
   write_with_folders(path("tree/stage1-x/CMakeLists.txt"), "add_part(1a \"(x)\"\n  SAFETY A.*)");
+  EXPECT_HAS(grade_on(20, "store"), "the tests of echo have changed");
+}
+
+TEST_F(TermTest, AnotherPartsTestsMatterOnlyIfTheyAreIncluded) {
+  push("ann", 6, "1a", 30);
+  write_with_folders(path("tree/graders/stage1-x/1a/a_test.cc"),
+                     "#include \"graders/stage1-x/x.h\"");
+  grade_on(20);
+  write_with_folders(path("tree/graders/stage1-x/1b/helper.h"), "int x;");
+  EXPECT_LACKS(grade_on(20, "store"), "the tests of echo have changed");
+
+  write_with_folders(path("tree/graders/stage1-x/x.h"),
+                     "#include \"graders/stage1-x/1b/helper.h\"");
+  grade_on(20);
+  write_with_folders(path("tree/graders/stage1-x/1b/helper.h"), "int y;");
   EXPECT_HAS(grade_on(20, "store"), "the tests of echo have changed");
 }
 

@@ -97,7 +97,7 @@ class ReleaseFixture {
   /// Makes the first release and returns the unlisted files.
   Words release(const Contents& contents) const {
     const auto unlisted = write_students_tree(project(), contents, course());
-    begin_history(course(), contents);
+    begin_history(project(), course(), contents);
     return {unlisted.begin(), unlisted.end()};
   }
   Draft draft(const Contents& contents, bool correct_starters = false) const {
@@ -106,6 +106,7 @@ class ReleaseFixture {
     return draft_release(project(), course(), folder.path() / "tree", contents, correct_starters);
   }
 
+  Contents given() const { return last_contents(project(), course()); }
   bool has(const fs::path& file) const { return fs::exists(course() / file); }
   std::string text(const fs::path& file) const { return read_file(course() / file); }
 

@@ -119,7 +119,7 @@ TEST(Release, HintsHaveNoCodeAndNothingOfHiddenTests) {
 {"must_fail":["Sums.Easy"],"sentence":"Adds one.","symptoms":{"Sums.Easy":"aa"}}
 ]
 )");
-  EXPECT_TRUE(last_contents(fixture.course()).has_hints);
+  EXPECT_TRUE(fixture.given().has_hints);
 }
 
 TEST(Release, ReportsTestsHiddenTooLate) {

@@ -46,7 +46,7 @@ TEST(PlainRaft, IsReleasedWithoutALineOfTheLaterParts) {
   EXPECT_TRUE(exists(ours / "plain/election/raft.cc"));
   EXPECT_FALSE(exists(ours / "plain/store"));
 
-  begin_history(tree.path(), contents);
+  begin_history(project, tree.path(), contents);
   EXPECT_EQ(find_leaks(project, tree.path(), "HEAD"), Words());
 }
 

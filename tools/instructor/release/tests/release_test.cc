@@ -141,7 +141,7 @@ TEST(Release, HintsCanBeLeftOut) {
   const ReleaseFixture fixture;
   fixture.release({.through = 1, .has_hints = false});
   EXPECT_FALSE(fixture.has("stage1-first/hints.json"));
-  EXPECT_FALSE(last_contents(fixture.course()).has_hints);
+  EXPECT_FALSE(fixture.given().has_hints);
 }
 
 TEST(Release, TheWalkthroughComesWithTheSolution) {
@@ -171,9 +171,10 @@ TEST(Release, AnUpdateMergesWithTheWorkOfStudents) {
   EXPECT_EQ(fixture.text(mine), "int answer() { return 43; }\n");
   EXPECT_EQ(fixture.text("stage1-first/reference/sums/answer.cc"), solved);
   EXPECT_TRUE(fixture.has("stage2-second/starter"));
-  const Contents contents = last_contents(fixture.course());
+  const Contents contents = fixture.given();
   EXPECT_EQ(contents.through, 2);
-  EXPECT_EQ(contents.solutions, 1);
+  EXPECT_EQ(contents.parts, (Words{"1a", "1b", "2a"}));
+  EXPECT_EQ(contents.solved_parts, (Words{"1a", "1b"}));
 }
 
 TEST(Release, RejectsACourseThatIsTooOld) {
@@ -182,7 +183,18 @@ TEST(Release, RejectsACourseThatIsTooOld) {
   const Git git(fixture.course());
   git({"-c", "user.name=a", "-c", "user.email=a@b", "commit", "--amend", "-m",
        "Octet-stages: 1\nOctet-version: 3.9.0"});
-  EXPECT_THROW(last_contents(fixture.course()), lab::Failure);
+  EXPECT_THROW(fixture.given(), lab::Failure);
+}
+
+TEST(Release, AnOlderMessageCoversOnlyThePartsThatExistedThen) {
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1, .solutions = 1});
+  Git(fixture.course())(
+      {"commit", "--amend", "-m", "Octet-stages: 1\nOctet-solutions: 1\nOctet-version: 5.1.0"});
+  fixture.add_products();
+
+  EXPECT_EQ(fixture.given().parts, Words{"1a"});
+  EXPECT_EQ(fixture.given().solved_parts, Words{"1a"});
 }
 
 TEST(Release, StudentsKeepTheirStarterUnlessItIsCorrected) {
@@ -271,6 +283,16 @@ TEST(Leaks, SecretFilesAreFoundInTheHistoryEvenWithTheSolution) {
   Git(fixture.course())({"revert", "--no-edit", "HEAD"});
 
   EXPECT_EQ(find_leaks(fixture.project(), fixture.course(), "HEAD"), expected);
+}
+
+TEST(Leaks, IncludeASolutionThatWasCopiedInByHand) {
+  const ReleaseFixture fixture;
+  fixture.release({.through = 2, .solutions = 1});
+  write_with_folders(fixture.course() / "stage2-second/reference/powers/answer.cc", solved);
+  ReleaseFixture::commit(fixture.course());
+
+  EXPECT_EQ(find_leaks(fixture.project(), fixture.course(), "HEAD"),
+            Words{"stage2-second/reference/powers/ is a solution that no release has named"});
 }
 
 TEST(Leaks, AreFoundInTextsAndPicturesAndInTheHistory) {

@@ -6,6 +6,7 @@
 
 #include "runtime/tests/error_of.h"
 #include "tools/instructor/release/leaks.h"
+#include "tools/instructor/release/next_release.h"
 #include "tools/instructor/release/syllabus.h"
 #include "tools/instructor/release/tests/fixture.h"
 #include "tools/instructor/release/texts.h"
@@ -48,7 +49,7 @@ TEST(OurPages, QuoteNoSolution) {
   const TemporaryFolder tree;
   const Contents contents{.through = 8};
   write_students_tree(project, contents, tree.path());
-  begin_history(tree.path(), contents);
+  begin_history(project, tree.path(), contents);
   EXPECT_EQ(find_leaks(project, tree.path(), "HEAD"), Words());
 }
 
@@ -106,8 +107,8 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
       << readme;
   EXPECT_TRUE(readme.ends_with("\n\nSee part\n1b [not assigned].\n")) << readme;
 
-  EXPECT_EQ(last_contents(fixture.course()).left_out, (Words{"1b", "2"}));
-  EXPECT_EQ(last_contents(fixture.course()).hidden_tests, Words{"Sums.Hard"});
+  EXPECT_EQ(fixture.given().left_out, (Words{"1b", "2"}));
+  EXPECT_EQ(fixture.given().hidden_tests, Words{"Sums.Hard"});
 
   merge(fixture.course(), fixture.draft({.through = 1}));
   EXPECT_EQ(count_files(), 3);
@@ -127,7 +128,7 @@ TEST(LeftOut, APartIsSolvedOnlyOnRequest) {
 
   merge(fixture.course(), fixture.draft({.through = 1, .solved_parts = {"1b"}}));
   EXPECT_TRUE(fixture.has("stage1-first/reference/products"));
-  EXPECT_EQ(last_contents(fixture.course()).solved_parts, Words{"1b"});
+  EXPECT_EQ(fixture.given().solved_parts, Words{"1b"});
 }
 
 TEST(LeftOut, AStageStaysOnlyAsCodeThatALaterOneNeeds) {
@@ -197,10 +198,11 @@ TEST(Syllabus, SolutionsWaitForTheLastLateDayOfTheLastExtension) {
   plan::Course course;
   course.assignments = {{.stage = stages_with_needs()[0], .due = day(1), .max_late_days = 2}};
   course.assignments[0].extensions["cem"].due = day(10);
-  const std::set<std::string> solved = {"1a"};
-  EXPECT_THROW(check_deadlines(course, {}, solved, day(12)), lab::UsageError);
-  EXPECT_NO_THROW(check_deadlines(course, {}, solved, day(13)));
-  EXPECT_NO_THROW(check_deadlines(course, solved, solved, day(12)));
+  const Request request{.through = 1, .solutions = {"1a"}, .course = course};
+
+  EXPECT_THROW(next_release(stages_with_needs(), {}, request, day(12)), lab::UsageError);
+  const Contents given = next_release(stages_with_needs(), {}, request, day(13));
+  EXPECT_NO_THROW(next_release(stages_with_needs(), given, request, day(12)));
 }
 
 TEST(Syllabus, ComparesPlansAndReleases) {
@@ -209,8 +211,8 @@ TEST(Syllabus, ComparesPlansAndReleases) {
   EXPECT_EQ(all_but(stages, {"1", "2"}), Words{"2b"});
   const Contents first{.through = 1, .left_out = {"1c"}};
   const Contents second{.through = 2, .left_out = {"1b", "2b"}};
-  EXPECT_EQ(parts_only_in(stages, first, second), Words{"1b"});
-  EXPECT_EQ(parts_only_in(stages, second, first), (Words{"1c", "2a"}));
+  EXPECT_EQ(itemized(stages, first).parts, (Words{"1a", "1b"}));
+  EXPECT_EQ(itemized(stages, second).parts, (Words{"1a", "1c", "2a"}));
 }
 
 }  // namespace

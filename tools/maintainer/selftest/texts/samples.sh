@@ -45,6 +45,11 @@ gzip --stdout docs/histories/stale_read.jsonl >history.txt.gz
 # A term whose deadlines have passed, with one student.
 sed s/2027-/2021-/ "$tree/docs/course.yaml" >course.yaml
 echo ann >roster.txt
+cat >>course.yaml <<END
+  - {name: midterm, exam: ../exam/key.yaml, due: 2021-05-16, weight: 20}
+  - {name: report, points: 12, due: 2021-05-16, weight: 8}
+END
+printf '%s\n' student,points ann,10.5 >scores.csv
 
 # Her work, as folders and as an archive.
 mkdir -p submissions/ann

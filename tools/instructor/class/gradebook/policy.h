@@ -1,0 +1,54 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/instructor/class/gradebook/versions.h"
+
+/// Applies the course's policy to one student's work on one assignment.
+namespace octet::classroom {
+
+enum class Status {
+  pending,      // no points assigned yet
+  provisional,  // late or unverified work can still change the points
+  final         // only the staff can change the points
+};
+
+const char* to_text(Status status);
+
+/// One student's grade for one assignment.
+struct GradebookEntry {
+  Status status = Status::pending;
+  std::optional<double> points = {};       // unset while pending
+  std::string rule = {};                   // explains how `points` was derived from the raw score
+  std::string waits_for = {};              // why the grade isn't final
+  std::vector<std::string> warnings = {};  // for the staff
+  int free_days = 0;                       // free late days spent on this assignment
+  std::optional<RawScore> score = {};      // raw score of the selected version
+  /// Better versions that the staff could accept, as a map from hash to "first seen ...".
+  std::map<std::string, std::string> unverified = {};
+
+  /// The rule, the reason for waiting and the warnings, in one line.
+  std::string explanation() const;
+};
+
+/// Raw scores by Version::id.
+using VersionScores = std::map<std::string, RawScore>;
+
+/// Selects the version with the most points after penalties, given that the student may spend up to
+/// `free_days` on this assignment. The entry is pending while a version that could matter is
+/// unscored.
+GradebookEntry entry_of(const plan::Course& course, const plan::Assignment& assignment,
+                        const std::string& student, const TeamWork& work,
+                        const VersionScores& scores, int free_days);
+
+/// True if `version` needs no score, because the student had full marks no later than that.
+bool is_superseded(const Version& version, const plan::Assignment& assignment,
+                   const std::string& student, const TeamWork& work, const VersionScores& scores);
+
+/// Rounds to a hundredth.
+double rounded(double points);
+
+}  // namespace octet::classroom

@@ -1,0 +1,265 @@
+#include "tools/instructor/class/marks/exam_run.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <map>
+#include <mutex>
+
+#include "runtime/text/count_of.h"
+#include "runtime/text/untrusted_text.h"
+#include "tools/instructor/class/gradebook/records_folder.h"
+#include "tools/instructor/class/grading/grader_version.h"
+#include "tools/instructor/class/grading/results_folder.h"
+#include "tools/instructor/class/grading/tasks.h"
+#include "tools/instructor/class/marks/marks.h"
+#include "tools/instructor/class/reports/reports.h"
+#include "tools/instructor/class/submissions/contained.h"
+#include "tools/shared/project/parts.h"
+#include "tools/shared/system/csv_cell.h"
+#include "tools/shared/system/interrupt.h"
+#include "tools/shared/system/yaml_value.h"
+
+namespace octet::classroom {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Verdict {
+  enum class Kind { no_result, fail, pass };
+  Kind kind = Kind::no_result;
+  std::string reason = "not graded yet";
+
+  const char* word() const {
+    if (kind == Kind::no_result) return "no result";
+    return kind == Kind::pass ? "pass" : "fail";
+  }
+};
+
+Verdict verdict_of(const AttemptResults& grade) {
+  if (!grade.problem.empty()) return {Verdict::Kind::fail, printable_line(grade.problem)};
+  const std::vector<std::string> failed = grade.failed_tests();
+  if (failed.empty()) return {Verdict::Kind::pass, ""};
+  return {Verdict::Kind::fail, failed.front() + " fails"};
+}
+
+/// What a student has handed in for one bug.
+struct Repair {
+  std::string student;
+  std::string bug;   // "bug-1"
+  std::string part;  // "2c"
+  Attempt attempt = {};
+  Verdict verdict = {};
+};
+
+/// What we need to grade the repairs of one part.
+struct ExamPart {
+  lab::StageFolder whole_stage;
+  lab::StageFolder stage;  // restricted to the part
+  ResultsFolder results;
+  Grader grader = {};  // built only if something needs grading
+};
+
+bool is_real_folder(const fs::path& path) {
+  return fs::is_directory(fs::symlink_status(path));  // a link could point to a classmate's work
+}
+
+/// Without a course file, an exam gets a gradebook of its own, which must not replace a term's.
+void claim_for_exam(const Job& job) {
+  if (fs::exists(job.root / "_records/records.json")) {
+    throw lab::Failure(fmt::format(
+        "{} contains other results; choose a new folder, or declare the exam in your course file",
+        job.root.string()));
+  }
+  if (!fs::exists(job.root / "exam.csv")) claim_for_term(job.root, job.course);
+}
+
+class ExamRun {
+ public:
+  /// Reads the key, and checks all names without changing any file.
+  ExamRun(const lab::Project& project, const Job& job)
+      : project_(project), job_(job), folder_(job.sources.front()) {
+    if (job.sources.size() > 1)
+      throw lab::UsageError("all exam submissions must be in a single folder");
+    if (!fs::is_directory(folder_)) throw lab::Failure("there is no folder " + folder_.string());
+
+    const auto key = lab::YamlValue::load(job.assignment.exam_key).entries();
+    for (const fs::path& entry : fs::directory_iterator(folder_)) {
+      if (key.contains(entry.filename()) || lab::is_tool_artifact(entry.filename())) continue;
+      throw lab::Failure(fmt::format("{} is not in the roster; rename or remove it",
+                                     printable_line(entry.string())));
+    }
+
+    const auto known = job.course.file.empty() ? std::nullopt : std::optional<KnownStudents>(job);
+    for (const auto& [student, bugs] : key) {
+      if (const std::string problem = known ? known->problem_with(student) : ""; !problem.empty())
+        bugs.fail(problem + "; correct the name here and in her folder");
+      add_repairs(student, bugs);
+    }
+    options_.is_verdict_only = true;
+  }
+
+  void read_folders() {
+    for (Repair& repair : repairs_) {
+      const fs::path folder = folder_ / repair.student / repair.bug;
+      if (!has_handed_in(repair.student)) {
+        repair.verdict.reason = "the student's folder is missing";
+      } else if (!is_real_folder(folder)) {
+        repair.verdict = {Verdict::Kind::fail, "not handed in"};
+      } else {
+        read(folder, repair);
+      }
+    }
+  }
+
+  void grade() {
+    std::map<std::string, std::vector<Repair*>> by_files;
+    for (Repair* const repair : ungraded_) {
+      ExamPart& part = part_named(repair->part);
+      if (!part.grader) part.grader = make_grader(project_, job_, part.stage);
+      by_files[part.results.name_of(repair->attempt, options_)].push_back(repair);
+    }
+
+    std::vector<Task> tasks;
+    for (const auto& [files, identical] : by_files) {
+      Task& task =
+          tasks.emplace_back(Task{.run = [this, repairs = identical] { return run(repairs); }});
+      for (const Repair* const repair : identical) task.students.insert(repair->student);
+    }
+    run_tasks(tasks, [&] {
+      save_marks(project_, job_, marks());
+      refresh_gradebook(project_, job_);
+    });
+  }
+
+  void report() const {
+    std::string table = "name,bug,part,result,reason\n";
+    plan::Names without_result;
+    for (const Repair& repair : repairs_) {
+      table +=
+          fmt::format("{},{},{},{},{}\n", lab::csv_cell(repair.student), lab::csv_cell(repair.bug),
+                      repair.part, repair.verdict.word(), lab::csv_cell(repair.verdict.reason));
+      if (repair.verdict.kind == Verdict::Kind::no_result && has_handed_in(repair.student))
+        without_result.insert(repair.student);
+    }
+    fs::create_directories(job_.out());
+    replace_file(job_.out() / "exam.csv", table);
+
+    save_marks(project_, job_, marks());
+    write_mark_pages(write_gradebook(project_, job_), job_);
+    fmt::print("{}\n", fs::proximate(job_.out() / "exam.csv").string());
+
+    if (without_result.empty()) return;
+    throw lab::NoResult(
+        fmt::format("{} no score yet; fix the problem and rerun this command",
+                    count_of(without_result.size(), "student has", "students have")));
+  }
+
+ private:
+  void add_repairs(const std::string& student, const lab::YamlValue& bugs) {
+    if (student.find('/') != student.npos) bugs.fail("a student's name cannot have a slash");
+    if (std::ssize(bugs.entries()) != plan::exam_points)
+      bugs.fail(fmt::format("each student needs {} bugs", plan::exam_points));
+
+    for (const auto& [bug, question] : bugs.entries()) {
+      const std::string part = question.at("part").text();
+      check_part_ids(project_.stage(part.substr(0, 1)), {part});
+      repairs_.push_back({student, bug, part});
+    }
+  }
+
+  bool has_handed_in(const std::string& student) const { return is_real_folder(folder_ / student); }
+
+  ExamPart& part_named(const std::string& id) {
+    if (!parts_.contains(id)) {
+      const lab::StageFolder whole = project_.stage(id.substr(0, 1));
+      const lab::StageFolder stage = with_only(whole, select_parts(whole, {id}));
+      const ResultsFolder results(job_.out() / "parts" / id, stage.number, job_.is_sealed,
+                                  grader_version(project_, stage));
+      parts_.emplace(id, ExamPart{whole, stage, results});
+    }
+    return parts_.at(id);
+  }
+
+  /// Settles the repair if it can't be graded or has a saved grade, and otherwise queues it.
+  void read(const fs::path& folder, Repair& repair) {
+    const ExamPart& part = part_named(repair.part);
+    repair.attempt = read_attempt(part.whole_stage, [&](const fs::path&) { return folder; });
+    if (!repair.attempt.problem.empty()) {
+      repair.verdict = {repair.attempt.is_readable ? Verdict::Kind::fail : Verdict::Kind::no_result,
+                        repair.attempt.problem};
+      return;
+    }
+
+    const std::optional<AttemptResults> saved = part.results.find(repair.attempt, options_);
+    if (saved && !job_.regrade) {
+      repair.verdict = verdict_of(*saved);
+    } else {
+      ungraded_.push_back(&repair);
+    }
+  }
+
+  /// Grades repairs that have identical files.
+  std::string run(const std::vector<Repair*>& repairs) {
+    const Repair& first = *repairs.front();
+    const ExamPart& part = parts_.at(first.part);
+    Verdict verdict;
+    const auto error = run_contained([&] {
+      const AttemptResults grade = part.grader(first.attempt, options_);
+      part.results.save(first.attempt, options_, grade);
+      verdict = verdict_of(grade);
+    });
+    if (error && !lab::DelayedInterrupt::is_pending()) verdict.reason = *error;
+
+    const std::lock_guard lock(mutex_);
+    for (Repair* const repair : repairs) repair->verdict = verdict;
+    return describe(first);
+  }
+
+  static std::string describe(const Repair& repair) {
+    const std::string what = fmt::format("{} in {}", repair.bug, repair.part);
+    if (repair.verdict.kind == Verdict::Kind::pass) return what + " is fixed";
+    const char* const state =
+        repair.verdict.kind == Verdict::Kind::fail ? "is not fixed" : "has no result";
+    return fmt::format("{} {} ({})", what, state, repair.verdict.reason);
+  }
+
+  Marks marks() const {
+    const std::lock_guard lock(mutex_);
+    Marks marks;
+    for (const Repair& repair : repairs_) {
+      if (!has_handed_in(repair.student)) continue;
+
+      Mark& mark = marks[repair.student];
+      mark.time = collected_;
+      mark.comment += (mark.comment.empty() ? "" : ", ") + describe(repair);
+      if (repair.verdict.kind == Verdict::Kind::pass) ++mark.points;
+      if (repair.verdict.kind == Verdict::Kind::no_result) mark.problem = describe(repair);
+    }
+    return marks;
+  }
+
+  const lab::Project& project_;
+  const Job& job_;
+  const fs::path folder_;
+  const plan::Timestamp collected_ = job_.clock();
+  GradingOptions options_ = job_.grading;
+  std::map<std::string, ExamPart> parts_;  // by id
+  std::vector<Repair> repairs_;
+  std::vector<Repair*> ungraded_;
+  mutable std::mutex mutex_;  // guards the verdicts while tasks run
+};
+
+}  // namespace
+
+void grade_exam(const lab::Project& project, const Job& job) {
+  const lab::DelayedInterrupt interrupt("run the same command again to resume");
+  ExamRun run(project, job);
+  if (job.course.file.empty()) claim_for_exam(job);
+
+  run.read_folders();
+  if (!interrupt.is_pending()) run.grade();
+  if (!interrupt.is_pending()) run.report();
+}
+
+}  // namespace octet::classroom

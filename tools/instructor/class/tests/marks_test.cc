@@ -1,0 +1,149 @@
+#include <gtest/gtest.h>
+
+#include <atomic>
+
+#include "tools/instructor/class/marks/by_hand.h"
+#include "tools/instructor/class/marks/exam_run.h"
+#include "tools/instructor/class/tests/term.h"
+
+namespace octet::classroom {
+namespace {
+
+/// A term in which Ann, Bob and Cem have full marks in the only lab.
+class MarkedTerm : public testing::Test, public Term {
+ protected:
+  MarkedTerm() {
+    write_with_folders(path("course.yaml"), R"(start: 2027-02-01
+late: {max_days: 3, free_days: 1, penalty: 10}
+teams: [[ann, bob]]
+assignments:
+  - {name: echo, parts: [1a], due: 2027-02-07, weight: 1}
+  - {name: midterm, exam: key.yaml, due: 2027-02-10, weight: 1, extensions: {cem: 2027-02-25}}
+  - {name: report, points: 12, due: 2027-02-14, weight: 1})");
+    for (const char* student : {"ann", "cem"}) {
+      solve(student, "1a", 40);
+      commit(student, noon(6));
+    }
+    grade(job(course(), "echo", {"ann", "cem"}, noon(20)));
+  }
+
+  plan::Course course() const { return plan::read_course(path("course.yaml"), project().stages()); }
+
+  Job job_with(const char* name, const char* file) const {
+    Job marking = job(course(), name, {}, noon(20));
+    marking.sources = {path(file)};
+    return marking;
+  }
+
+  /// Enters the report's scores, and returns the error message if there is one.
+  std::string enter(const std::string& table) const {
+    write_with_folders(path("scores.csv"), table);
+    return error_of<lab::Failure>(
+        [&] { grade_by_hand(project(), job_with("report", "scores.csv")); });
+  }
+
+  /// Adds a student to the exam's key, and hands in her three folders.
+  void take_exam(const std::string& student, const std::vector<std::string>& repairs) {
+    key_ += student + ": {bug-1: {part: 1a}, bug-2: {part: 1a}, bug-3: {part: 1a}}\n";
+    write_with_folders(path("key.yaml"), key_);
+    for (std::size_t i = 0; i < repairs.size(); ++i)
+      write_with_folders(path("exam") / student / fmt::format("bug-{}/1a/1a.cc", i + 1),
+                         repairs[i]);
+  }
+
+  /// Grades the exam, in which "fixed" passes and "fault" breaks the machine. Returns the number of
+  /// runs.
+  int grade_midterm(bool has_faults = false) const {
+    std::atomic<int> runs = 0;
+    Job midterm = job_with("midterm", "exam");
+    midterm.grader = [&](const Attempt& attempt, const GradingOptions&) {
+      ++runs;
+      const std::string& repair = attempt.files.at("1a/1a.cc");
+      if (repair == "fault" && has_faults) throw lab::NoResult("the disk is full");
+      AttemptResults grade = scoring(40);
+      grade.tests.front().passed = repair == "fixed";
+      return grade;
+    };
+    grade_exam(project(), midterm);
+    return runs;
+  }
+
+ private:
+  std::string key_;
+};
+
+TEST_F(MarkedTerm, ScoresByHandFollowTheRulesOfLabs) {
+  ASSERT_EQ(enter("\xef\xbb\xbfStudent,Points,Late days,Comment\r\nANN,10,3,\"Clear, but "
+                  "\"\"why\"\"?\"\r\ncem,,,\r\n"),
+            "");
+
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nann,40,8,83.33,0,final\nbob,40,8,83.33,0,final\ncem,40,,,1,report is pending\n");
+  EXPECT_HAS(read("reasons.csv"), "3 days late (1 free): 20% penalty; team of ann and bob");
+  EXPECT_HAS(read("report/students/bob.html"), "Clear, but");
+  EXPECT_HAS(read("canvas.csv"), "Points Possible,,,,,40,12\n");
+}
+
+TEST_F(MarkedTerm, ALaterFileReplacesOnlyItsOwnScores) {
+  enter("student,points\nann,10\ncem,7\n");
+  enter("student,points\ncem,9\nann,\n");
+  EXPECT_HAS(read("gradebook.csv"), "\nbob,40,10,91.67,1,final\ncem,40,9,87.5,1,final\n");
+}
+
+TEST_F(MarkedTerm, AWrongLineChangesNothing) {
+  enter("student,points\nann,10\n");
+  const std::string before = read("reasons.csv") + read("_records/marks/report.json");
+
+  const std::pair<std::string, std::string> cases[] = {
+      {"cen,5", "scores.csv:3: gradebook.csv has no student named \"cen\""},
+      {"cem,12.5", "from 0 to 12"},
+      {"cem,-1", "from 0 to 12"},
+      {"cem,nan", "from 0 to 12"},
+      {"cem,5 or 6", "from 0 to 12"},
+      {"cem,5,0.5", "late_days must be a whole number"},
+      {"cem,5,0,x", "more cells than columns"},
+      {"cem,\"5", "never closed"},
+      {"Ann,3", "Ann already has a score"}};
+  for (const auto& [line, message] : cases) {
+    EXPECT_HAS(enter("student,points,late_days\nann,2\n" + line), message);
+    EXPECT_EQ(read("reasons.csv") + read("_records/marks/report.json"), before) << line;
+  }
+  EXPECT_HAS(enter("student;points\nann;2\n"), "the first line must name the columns");
+}
+
+TEST_F(MarkedTerm, EachFixedBugEarnsAPointForItsStudentAlone) {
+  take_exam("ann", {"fixed", "broken", "fixed"});
+  take_exam("bob", {"fixed"});
+  take_exam("cem", {});
+
+  EXPECT_EQ(grade_midterm(), 2);  // identical folders are graded once
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nann,40,2,83.33,1,final\nbob,40,1,66.67,1,final\ncem,40,,,1,midterm is pending\n");
+  EXPECT_HAS(read("midterm/students/ann.html"), "bug-2 in 1a is not fixed (A.One fails)");
+  EXPECT_HAS(read("midterm/exam.csv"), "\nbob,bug-2,1a,fail,not handed in\n");
+}
+
+TEST_F(MarkedTerm, AnUntouchedExamIsPendingUntilTheMakeupDate) {
+  take_exam("cem", {"broken", "broken", "broken"});
+  grade_midterm();
+  EXPECT_HAS(read("reasons.csv"), "extension until 2027-02-25");
+  EXPECT_HAS(read("gradebook.csv"), "\ncem,40,,,1,midterm is pending\n");
+}
+
+TEST_F(MarkedTerm, AnExamResumesAfterAMachineFault) {
+  take_exam("ann", {"fixed", "fault", "broken"});
+  EXPECT_THROW(grade_midterm(/*has_faults=*/true), lab::NoResult);
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,,,1,midterm is pending\n");
+
+  EXPECT_EQ(grade_midterm(), 1);
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\n");
+}
+
+TEST_F(MarkedTerm, AnUnknownNameInAnExamChangesNothing) {
+  take_exam("anne", {"fixed"});
+  EXPECT_HAS(error_of<lab::Failure>([&] { grade_midterm(); }), "no student named \"anne\"");
+  EXPECT_FALSE(fs::exists(path("results/midterm")));
+}
+
+}  // namespace
+}  // namespace octet::classroom

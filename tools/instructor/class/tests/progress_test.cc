@@ -1,0 +1,135 @@
+#include <gtest/gtest.h>
+
+#include <atomic>
+#include <mutex>
+#include <thread>
+
+#include "runtime/random.h"
+#include "tools/instructor/class/grading/tasks.h"
+#include "tools/instructor/class/tests/term.h"
+
+namespace octet::classroom {
+namespace {
+
+/// Waits for something that must happen soon. The limit only keeps a failing test from hanging.
+bool eventually(const std::function<bool()>& has_happened) {
+  const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+  while (!has_happened() && std::chrono::steady_clock::now() < limit)
+    std::this_thread::sleep_for(std::chrono::milliseconds(2));
+  return has_happened();
+}
+
+/// A term in which we see each run of the grader on part 1a, which is due on February 7.
+class Progress : public testing::Test, public Term {
+ protected:
+  void push(const std::string& student, int day, const char* part, int points) {
+    solve(student, part, points);
+    commit(student, noon(day));
+    students_.insert(student);
+  }
+
+  /// Returns the scores of the runs, in the order in which they have finished.
+  std::vector<int> run(const std::function<void(int points)>& while_grading = [](int) {}) {
+    write_with_folders(path("course.yaml"),
+                       "start: 2027-02-01\nlate: {max_days: 5, free_days: 0, penalty: "
+                       "10}\nassignments: [{name: echo, parts: [1a], weight: 1, due: 2027-02-07}]");
+    Job echo = job(plan::read_course(path("course.yaml"), project().stages()), "echo", students_,
+                   noon(20));
+    echo.delegate = nullptr;
+
+    std::mutex mutex;
+    std::vector<int> runs;
+    echo.grader = [&](const Attempt& attempt, const GradingOptions&) {
+      const AttemptResults grade = fake_grade(attempt, "1a");
+      const int points = static_cast<int>(grade.score().value());
+      while_grading(points);
+      const std::lock_guard lock(mutex);
+      if (points > 0) runs.push_back(points);  // the starter scores 0
+      return grade;
+    };
+    grade_class(project(), echo);
+    return runs;
+  }
+
+ private:
+  plan::Team students_;
+};
+
+TEST_F(Progress, GradesAppearWhileOneSubmissionIsBlocked) {
+  if (std::thread::hardware_concurrency() < 2) GTEST_SKIP() << "this machine has a single core";
+  constexpr int blocked_version = 1;
+  push("eve", 6, "1a", blocked_version);
+  push("eve", 8, "1a", 2);
+  push("fay", 6, "1a", 30);
+  push("gus", 6, "1a", 40);
+
+  const auto has_the_others = [&] {
+    return try_read_file(path("results/gradebook.csv"))
+        .value_or("")
+        .ends_with("\neve,,,0,echo is pending\nfay,30,75,0,final\ngus,40,100,0,final\n");
+  };
+  const std::vector<int> runs = run([&](int points) {
+    if (points == blocked_version) EXPECT_TRUE(eventually(has_the_others));
+  });
+  EXPECT_EQ(runs, (std::vector{30, 40, blocked_version, 2}));
+}
+
+TEST_F(Progress, NothingIsGradedAfterFullMarks) {
+  push("ann", 6, "1a", 30);
+  push("ann", 8, "1a", 40);
+  push("ann", 9, "1a", 39);
+
+  EXPECT_EQ(run(), (std::vector{30, 40}));
+  EXPECT_HAS(read("gradebook.csv"), "\nann,36,90,0,final\n");
+  EXPECT_EQ(run(), std::vector<int>());
+}
+
+TEST_F(Progress, WorkOnTheNextAssignmentIsNotGraded) {
+  push("ann", 6, "1a", 30);
+  push("ann", 8, "1b", 10);
+  push("ann", 9, "1b", 20);
+  push("ann", 10, "1a", 35);
+  EXPECT_EQ(run(), (std::vector{30, 35}));
+}
+
+TEST_F(Progress, AnotherPartsFolderCountsIfTheSolutionIncludesIt) {
+  write_with_folders(path("ann/stage1-x/starter/1a/own.h"), "#include \"1b/1b.cc\"");
+  push("ann", 6, "1a", 30);
+  push("ann", 8, "1b", 10);
+  EXPECT_EQ(run(), (std::vector{30, 30}));
+}
+
+/// One student's first task blocks until every other student is done, wherever it is in the queue.
+TEST(Tasks, InRandomQueuesAStudentDelaysOnlyHerself) {
+  if (std::thread::hardware_concurrency() < 2) GTEST_SKIP() << "this machine has a single core";
+  for (std::uint64_t seed = 1; seed <= 100 && !HasFailure(); ++seed) {
+    Random random(seed, "tasks");
+    std::atomic<int> others_left = 0;
+    std::array<std::atomic<int>, 4> finished = {}, queued = {};
+
+    std::vector<Task> tasks;
+    for (int i = 0; i < 12; ++i) {
+      const std::size_t student = random.below(finished.size());
+      const bool is_blocked = student == 0;
+      if (!is_blocked) ++others_left;
+
+      const auto work = [&, student, is_blocked, turn = queued[student]++] {
+        EXPECT_EQ(finished[student], turn) << "seed " << seed;
+        if (is_blocked)
+          EXPECT_TRUE(eventually([&] { return others_left == 0; })) << "seed " << seed;
+        if (!is_blocked) --others_left;
+        ++finished[student];
+        return "done";
+      };
+      tasks.push_back({.students = {std::to_string(student)}, .run = work});
+    }
+
+    testing::internal::CaptureStdout();
+    run_tasks(tasks);
+    const std::string printed = testing::internal::GetCapturedStdout();
+    EXPECT_HAS(printed, "[12/12]");
+  }
+}
+
+}  // namespace
+}  // namespace octet::classroom

@@ -1,0 +1,124 @@
+#include "tools/instructor/release/next_release.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "runtime/contains.h"
+#include "tools/shared/system/errors.h"
+
+namespace octet::release {
+namespace {
+
+using Words = std::vector<std::string>;
+
+Words with_words(Words words, const Words& more) {
+  for (const std::string& word : more) {
+    if (!contains(words, word)) words.push_back(word);
+  }
+  return words;
+}
+
+Words without_words(Words words, const Words& unwanted) {
+  std::erase_if(words, [&](const std::string& word) { return contains(unwanted, word); });
+  return words;
+}
+
+/// Returns the request's stages, parts and hidden tests, with the rest inherited from `last`.
+Contents with_settings(const Stages& all, const Contents& last, const Request& request) {
+  Contents next = last;
+  if (request.through != 0) next.through = request.through;
+  if (next.through == 0)
+    throw lab::UsageError("specify the last stage to release, such as --through 1");
+  if (next.through < last.through) throw lab::UsageError("students already have " + describe(last));
+
+  if (request.course) {
+    next.left_out = all_but(all, request.course->parts());
+    follow_course(*request.course, next);
+  } else {
+    next.left_out = with_words(last.left_out, request.leave_out);
+    next.hidden_tests = with_words(last.hidden_tests, request.hide);
+  }
+  return next;
+}
+
+void request_solutions(const Stages& all, const Words& words, Contents& contents) {
+  plan::select_tasks(all, words, /*challenges=*/true);  // rejects unknown words
+  for (const std::string& word : words) {
+    const bool is_numbered = word.find_first_of("123456789") == 0;
+    if (!is_numbered)
+      throw lab::UsageError("--solutions expects a stage or a part, such as 3 or 4d");
+
+    const int stage = std::stoi(word);
+    if (stage > contents.through) {
+      throw lab::UsageError(
+          fmt::format("cannot release the solution to stage {} before the stage itself", stage));
+    }
+
+    if (word == std::to_string(stage)) {
+      contents.solutions = std::max(contents.solutions, stage);
+    } else {
+      contents.solved_parts.push_back(word);
+    }
+  }
+}
+
+/// A solution that students already have can gain a dependency, such as a new part that extends it.
+/// Updating that solution would then reveal another one, which therefore has to be named.
+void check_all_named(const Stages& all, const Contents& last, const Contents& named,
+                     const Contents& next) {
+  const Words allowed = with_words(last.solved_parts, itemized(all, named).solved_parts);
+  const Words unnamed = without_words(next.solved_parts, allowed);
+  if (unnamed.empty()) return;
+
+  throw lab::UsageError(
+      fmt::format("a solution that students already have now includes that of {0}; to release it, "
+                  "add --solutions {0}",
+                  fmt::join(unnamed, ",")));
+}
+
+void check_deadlines(const Request& request, const Contents& last, const Contents& next,
+                     plan::Timestamp now) {
+  if (!request.course || request.is_early) return;
+
+  const Words added = without_words(next.solved_parts, last.solved_parts);
+  if (const std::string open = why_open(*request.course, added, now); !open.empty()) {
+    throw lab::UsageError(
+        fmt::format("students could still hand in our solution: {}; until then, leave out "
+                    "--solutions or name only other parts",
+                    open));
+  }
+}
+
+}  // namespace
+
+Contents next_release(const Stages& all, const Contents& last, const Request& request,
+                      plan::Timestamp now) {
+  Contents named = with_settings(all, last, request);
+  named.solved_parts.clear();
+  request_solutions(all, request.solutions, named);
+
+  Contents next = named;
+  next.solved_parts = with_words(named.solved_parts, last.solved_parts);
+  next = itemized(all, next);
+
+  if (const Words lost = without_words(last.parts, next.parts); !lost.empty()) {
+    throw lab::UsageError(fmt::format(
+        "students already have {}, and an update cannot take parts away", fmt::join(lost, ", ")));
+  }
+  check_all_named(all, last, named, next);
+  check_deadlines(request, last, next, now);
+  return next;
+}
+
+std::string why_open(const plan::Course& course, const Words& parts, plan::Timestamp now) {
+  const auto is_meant = [&](const lab::Part& part) { return contains(parts, part.id); };
+  for (const plan::Assignment& assignment : course.assignments) {
+    if (std::ranges::none_of(assignment.stage.parts, is_meant)) continue;
+    if (std::string open = assignment.why_open(now); !open.empty()) return open;
+  }
+  return {};
+}
+
+}  // namespace octet::release

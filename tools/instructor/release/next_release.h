@@ -1,0 +1,33 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/instructor/release/syllabus.h"
+
+/// Decides what a release contains. It gives students a solution only if they already have it, or
+/// if this very command names it or a solution that includes it.
+namespace octet::release {
+
+/// What the instructor has asked for.
+struct Request {
+  int through = 0;                          // 0 keeps the stages of the last release
+  std::vector<std::string> solutions = {};  // stages and parts
+  std::vector<std::string> hide = {};       // only without a course file
+  std::vector<std::string> leave_out = {};  // likewise
+  std::optional<plan::Course> course = {};
+  bool is_early = false;  // release solutions even to assignments that are still open
+};
+
+/// Returns the itemized() contents of the release that follows `last`, which is either itemized or
+/// empty. Throws UsageError if that release would take a part away, reveal a solution that wasn't
+/// named, or reveal one that students could still hand in at `now`.
+Contents next_release(const Stages& all, const Contents& last, const Request& request,
+                      plan::Timestamp now);
+
+/// Explains why students can still hand in one of `parts` at `now`, or returns "" if they can't.
+std::string why_open(const plan::Course& course, const std::vector<std::string>& parts,
+                     plan::Timestamp now);
+
+}  // namespace octet::release
