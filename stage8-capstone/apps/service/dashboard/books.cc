@@ -61,7 +61,12 @@ std::optional<std::string> Books::timeline() const {
 
 asio::awaitable<void> Books::run_job() {
   const std::string input = co_await gather_input();
-  const std::filesystem::path folder = folder_.emplace().path();
+
+  // The supervisor clears its folder of logs, whereas a killed dashboard would litter /tmp.
+  const FleetConfig& config = fleet_.config();
+  const auto parent =
+      config.starts_servers ? config.logs() : std::filesystem::temp_directory_path();
+  const std::filesystem::path folder = folder_.emplace(parent).path();
   if (!(std::ofstream(folder / "input") << input << std::flush)) {
     throw std::runtime_error("cannot write " + (folder / "input").string());
   }
@@ -69,8 +74,8 @@ asio::awaitable<void> Books::run_job() {
   has_ended_ = false;
   error_.clear();
   process_.start(job_name,
-                 {fleet_.config().pieces.books, "--input", folder / "input", "--output",
-                  folder / "output", "--task-time", task_time_ms},
+                 {config.pieces.books, "--input", folder / "input", "--output", folder / "output",
+                  "--task-time", task_time_ms},
                  {.io = io_,
                   .on_line = std::bind_front(&Books::on_line, this),
                   .on_end = [this](const ExitStatus&) { has_ended_ = true; }});

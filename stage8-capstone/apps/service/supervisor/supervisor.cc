@@ -29,7 +29,6 @@ constexpr std::size_t max_failure_size = 500;
 asio::awaitable<int> Supervisor::supervise(Command dashboard) {
   for (;;) {
     const ExitStatus status = co_await run_dashboard(dashboard);
-    if (status == ExitStatus()) co_return 0;  // it has received the user's Ctrl-C
     if (!has_dashboard_started_) co_return std::max(status.exit_code, 1);
 
     fmt::print(stderr, "the dashboard has ended with {}; restarting it in {} s\n",
@@ -40,8 +39,9 @@ asio::awaitable<int> Supervisor::supervise(Command dashboard) {
 
 asio::awaitable<ExitStatus> Supervisor::run_dashboard(const Command& command) {
   PacketSockets sockets = make_packet_sockets();
-  const Launch launch{.command = command,
-                      .prepare = [&] { dup2(sockets.child.number(), supervisor_socket); }};
+  const Launch launch{.command = command, .own_group = true, .prepare = [&] {
+                        dup2(sockets.child.number(), supervisor_socket);
+                      }};
   ChildProcess dashboard(launch);
   sockets.child.close();
 
