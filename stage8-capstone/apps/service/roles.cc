@@ -102,6 +102,7 @@ class FrontendGossip {
 
   void add_status(nlohmann::json& status) const {
     status["isPartitioned"] = socket_.is_partitioned();
+    status["members"] = membership_.statuses();
     status["problems"]["5"] = membership_.problem();
     status["problems"]["7"] = audience_.problem();
     if (const std::optional<SectionAudience> total = audience_.total()) {

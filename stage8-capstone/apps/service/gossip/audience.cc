@@ -25,12 +25,13 @@ Audience::Audience(asio::io_context& io, GossipSocket& socket, const std::string
       peers_(std::move(peers)),
       replica_(io, program, "the audience (7a, 7b)",
                {.on_start = [this] { replica_.send(encode(box_office::sections)); },
-                .on_packet = std::bind_front(&Audience::on_report, this),
+                .on_packet = std::bind_front(&Audience::on_packet, this),
                 .on_end = [this] { sections_.clear(); }}) {
   if (program.empty()) return;
 
   socket.subscribe(Topic::audience, [this](const Datagram& datagram) {
-    replica_.send(encode(ToAudience(MergeAudience{datagram.payload})));
+    CrdtState state;
+    if (codec::try_decode(datagram.payload, state)) replica_.send(encode(ToAudience(state)));
   });
   asio::co_spawn(io, request_reports(), tcp::rethrow);
 }
@@ -58,7 +59,8 @@ std::optional<SectionAudience> Audience::total() const {
 }
 
 std::string Audience::problem() const {
-  if (is_too_large_) return "the state of the audience (7a, 7b) is too large to gossip (7b.7)";
+  if (is_too_large_)
+    return "a CRDT (7a, 7b) has outgrown a datagram, so the frontends no longer agree";
   return replica_.problem();
 }
 
@@ -69,14 +71,19 @@ asio::awaitable<void> Audience::request_reports() {
   }
 }
 
-void Audience::on_report(const std::string& packet) {
-  AudienceReport report;
-  if (!codec::try_decode(packet, report)) return;
-  sections_ = std::move(report.sections);
+void Audience::on_packet(const std::string& packet) {
+  FromAudience message;
+  if (!codec::try_decode(packet, message)) return;
+  if (auto* const report = std::get_if<AudienceReport>(&message)) {
+    sections_ = std::move(report->sections);
+    return;
+  }
 
+  const Datagram datagram{.topic = Topic::audience,
+                          .payload = encode(std::get<CrdtState>(message))};
   for (const Contact& peer : peers_()) {
     if (peer.gossip == socket_.own().gossip) continue;
-    is_too_large_ = !socket_.send(peer, {.topic = Topic::audience, .payload = report.state});
+    if (!socket_.send(peer, datagram)) is_too_large_ = true;
   }
 }
 

@@ -34,12 +34,12 @@ class Audience {
 
  private:
   asio::awaitable<void> request_reports();
-  void on_report(const std::string& packet);
+  void on_packet(const std::string& packet);
 
   GossipSocket& socket_;
   Peers peers_;
   std::vector<SectionAudience> sections_;  // empty while the replica is down
-  bool is_too_large_ = false;              // the latest state didn't fit into a datagram
+  bool is_too_large_ = false;              // a state didn't fit into a datagram
   Sidecar replica_;
 };
 

@@ -33,20 +33,22 @@ struct MemberList {
 using FromMember = std::variant<SwimMessage, MemberList>;
 
 // A frontend sends its replica of the audience (pieces/audience.cc) the number of sections, and
-// then ToAudience. The replica responds to each ReportAudience with an AudienceReport.
+// then ToAudience. The replica responds to each ReportAudience with several FromAudience.
 
 struct SectionViewed {
   std::string visitor;
   std::uint32_t section = 0;
 };
 
-struct MergeAudience {
-  std::string state;  // from another frontend's AudienceReport
+/// The serialized state of one of the replica's CRDTs, each of which travels in its own datagram.
+struct CrdtState {
+  std::uint32_t index = 0;
+  std::string bytes;
 };
 
 struct ReportAudience {};
 
-using ToAudience = std::variant<SectionViewed, MergeAudience, ReportAudience>;
+using ToAudience = std::variant<SectionViewed, CrdtState, ReportAudience>;
 
 struct SectionAudience {
   std::uint64_t views = 0;
@@ -55,7 +57,8 @@ struct SectionAudience {
 
 struct AudienceReport {
   std::vector<SectionAudience> sections;
-  std::string state;  // the serialized CRDTs
 };
+
+using FromAudience = std::variant<AudienceReport, CrdtState>;
 
 }  // namespace octet::service::app

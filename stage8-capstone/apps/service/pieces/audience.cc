@@ -2,6 +2,7 @@
 // section, and your AddWinsMap (part 7b) holds the visitors who are watching it.
 #include <map>
 #include <random>
+#include <utility>
 
 #include "stage7-crdt-bft/api/solution.h"
 #include "stage8-capstone/apps/service/gossip/messages.h"
@@ -21,12 +22,6 @@ constexpr auto orphan_time = 30s;
 /// Keeps the state small enough for a datagram. Any further visitors count only as views.
 constexpr std::size_t max_watchers = 512;
 
-/// The serialized CRDTs, which frontends exchange.
-struct States {
-  std::vector<Bytes> views;  // by section
-  Bytes watchers;
-};
-
 class AudienceReplica {
  public:
   /// A restarted replica has forgotten its own updates, so it must not reuse its ID (7a.6).
@@ -34,10 +29,13 @@ class AudienceReplica {
     const crdt::ReplicaId id = std::mt19937_64(std::random_device()())();
     for (std::uint32_t i = 0; i < sections; ++i) views_.push_back(crdt::make_g_counter(id));
     watchers_ = crdt::make_map(id);
+
+    for (const auto& counter : views_) crdts_.push_back(counter.get());
+    crdts_.push_back(watchers_.get());
   }
 
   void on(const SectionViewed& view) {
-    views_.at(view.section)->increment(1);
+    ++new_views_[view.section];
 
     // The visitor can look at only one section at a time.
     const bool is_known = expiry_.contains(view.visitor);
@@ -46,35 +44,44 @@ class AudienceReplica {
     expiry_[view.visitor] = now() + watch_time;
   }
 
-  void on(const MergeAudience& merge) {
-    States states;
-    if (!codec::try_decode(merge.state, states) || states.views.size() != views_.size()) return;
-
-    for (std::size_t i = 0; i < views_.size(); ++i) views_[i]->merge(states.views[i]);
-    watchers_->merge(states.watchers);
-  }
+  void on(const CrdtState& state) { crdts_.at(state.index)->merge(state.bytes); }
 
   void on(const ReportAudience&) {
+    // Part 7a allows a counter that grows with every increment, so we increment in batches.
+    for (const auto& [section, count] : std::exchange(new_views_, {})) {
+      views_.at(section)->increment(count);
+    }
     remove_expired_watchers();
 
+    send_report();
+    send_states();
+  }
+
+ private:
+  static Instant now() { return std::chrono::steady_clock::now(); }
+
+  void send_report() const {
     std::map<std::string, std::uint64_t> watchers;  // by section
     for (const auto& [visitor, sections] : watchers_->contents()) {
       for (const std::string& section : sections) ++watchers[section];
     }
 
     AudienceReport report;
-    States states{.views = {}, .watchers = watchers_->state()};
     for (std::size_t i = 0; i < views_.size(); ++i) {
       report.sections.push_back(
           {.views = views_[i]->value(), .watchers = watchers[std::to_string(i)]});
-      states.views.push_back(views_[i]->state());
     }
-    report.state = encode(states);
-    send_to_host(report);
+    send_to_host(FromAudience(report));
   }
 
- private:
-  static Instant now() { return std::chrono::steady_clock::now(); }
+  /// A full queue drops the last states of a burst, so each round begins with a different one.
+  void send_states() {
+    ++round_;
+    for (std::size_t i = 0; i < crdts_.size(); ++i) {
+      const auto index = static_cast<std::uint32_t>((round_ + i) % crdts_.size());
+      send_to_host(FromAudience(CrdtState{.index = index, .bytes = crdts_[index]->state()}));
+    }
+  }
 
   void remove_expired_watchers() {
     std::map<std::string, Instant> remaining;
@@ -91,7 +98,11 @@ class AudienceReplica {
 
   std::vector<std::unique_ptr<crdt::AnyGCounter>> views_;  // by section
   std::unique_ptr<crdt::AnyMap> watchers_;                 // from a visitor to her section
-  std::map<std::string, Instant> expiry_;                  // when we will remove each visitor
+  std::vector<crdt::AnyReplica*> crdts_;                   // all of the above
+  std::size_t round_ = 0;
+
+  std::map<std::uint32_t, std::uint64_t> new_views_;  // by section, since the latest report
+  std::map<std::string, Instant> expiry_;             // when we will remove each visitor
 };
 
 }  // namespace

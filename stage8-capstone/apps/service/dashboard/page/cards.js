@@ -62,7 +62,8 @@ function conditionOf(server, servers) {
 function gossipOf({name, tier, status: {audience}}, servers) {
   if (tier !== 'frontends') return '';
 
-  const opinions = new Set(servers.map(({status}) => status.members?.[name]).filter(Boolean));
+  const balancers = servers.filter(({balances}) => balances);
+  const opinions = new Set(balancers.map(({status}) => status.members?.[name]).filter(Boolean));
   const facts = opinions.size ? ['SWIM: ' + [...opinions].sort().join(' or ')] : [];
   if (audience) facts.push(`${audience.views.toLocaleString('en-US')} views`, `${audience.watchers} watching`);
   return facts.join(' · ');
