@@ -37,7 +37,7 @@ bool has_crashed(const TestResult& result) {
 }  // namespace
 
 bool TestResult::triggers_cap() const {
-  if (passed() || registered.part->safety.empty()) return false;
+  if (passed() || outcome.no_result || registered.part->safety.empty()) return false;
   if (has_crashed(*this)) return true;
   if (outcome.failure_kind == FailureKind::missed_limit) return false;
 

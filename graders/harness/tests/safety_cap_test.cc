@@ -73,6 +73,10 @@ TEST(SafetyCap, AMissedLimitNeverCaps) {
   EXPECT_EQ(failing_with(safety_test, late).core().score, 9);
 }
 
+TEST(SafetyCap, AMachineFaultIsNoViolation) {
+  EXPECT_FALSE(failing_with(safety_test, no_result("the disk is full")).tests[0].triggers_cap());
+}
+
 TEST(SafetyCap, ACrashCapsInAnyTest) {
   for (const Outcome& crash : {Outcome{.failure_kind = FailureKind::crash},
                                Outcome{.violation = {.property = handler_property}},
