@@ -10,6 +10,7 @@
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/instructor/class/grading/results_folder.h"
+#include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/tree_files.h"
@@ -91,7 +92,7 @@ Code without_unrelated_parts(const Code& all, const lab::StageFolder& stage,
     for (const auto& [file, text] : code) {
       if (*file.begin() != "graders" && !file.string().starts_with("stage")) continue;
       for (const auto& [folder, files] : unrelated) {
-        if (text.find(folder + "/") != text.npos) related.push_back(folder);
+        if (mentions_folder(text, folder)) related.push_back(folder);
       }
     }
   };

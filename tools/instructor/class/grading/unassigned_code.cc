@@ -37,7 +37,7 @@ std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
 }
 
 /// Returns the files that can affect the assignment's score. We drop the folders of other parts,
-/// unless its programs link them or a remaining file mentions them, as an #include would.
+/// unless its programs link them or a remaining file mentions them.
 lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::StageFolder& stage) {
   std::set<std::string> unused;
   for (const lab::Part& part : stage.left_out) unused.insert(part.folder);
@@ -53,7 +53,7 @@ lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::St
       if (is_unused || !relevant.insert(file).second) continue;
 
       const auto is_mentioned = [&](const std::string& folder) {
-        return file.second.find(folder + "/") != std::string::npos;
+        return mentions_folder(file.second, folder);
       };
       has_grown |= std::erase_if(unused, is_mentioned) > 0;
     }
@@ -112,6 +112,13 @@ lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::stri
   std::erase_if(files, [&](const auto& file) { return file.first.starts_with(folder + "/"); });
   files.merge(lab::with_starter_files({}, stage));
   return files;
+}
+
+bool mentions_folder(const std::string& code, const std::string& folder) {
+  // The name has to be a whole component, or "stage2-clocks-rpc/" would count as a mention of rpc.
+  return std::ranges::any_of(std::string_view("\"</"), [&](char before) {
+    return code.find(before + folder + "/") != std::string::npos;
+  });
 }
 
 void ignore_unassigned_changes(std::vector<Attempt>& attempts, const lab::StageFolder& stage) {

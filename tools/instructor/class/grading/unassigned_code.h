@@ -29,6 +29,9 @@ bool has_unclear_origin(const std::string& error, const lab::SolutionFiles& file
 lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
                                        const lab::StageFolder& stage);
 
+/// True if `code` contains a path through a folder of this name, as an #include would.
+bool mentions_folder(const std::string& code, const std::string& folder);
+
 /// Gives each attempt the files of the previous one if they differ only in code that the assignment
 /// neither links nor includes, such as a start on the next assignment. Both then share one grade.
 void ignore_unassigned_changes(std::vector<Attempt>& attempts, const lab::StageFolder& stage);

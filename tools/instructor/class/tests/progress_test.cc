@@ -85,6 +85,7 @@ TEST_F(Progress, NothingIsGradedAfterFullMarks) {
 }
 
 TEST_F(Progress, WorkOnTheNextAssignmentIsNotGraded) {
+  write_with_folders(path("ann/stage1-x/starter/1a/own.h"), "#include \"stage1-and-1b/api.h\"");
   push("ann", 6, "1a", 30);
   push("ann", 8, "1b", 10);
   push("ann", 9, "1b", 20);
