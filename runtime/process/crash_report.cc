@@ -69,7 +69,10 @@ std::string_view innermost_frame_of_solution() {
 
     const std::size_t stage = line.rfind("/stage");
     if (stage == line.npos) continue;
-    const std::string_view place = line.substr(stage + 1, line.find(' ', stage) - stage - 1);
+
+    // The line number is "?" if the optimizer has merged several, and a remark can follow it.
+    const std::size_t end = std::min(line.find(' ', stage), line.find(":?", stage));
+    const std::string_view place = line.substr(0, end).substr(stage + 1);
     if (place.find("/starter/") != place.npos || place.find("/reference/") != place.npos) {
       return place;
     }

@@ -20,7 +20,7 @@ void run_reporting(void (*solution)()) noexcept {
 
 TEST(CrashReport, NamesTheFileOfASegmentationFault) {
   EXPECT_EXIT(run_reporting(crash_in_solution), testing::KilledBySignal(SIGSEGV),
-              "crashed with a segmentation fault at stage0-test/starter/part/node.cc:");
+              "crashed with a segmentation fault at stage0-test/starter/part/node.cc");
 }
 
 TEST(CrashReport, QuotesAnUncaughtException) {
@@ -29,7 +29,7 @@ TEST(CrashReport, QuotesAnUncaughtException) {
 
 TEST(CrashReport, EndsAnInfiniteLoop) {
   EXPECT_DEATH(run_reporting(loop_in_solution),
-               "is stuck in a loop at stage0-test/starter/part/node.cc:");
+               "is stuck in a loop at stage0-test/starter/part/node.cc");
 }
 
 // The debug information attributes these functions to a student's file.
