@@ -1,5 +1,6 @@
 #include "runtime/codec/bytes.h"
 
+#include <algorithm>
 #include <cstring>
 
 namespace octet::codec {
@@ -9,6 +10,12 @@ Writer::~Writer() = default;
 
 void Writer::write(const void* data, std::size_t size) {
   out_.append(static_cast<const char*>(data), size);
+}
+
+void Writer::write_sorted(std::vector<Bytes> elements) {
+  std::ranges::sort(elements);
+  write_size(elements.size());
+  for (const Bytes& element : elements) out_ += element;
 }
 
 void Writer::write_size(std::size_t size) {

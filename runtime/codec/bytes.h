@@ -15,6 +15,7 @@
 #include <type_traits>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "runtime/codec/fields.h"
 #include "runtime/codec/traits.h"
@@ -54,7 +55,7 @@ template <class T>
 concept EncodedByFields = PlainStruct<T> && !requires { std::tuple_size<T>::value; };
 
 /// Output archive for cereal that appends to a byte string. The encoding is canonical: numbers are
-/// fixed-width and little-endian, sizes take four bytes, and containers must be ordered.
+/// fixed-width and little-endian, sizes take four bytes, and unordered containers are sorted.
 ///
 /// We encode common types directly because cereal's traits are slow to compile, falling back on
 /// cereal for others such as std::tuple and classes with save() and load().
@@ -84,6 +85,10 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
     } else if constexpr (Packed<T>) {
       write_size(value.size());
       write(value.data(), value.size() * sizeof(typename T::value_type));
+    } else if constexpr (Unordered<T>) {
+      encode_unordered(value);
+    } else if constexpr (Adapter<T>) {
+      encode_value(container_of(value));
     } else if constexpr (Container<T>) {
       write_size(value.size());
       for (const auto& element : value) encode_value<typename T::value_type>(element);
@@ -100,6 +105,16 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
       OutputArchive::operator()(value);
     }
   }
+
+  template <class T>
+  void encode_unordered(const T& container) {
+    std::vector<Bytes> elements;
+    for (const auto& element : container) {
+      Writer(elements.emplace_back()).encode_value(element);
+    }
+    write_sorted(std::move(elements));
+  }
+  void write_sorted(std::vector<Bytes> elements);
 
   template <class... T>
   void encode_fields(const T&... fields) {
@@ -150,6 +165,8 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
       read(value.data(), value.size() * sizeof(typename T::value_type));
     } else if constexpr (Container<T>) {
       decode_elements(value);
+    } else if constexpr (Adapter<T>) {
+      decode_value(const_cast<typename T::container_type&>(container_of(value)));
     } else if constexpr (is_a<T, std::pair>) {
       decode_value(value.first);
       decode_value(value.second);

@@ -121,7 +121,8 @@ void write_json(std::string& out, const T& value) {
   } else if constexpr (std::is_enum_v<T>) {
     const std::string_view name = enumerator_name(value);
     if (name.empty()) {
-      write_number(out, static_cast<std::int64_t>(value));
+      write_json(out,
+                 +static_cast<std::underlying_type_t<T>>(value));  // + turns a bool into 0 or 1
     } else {
       write_json_string(out, name);
     }
@@ -158,6 +159,8 @@ void write_json(std::string& out, const T& value) {
     ArrayWriter list(out);
     for (const auto& element : value) list(static_cast<const typename T::value_type&>(element));
     write(out, "]");
+  } else if constexpr (Adapter<T>) {
+    write_json(out, container_of(value));
   } else if constexpr (is_a<T, std::pair> || is_a<T, std::tuple>) {
     write(out, "[");
     std::apply(ArrayWriter(out), value);

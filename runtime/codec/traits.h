@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <queue>
+#include <stack>
 #include <utility>
 #include <variant>
 
@@ -12,13 +14,26 @@ constexpr bool is_a = false;
 template <class... Parameters, template <class...> class Template>
 constexpr bool is_a<Template<Parameters...>, Template> = true;
 
+/// Matches std::vector, std::deque, std::set, std::map, their unordered forms, and std::string.
 template <class T>
-concept Unordered = requires { typename T::hasher; };
+concept Container = requires { typename T::allocator_type; };
 
-/// Matches std::vector, std::deque, std::set, std::map and std::string. Unordered containers are
-/// excluded because equal ones can iterate in different orders.
+/// Containers that can iterate in different orders even if they are equal.
 template <class T>
-concept Container = !Unordered<T> && requires { typename T::allocator_type; };
+concept Unordered = Container<T> && requires { typename T::hasher; };
+
+/// Matches std::queue and std::stack.
+template <class T>
+concept Adapter = is_a<T, std::queue> || is_a<T, std::stack>;
+
+/// Returns the container inside an adapter, which the standard exposes only to derived classes.
+template <Adapter T>
+const typename T::container_type& container_of(const T& adapter) {
+  struct Derived : T {
+    using T::c;
+  };
+  return adapter.*&Derived::c;
+}
 
 template <class T>
 concept Map = Container<T> && requires { typename T::mapped_type; };

@@ -3,7 +3,10 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <queue>
 #include <set>
+#include <stack>
+#include <unordered_map>
 
 #include "runtime/codec/bytes.h"
 
@@ -42,6 +45,27 @@ Large large() {
           .after = std::chrono::seconds(3),
           .either = Small{std::numeric_limits<std::int32_t>::min(), "m"},
           .numbers = {std::numeric_limits<std::uint64_t>::max()}};
+}
+
+TEST(Encoding, OfAnUnorderedContainerDependsOnlyOnTheElements) {
+  std::unordered_map<int, std::string> rising;
+  std::unordered_map<int, std::string> falling;
+  for (int i = 0; i <= 20; ++i) {
+    rising[i] = std::to_string(i);
+    falling[20 - i] = std::to_string(20 - i);
+  }
+  EXPECT_EQ(encode(rising), encode(falling));
+
+  std::unordered_map<int, std::string> decoded;
+  decode(encode(rising), decoded);
+  EXPECT_EQ(decoded, rising);
+}
+
+TEST(Encoding, RoundTripsQueuesAndStacks) {
+  const std::pair value(std::queue<int>({1, 2, 3}), std::stack<std::string>({"a", "b", "c"}));
+  std::pair<std::queue<int>, std::stack<std::string>> decoded;
+  decode(encode(value), decoded);
+  EXPECT_TRUE(decoded == value);
 }
 
 TEST(Encoding, RoundTripsEveryField) {
