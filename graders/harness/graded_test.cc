@@ -9,6 +9,7 @@
 #include "graders/harness/sandbox/test_process.h"
 #include "runtime/check.h"
 #include "runtime/random.h"
+#include "runtime/text/untrusted_text.h"
 
 namespace octet::grading {
 namespace {
@@ -64,7 +65,10 @@ LogRedirect::~LogRedirect() {
 }
 
 void fail(const Description& message, std::string property) {
-  throw Failed(message, std::move(property));
+  // A zero byte would cut off what().
+  const bool has_zero = message.find('\0') != message.npos;
+  throw Failed(has_zero ? Description(printable(message), message.mentions) : message,
+               std::move(property));
 }
 
 void fail_as(FailureKind kind, const Description& message) {

@@ -86,12 +86,14 @@ std::string timers_text(const trace::Trace& trace, const std::vector<std::uint64
 class StallReport {
  public:
   StallReport(const trace::Trace& trace, const trace::Stall& stall) : trace_(trace), stall_(stall) {
-    lines_.push_back("node " + mention(stall.node) + " seems to be stuck:");
+    lines_.push_back("what node " + mention(stall.node) + " was doing when time ran out:");
   }
 
   void add_last_progress() {
     if (stall_.progress == 0) {
-      say("it has made no progress since this trace began, late in the run");
+      const Duration begin = trace_.events.empty() ? Duration() : trace_.events.front().at;
+      say(fmt::format("this trace begins only at {:.3f} s, and shows no progress after that",
+                      std::chrono::duration<double>(begin).count()));
       return;
     }
 

@@ -100,10 +100,7 @@ class Story {
     if (!stall.lost.empty()) add_event(stall.lost.front(), " (lost, and never sent again)");
     add_event(stall.last_timer, " (its last timer)");
 
-    std::string text = "node " + mention(stall.node) + " seems stuck";
-    if (stall.received.empty()) text += ", receives nothing";
-    if (stall.sent.empty()) text += ", sends nothing";
-    if (stall.timers && stall.timers->empty()) text += ", and has no timer";
+    std::string text = stall_sentence(stall);
     const trace::Cycle cycle = find_cycle(trace_, stall);
     if (cycle.count > 0) text += fmt::format("; this cycle repeats {} times:", cycle.count);
 
@@ -156,6 +153,23 @@ class Story {
   static constexpr std::uint64_t at_end = UINT64_MAX;
 
   const trace::Event& at(std::uint64_t number) const { return trace_.events[number - 1]; }
+
+  /// States what the trace shows about the node, which may well be healthy.
+  std::string stall_sentence(const trace::Stall& stall) const {
+    const std::string node = "node " + mention(stall.node);
+    const std::uint64_t last_change = std::max(stall.progress, stall.last_timer);
+    if (last_change == 0) {  // the trace begins late, so the node's silence means little
+      const Duration begin = trace_.events.empty() ? Duration() : trace_.events.front().at;
+      return fmt::format("{} shows no progress after {}, where this trace begins", node,
+                         when(begin));
+    }
+
+    std::string text = fmt::format("{} shows no progress after {}", node, when(at(last_change).at));
+    if (stall.received.empty()) text += ", receives nothing";
+    if (stall.sent.empty()) text += ", sends nothing";
+    if (stall.timers && stall.timers->empty()) text += ", and has no timer";
+    return text;
+  }
 
   bool is_shrunk() const { return trace_.world == "playback" || trace_.world == "search"; }
 

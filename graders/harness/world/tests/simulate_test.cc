@@ -55,13 +55,13 @@ TEST(Simulate, AMissedDeadlineNeitherCapsTheScoreNorHidesAViolation) {
 
 TEST(Simulate, OnlyAFailureOfLivenessFollowsTheNodeThatIsStuck) {
   for (const char* words :
-       {"node 2 seems to be stuck", "it has received nothing since", "never sent again",
+       {"what node 2 was doing", "it has received nothing since", "never sent again",
         "node 1: sends Say{\"number\":1} to node 2", "it has no timer"}) {
     EXPECT_TRUE(contains(output("Fails.Waits"), words)) << output("Fails.Waits");
   }
   for (const char* test :
        {"Fails.RandomFaults", "Fails.Expectation", "Fails.Throws", "Fails.ModelCheck"}) {
-    EXPECT_FALSE(contains(output(test), "stuck")) << output(test);
+    EXPECT_FALSE(contains(output(test), "when time ran out")) << output(test);
   }
 }
 
