@@ -27,10 +27,13 @@ add_library(octet_grading STATIC
   sandbox/blocked_watch.cc
   sandbox/diagnostics/crash_trace.cc
   sandbox/diagnostics/prints.cc
+  sandbox/diagnostics/sanitizer_summary.cc
+  sandbox/diagnostics/throw_hook.cc
   sandbox/diagnostics/uncaught.cc
   sandbox/handler_watch.cc
   sandbox/machine/machine.cc
   sandbox/memory/allocation_watch.cc
+  sandbox/memory/poison.cc
   sandbox/memory/solution_memory.cc
   sandbox/process_limit.cc
   sandbox/replay_clock.cc
@@ -47,7 +50,7 @@ add_library(octet_own_new STATIC sandbox/memory/operator_new.cc)
 target_link_libraries(octet_own_new PRIVATE octet_runtime octet_strict)
 target_link_libraries(octet_grading
   PUBLIC octet_runtime GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
-  PRIVATE octet_strict fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
+  PRIVATE octet_strict fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
 compile_alone(octet_own_new)
 set_target_properties(octet_own_new PROPERTIES UNITY_BUILD OFF)  # stack traces filter it out by file name
 target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a sanitizer finds callers by frame pointers
@@ -55,6 +58,6 @@ target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a s
 set_source_files_properties(sandbox/memory/allocation_watch.cc PROPERTIES COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON)
 # Stack traces show paths relative to the tree.
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 14)
+set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
 
 add_folders(nemesis net processes sealed world tests net/tests processes/tests world/tests)

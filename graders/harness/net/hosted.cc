@@ -185,6 +185,12 @@ void serve(const StartServer& start, HostedState& state, int control) {
 
 }  // namespace
 
+/// AddressSanitizer calls this before it prints a report.
+// NOLINTNEXTLINE(bugprone-reserved-identifier, readability-identifier-naming)
+extern "C" void __asan_on_error() {
+  if (hosted != nullptr) hosted->has_memory_error = true;
+}
+
 /// Overrides the C library's function to inject spurious readiness, which is legal but rare in
 /// practice.
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name)

@@ -20,10 +20,11 @@ struct HostedState {
   std::atomic<std::size_t> largest_allocation = 0;  // updated by sync_clock
   std::atomic<std::int64_t> live_allocations = 0;   // updated by sync_clock
   std::atomic<int> spurious_wakeups = 0;            // number of false wakeups left to inject
-  std::atomic<bool> not_written = false;  // `message` holds the location of YOUR_CODE_HERE
-  std::atomic<bool> exited = false;       // the solution called exit()
-  std::atomic<bool> finished = false;     // the server shut down cleanly
-  std::array<char, 2048> message = {};    // reason for the exit, if known
+  std::atomic<bool> not_written = false;       // `message` holds the location of YOUR_CODE_HERE
+  std::atomic<bool> has_memory_error = false;  // AddressSanitizer has begun its report
+  std::atomic<bool> exited = false;            // the solution called exit()
+  std::atomic<bool> finished = false;          // the server shut down cleanly
+  std::array<char, 2048> message = {};         // reason for the exit, if known
 };
 
 /// Allocates the state in shared memory, which a fork inherits and another program can map via

@@ -25,6 +25,7 @@
 #include "graders/harness/sandbox/diagnostics/prints.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "graders/harness/sandbox/process_limit.h"
+#include "graders/harness/sandbox/sanitizers.h"
 
 namespace octet::grading {
 namespace {
@@ -41,6 +42,11 @@ constexpr auto settle_window = 50ms;
 /// We can't trust the server's process to have null-terminated the message.
 std::string exit_message(const HostedState& state) {
   return {state.message.data(), strnlen(state.message.data(), state.message.size())};
+}
+
+/// While the sanitizer looks up line numbers, the server seems idle. It exits afterward.
+bool is_reporting_error(const HostedState& state) {
+  return sanitized() && state.has_memory_error;
 }
 
 std::string describe_exit(int status, const HostedState& state) {
@@ -124,7 +130,7 @@ void ServerProcess::start(const StartServer& start) {
 
 ServerProcess::~ServerProcess() {
   if (!ended()) {
-    kill(pid_, SIGKILL);
+    if (!is_reporting_error(*state_)) kill(pid_, SIGKILL);
     waitpid(child_pid_, nullptr, 0);
   }
   if (control_ >= 0) close(control_);
@@ -281,6 +287,8 @@ std::int64_t ServerProcess::live_allocations() {
 
 void ServerProcess::give_up(Watchdog::Reason why, const std::string& what) {
   if (state_->not_written) fail(exit_message(*state_));
+  if (is_reporting_error(*state_))
+    fail_as(FailureKind::crash, fmt::format("{}; the sanitizer stopped {}", what, name_));
   if (why == Watchdog::Reason::ended)
     fail_as(FailureKind::crash, fmt::format("{}: {}", what, *ended()));
 

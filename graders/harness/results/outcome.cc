@@ -10,6 +10,7 @@
 #include "graders/harness/results/violation_json.h"
 #include "graders/harness/results/work_json.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
+#include "graders/harness/sandbox/diagnostics/sanitizer_summary.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/memory/poison.h"
 #include "graders/harness/sandbox/sanitizers.h"
@@ -21,6 +22,10 @@
 
 namespace octet::grading {
 namespace {
+
+constexpr std::string_view sanitizer_found = "a sanitizer found: ";
+constexpr const char* still_running = " still running after the test had ended";
+constexpr std::size_t sanitizer_line_width = 65;
 
 std::string megabytes(std::size_t bytes) {
   return fmt::format("{} MiB", bytes >> 20);
@@ -121,14 +126,13 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
   }
 
   const int status = WEXITSTATUS(result.status);
-  if (is_sanitizer_report(result)) return "a sanitizer found: " + abort_message(result);
+  if (is_sanitizer_report(result)) return std::string(sanitizer_found) + abort_message(result);
   if (!report.finished || status != finished_exit) {
     return fmt::format("the solution ended the process: exit({})", status);
   }
 
   if (result.leaked_processes > 0) {
-    return count_of(result.leaked_processes, "process was", "processes were") +
-           " still running after the test had ended";
+    return count_of(result.leaked_processes, "process was", "processes were") + still_running;
   }
   return {};
 }
@@ -154,9 +158,30 @@ std::string position_in_run(const Report& report) {
                      codec::id_text(at.node), static_cast<double>(at.now_ns) / 1e9, at.seed);
 }
 
-/// Builds the stack trace of a crash. When sealed, the test process dies along with the worker,
-/// whose frames we list first.
-std::vector<std::string> trace_of(const Report& report, const TestInvocation& invocation) {
+/// Returns the stack from which the solution threw the exception that `messages` mention, if any.
+std::vector<std::string> frames_of_throw(const Report& report, const TestInvocation& invocation,
+                                         const std::vector<std::string>& messages) {
+  const std::string what = ": " + printable(report.last_throw.what.get());
+  const auto is_about_it = [&](const std::string& message) {
+    const bool has_exception =
+        message.find("uncaught ") != message.npos || message.find(" threw in ") != message.npos;
+    return has_exception && message.find(what) != message.npos;
+  };
+  if (std::ranges::none_of(messages, is_about_it)) return {};
+
+  std::vector<std::string> frames =
+      symbolize(report.last_throw.stack, report.load_address, {invocation.program});
+  const auto is_of_stage = [](const std::string& frame) {
+    return frame.find(" at stage") != frame.npos;
+  };
+  if (std::ranges::none_of(frames, is_of_stage)) return {};
+  return frames;
+}
+
+/// Builds the stack trace of a crash or an exception. When sealed, the test process dies along with
+/// the worker, whose frames we list first.
+std::vector<std::string> trace_of(const Report& report, const TestInvocation& invocation,
+                                  const std::vector<std::string>& messages) {
   const std::vector<std::string>& worker = invocation.worker;
   constexpr std::size_t longest_part = 1'000;  // template names can be megabytes long
   std::vector<std::string> trace;
@@ -171,6 +196,7 @@ std::vector<std::string> trace_of(const Report& report, const TestInvocation& in
 
   if (!worker.empty()) add(symbolize(report.worker_crash, report.worker_load_address, worker));
   const std::size_t of_worker = trace.size();
+  add(frames_of_throw(report, invocation, messages));
   report.crashes.visit([&](const Report::Crash& crash) {
     if (trace.size() > of_worker) return;  // only the first crash matters
     add(symbolize(crash, report.load_address, {invocation.program}));
@@ -209,10 +235,14 @@ std::string printed_by(const Report& report, const SandboxResult& result) {
   return printable(text + error.substr(0, begin_of_abort_message(error, result)));
 }
 
-bool contains_poison(const Outcome& outcome, std::uint64_t bytes) {
-  const auto has_number = [&](const std::string& text) { return poison::is_in(text, bytes); };
-  return std::ranges::any_of(outcome.messages, has_number) ||
-         std::ranges::any_of(outcome.steps, has_number);
+/// Describes the first value in the messages or steps that has this pattern, or returns "".
+std::string find_poison(const Outcome& outcome, std::uint64_t pattern) {
+  for (const std::vector<std::string>* const texts : {&outcome.messages, &outcome.steps}) {
+    for (const std::string& text : *texts) {
+      if (std::string value = poison::find_in(text, pattern); !value.empty()) return value;
+    }
+  }
+  return {};
 }
 
 /// Collects the failed expectations, followed by the reason for an abnormal exit.
@@ -253,18 +283,42 @@ FailureKind kind_of_failure(const Report& report, const SandboxResult& result,
   return FailureKind::crash;
 }
 
+/// Whether the message describes a crash whose cause can lie far from its stack trace.
+bool is_memory_crash(const std::string& message) {
+  constexpr std::string_view signs[] = {"killed by SIGSEGV", "killed by SIGBUS",
+                                        "whose memory was freed", "frees the same memory twice"};
+  return std::ranges::any_of(
+      signs, [&](std::string_view sign) { return message.find(sign) != message.npos; });
+}
+
 void look_for_memory_errors(const Report& report, Outcome& outcome) {
-  const bool shows_freed = contains_poison(outcome, poison::freed);
-  outcome.suspects_memory = !sanitized() && (shows_freed || report.runs_differ);
+  const std::string freed = find_poison(outcome, poison::freed);
+  const std::string unset = find_poison(outcome, poison::uninitialized);
+  const bool has_crashed = std::ranges::any_of(outcome.messages, is_memory_crash);
+  outcome.suspects_memory = !sanitized() && (!freed.empty() || report.runs_differ || has_crashed);
 
-  const auto explain = [&](std::uint64_t bytes, const char* source) {
-    outcome.messages.push_back(
-        fmt::format("the number {} or {} comes from {}", bytes, bytes >> 32, source));
-  };
+  if (!freed.empty()) outcome.messages.push_back(freed + " comes from freed memory");
+  if (!unset.empty()) outcome.messages.push_back(unset + " comes from an uninitialized variable");
+}
 
-  if (shows_freed) explain(poison::freed, "freed memory");
-  if (contains_poison(outcome, poison::uninitialized))
-    explain(poison::uninitialized, "an uninitialized variable");
+/// Puts a summary of the sanitizer's finding first, since the other failures follow from it.
+void lead_with_sanitizer(const SandboxResult& result, Outcome& outcome) {
+  const auto finding = std::ranges::find_if(outcome.messages, [](const std::string& message) {
+    return message.starts_with(sanitizer_found);
+  });
+  if (finding == outcome.messages.end()) return;
+
+  const std::string summary = summarize_sanitizer_report(result.standard_error.text());
+  if (summary.empty()) return;
+
+  finding->replace(0, sanitizer_found.size(), sanitizer_details);
+  outcome.messages.insert(outcome.messages.begin(), std::string(sanitizer_found) + summary);
+
+  // The sanitizer, rather than the solution, prints this line and leaves addr2line running.
+  const std::size_t line = outcome.printed.rfind(std::string(sanitizer_line_width, '='));
+  if (line != std::string::npos) outcome.printed.erase(line);
+  std::erase_if(outcome.messages,
+                [](const std::string& each) { return each.ends_with(still_running); });
 }
 
 }  // namespace
@@ -293,10 +347,12 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
       begin_of_sanitizer_report(result.standard_error.text()) != std::string::npos &&
       !is_sanitizer_report(result);
   if (!outcome.passed && in_fork) {
-    outcome.messages.push_back("a sanitizer found: " + abort_message(result));
+    outcome.messages.push_back(std::string(sanitizer_found) + abort_message(result));
   }
 
-  if (!outcome.passed && !is_too_slow(result, limits)) outcome.trace = trace_of(report, invocation);
+  if (!outcome.passed && !is_too_slow(result, limits)) {
+    outcome.trace = trace_of(report, invocation, outcome.messages);
+  }
   if (!outcome.passed) outcome.violation = violation_of(report, outcome.messages.front());
   for (const std::string& message : outcome.messages) {
     if (message.starts_with(out_of_memory)) outcome.exhausted = first_lines(message, 1);
@@ -327,6 +383,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   outcome.work = report.work;
 
   if (!outcome.passed) look_for_memory_errors(report, outcome);
+  lead_with_sanitizer(result, outcome);
   return outcome;
 }
 

@@ -10,6 +10,7 @@
 #include <set>
 #include <sstream>
 
+#include "graders/harness/sandbox/diagnostics/sanitizer_summary.h"
 #include "graders/harness/text.h"
 #include "runtime/text/utf8.h"
 
@@ -103,6 +104,7 @@ std::string explanation_of(const Outcome& outcome) {
   std::string text;
   bool has_expectation = false;
   for (std::string message : outcome.messages) {
+    if (message.starts_with(sanitizer_details)) continue;
     if (const std::size_t at = message.find(outcome.retold); at != message.npos)
       message.erase(at, outcome.retold.size());
     const std::size_t location = message.find(location_marker);

@@ -75,6 +75,12 @@ struct Report {
     std::array<std::uintptr_t, 64> addresses;
   };
 
+  /// The origin of an exception (diagnostics/throw_hook.h).
+  struct Throw {
+    Line what;
+    Crash stack;
+  };
+
   struct StoryLine {
     int rank;
     Text<24> when;
@@ -97,6 +103,7 @@ struct Report {
   HeadTailBuffer<std::uint32_t, 8, 8> nodes;
   HeadTailBuffer<Line, 8, 8> values;
   HeadTailBuffer<Crash, 4, 1> crashes;
+  Throw last_throw;
   Message uncaught;                  // exception that led to std::terminate
   sim::Progress progress;            // position in the simulated run
   Message failure_before_shrinking;  // reported if the process dies while shrinking

@@ -10,6 +10,7 @@ add_executable(harness_test
   evil_run.cc
   evil_test.cc
   googletest_test.cc
+  memory_errors_test.cc
   points_test.cc
   registry_test.cc
   safety_cap_test.cc

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
 #include "graders/harness/net/wire.h"
 #include "graders/harness/random.h"
 #include "graders/stage1-sockets/frames.h"
@@ -88,8 +89,9 @@ GRADED_TEST(Echo, ManyFramesInOneRead, 2,
   wire.expect(frame("halfwhole"));
 
   const std::string many = numbered_frames(10'000, 20);
-  ASSERT_TRUE(wire.send_and_receive(many, many.size()) == many)
-      << "the replies differ from the frames (1a.1)";
+  const std::string replies = wire.send_and_receive(many, many.size());
+  ASSERT_TRUE(replies == many) << "the replies differ from the frames (1a.1): "
+                               << grading::difference(replies, many);
   wire.expect_silence();
 }
 
@@ -98,8 +100,9 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 1,
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
   const std::string longest = numbered_frame(7, default_max_payload);
-  ASSERT_TRUE(bystander.send_and_receive(longest, longest.size()) == longest)
-      << "a frame of exactly the limit must come back unchanged (1a.2)";
+  const std::string reply = bystander.send_and_receive(longest, longest.size());
+  ASSERT_TRUE(reply == longest) << "a frame of exactly the limit must come back unchanged (1a.2): "
+                                << grading::difference(reply, longest);
 
   for (const std::uint32_t length :
        {default_max_payload + 1, 50'000'000U, 0x7fffffffU, 0x80000001U, 0xfffffffcU, 0xffffffffU}) {
@@ -143,7 +146,9 @@ GRADED_TEST(Echo, LingeringClose, 1,
   const std::string before = numbered_frames(12, 16 << 10);
   slow.send_until_full(before + header(0xffffffffU) + std::string(megabyte / 2, 'x'));
   server.settle();
-  ASSERT_TRUE(slow.receive(before.size()) == before) << "the replies differ from the frames (1a.2)";
+  const std::string replies = slow.receive(before.size());
+  ASSERT_TRUE(replies == before) << "the replies differ from the frames (1a.2): "
+                                 << grading::difference(replies, before);
   slow.expect_close();
 
   log_step("neither client closes, and one keeps sending; the server must close within 10 seconds");

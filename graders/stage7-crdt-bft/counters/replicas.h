@@ -46,7 +46,7 @@ class Replicas {
   using Replica = decltype(Type::make(ReplicaId{}));
   using Value = decltype(Type::query(*std::declval<Replica>()));
 
-  explicit Replicas(const std::vector<ReplicaId>& ids) {
+  explicit Replicas(const std::vector<ReplicaId>& ids) : first_ids_(ids) {
     const std::vector<std::string> names = {"Ann", "Bob", "Cem"};
     for (std::size_t i = 0; i < ids.size(); ++i) sites_.push_back({names.at(i), ids[i]});
     for (const Site& site : sites_) expect_convergence(site);
@@ -55,6 +55,13 @@ class Replicas {
   ~Replicas() {
     if (std::uncaught_exceptions() == 0) return;
     for (const std::string& line : trace_) grading::log_step(line);
+
+    // The ids come last so that they are never cut off. Large ones can be the cause of a failure.
+    std::vector<std::string> ids;
+    for (std::size_t i = 0; i < sites_.size(); ++i) {
+      ids.push_back(fmt::format("{} {}", sites_[i].name, first_ids_[i]));
+    }
+    grading::log_step(fmt::format("(initial replica ids: {})", fmt::join(ids, ", ")));
   }
 
   void update(std::size_t site, const Operation& what) {
@@ -192,6 +199,12 @@ class Replicas {
     const Value shown = Type::query(*site.replica);
     if (std::ranges::find(expected, shown) != expected.end()) return;
 
+    // We derive expectations from the initial value, so they mean nothing if that value is wrong.
+    if (const auto& [name, initial] = values_.at({}); initial != Value{}) {
+      grading::fail(fmt::format("{} must show {} before any update, but showed {} ({})", name,
+                                codec::to_json(Value{}), codec::to_json(initial), rules(site)));
+    }
+
     std::vector<std::string> texts;
     for (const Value& value : expected) texts.push_back(codec::to_json(value));
     grading::fail(fmt::format("{} must show {}, but shows {} ({})", site.name,
@@ -209,6 +222,7 @@ class Replicas {
                     site.name, name, codec::to_json(before), codec::to_json(shown), rules(site)));
   }
 
+  std::vector<ReplicaId> first_ids_;
   std::vector<std::string> trace_;
   std::vector<Site> sites_;
   std::vector<Update> updates_;

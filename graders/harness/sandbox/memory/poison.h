@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 /// Fill patterns for uninitialized and freed memory, neither of which is a valid pointer.
 namespace octet::grading::poison {
@@ -13,10 +14,9 @@ constexpr std::uint64_t uninitialized = 0xaaaa'aaaa'aaaa'aaaa;
 /// operator new.
 constexpr std::uint64_t freed = 0x1d1d'1d1d'1d1d'1d1d;
 
-/// Whether `text` contains the pattern as a 32-bit or 64-bit decimal number.
-inline bool is_in(const std::string& text, std::uint64_t bytes) {
-  return text.find(std::to_string(bytes)) != std::string::npos ||
-         text.find(std::to_string(bytes >> 32)) != std::string::npos;
-}
+/// Looks for a value in `text` that was read from memory filled with `pattern`. This can be a run
+/// of escaped bytes, or a 32-bit or 64-bit number to which a small amount may have been added.
+/// Returns a phrase such as "the number 2863311531", or "" if there is no such value.
+std::string find_in(std::string_view text, std::uint64_t pattern);
 
 }  // namespace octet::grading::poison

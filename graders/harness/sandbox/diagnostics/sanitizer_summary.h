@@ -1,0 +1,19 @@
+#pragma once
+
+#include <string>
+
+namespace octet::grading {
+
+/// Introduces the unabridged text that follows a summary. The short report leaves it out.
+inline constexpr const char* sanitizer_details = "the sanitizer's own words: ";
+
+/// Reduces a report by AddressSanitizer to the kind of error and the solution's lines:
+///
+///     heap-use-after-free
+///       used at stage1-sockets/starter/echo/echo_server.cc:20
+///       freed at stage1-sockets/starter/echo/frame_codec.cc:64
+///
+/// Returns "" if the report is of another kind or contains none of the solution's lines.
+std::string summarize_sanitizer_report(const std::string& text);
+
+}  // namespace octet::grading
