@@ -177,7 +177,11 @@ endfunction()
 # Starter code has parameters and members that are still unused.
 add_library(octet_student INTERFACE)
 get_target_property(warnings octet_warnings INTERFACE_COMPILE_OPTIONS)  # they must come before their exceptions
+list(FILTER warnings EXCLUDE REGEX -Wno-shadow)  # only unity builds need this
 target_compile_options(octet_student INTERFACE ${warnings} -Wno-unused-parameter $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-private-field>)
+# These warnings often point to a bug.
+target_compile_options(octet_student INTERFACE -Wimplicit-fallthrough -Wtype-limits
+  "$<$<CXX_COMPILER_ID:Clang>:-Wconditional-uninitialized;-Wloop-analysis>")
 # These options let Clang report which of the jail's resource limits was exceeded.
 target_compile_options(octet_student INTERFACE "$<$<CXX_COMPILER_ID:Clang>:-fno-integrated-cc1;-fno-crash-diagnostics>")
 

@@ -67,7 +67,7 @@ TEST(Classes, EachWrongHandlerIsOneSentenceAtItsLine) {
     run_lines({compiler, "-std=c++20", "-fsyntax-only", "-I", OCTET_ROOT,
                root.path() / "starter/server.cc"},
               [&](std::string_view line) { errors.read(line); });
-    errors.locate_handlers("starter/");
+    errors.locate_in_solution("starter/");
     std::multiset<std::string> found;
     for (const CompilerError& each : errors.all())
       found.insert(each.location + ": " + each.message);

@@ -109,7 +109,8 @@ std::string explain(const CompilerErrors& errors, const BuildRequest& request) {
     return fmt::format("{} does not compile: fix {} first", request.owner, *location);
   }
 
-  if (first.location.starts_with("runtime/type_erasure/handlers.h")) {  // a node lacks a member
+  const bool lacks_member = first.location.starts_with("runtime/type_erasure/handlers.h");
+  if (lacks_member || !first.encoded.empty()) {
     return fmt::format("{} does not compile: {}", request.owner, first.message);
   }
   if (first.location.find("/starter/") != std::string::npos) {
@@ -189,7 +190,7 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
   std::vector<CompilerError> all;
   for (auto& [file, own] : errors) {
     check_machine(own, request, log);
-    if (!request.folder.empty()) own.locate_handlers(request.folder);
+    if (!request.folder.empty()) own.locate_in_solution(request.folder);
     all.insert(all.end(), own.all().begin(), own.all().end());
     failed.push_back({file, explain(own, request)});
   }

@@ -73,6 +73,54 @@ std::string readable(const std::string& message) {
   return std::regex_replace(std::regex_replace(message, string_type, "std::string"), assertion, "");
 }
 
+bool is_in_cereal(const CompilerError& error) {
+  return error.location.find("/cereal/") != std::string::npos;
+}
+
+bool is_in_codec(const CompilerError& error) {
+  return is_in_cereal(error) || error.location.find("runtime/codec/") != std::string::npos;
+}
+
+/// Returns the token that a member of this type has in its declaration, such as "unique_ptr".
+std::string token_of_type(const std::string& type) {
+  if (type.ends_with('*')) return "*";
+  std::string name = type.substr(0, type.find('<'));
+  name.erase(0, name.rfind(':') + 1);
+  replace_first(name, "basic_", "");
+  return name;
+}
+
+/// Rewrites an error in the codec so that it names the student's type or member and the remedy.
+void explain_encoding(CompilerError& error, const SolutionFiles& files, const std::string& folder) {
+  const std::string type = unqualified(error.encoded);
+  const bool is_unsupported =
+      is_in_cereal(error) || error.message.find("member named") != std::string::npos;
+
+  std::string name = error.encoded;
+  for (const char* const unnamed : {"(anonymous namespace)::", "{anonymous}::"}) {
+    replace_first(name, unnamed, "");
+  }
+  const std::optional<std::string> definition = find_class(files, name);
+  if (definition) error.location = folder + *definition;
+
+  if (!is_unsupported) {
+    error.message = type + " cannot be encoded: " + error.message;
+  } else if (definition) {
+    error.message = type +
+                    " cannot be encoded, because it is not a plain struct: remove its constructors "
+                    "and private members, or give it a public serialize()";
+  } else {
+    error.message =
+        type +
+        " cannot be encoded: use a number, std::string, container, optional, variant or "
+        "plain struct instead";
+    if (const std::optional<Member> member = find_member(files, token_of_type(name))) {
+      error.location = folder + member->location;
+      error.message.insert(0, "in " + member->owner + "::" + member->name + ", ");
+    }
+  }
+}
+
 }  // namespace
 
 void CompilerErrors::read(std::string_view full_line) {
@@ -92,6 +140,7 @@ void CompilerErrors::read(std::string_view full_line) {
   if (full_line.starts_with(' ')) return;  // quoted source code
   const std::string text = with_relative_paths(full_line.substr(0, max_line));
   const std::string_view line = text;
+  read_encoded_type(text);
 
   std::match_results<std::string_view::const_iterator> match;
   if (std::regex_search(line.begin(), line.end(), match, diagnostic)) {
@@ -111,6 +160,8 @@ void CompilerErrors::read(std::string_view full_line) {
     }
 
     errors_.push_back({location, readable(match[3])});
+    if (is_in_codec(errors_.back())) errors_.back().encoded = encoded_;
+    encoded_.clear();
     name_handler(errors_.back());
   } else if (std::regex_search(line.begin(), line.end(), match, undefined)) {
     const std::string location = match[1].matched ? normalized_path(match[1]) : "";
@@ -125,6 +176,21 @@ void CompilerErrors::read(std::string_view full_line) {
   } else if (std::regex_match(line.begin(), line.end(), match, lld)) {
     errors_.push_back({"", readable(match[1])});
   }
+}
+
+void CompilerErrors::locate_in_solution(const std::string& folder) {
+  locate_encoded_type(folder);
+  locate_handlers(folder);
+}
+
+/// One unsupported type causes many errors in the codec, of which we keep only the first.
+void CompilerErrors::locate_encoded_type(const std::string& folder) {
+  const auto first = std::ranges::find_if(errors_, is_in_codec);
+  if (first == errors_.end() || first->encoded.empty()) return;
+
+  errors_.erase(std::remove_if(first + 1, errors_.end(), is_in_codec), errors_.end());
+  explain_encoding(*first, read_sources(root_ + "/" + folder), folder);
+  if (first == errors_.begin() && !is_in_codec(*first)) locations_ = {first->location};
 }
 
 void CompilerErrors::locate_handlers(const std::string& folder) {
@@ -160,6 +226,28 @@ void CompilerErrors::read_instantiation(const std::string& line) {
   std::string_view arguments = std::string_view(line).substr(at + name.size());
   node_ = take_template_argument(arguments);
   content_ = unqualified(take_template_argument(arguments));
+}
+
+/// Notes the innermost type that the codec was instantiated for. Both compilers begin with that
+/// one, GCC before the error and Clang after it.
+void CompilerErrors::read_encoded_type(const std::string& line) {
+  static const std::regex function(
+      R"(octet::codec::(?:Writer::encode_value|Reader::decode_value|write_json)([<(]))");
+  std::smatch found;
+  if (line.find("octet::codec::") == line.npos || !std::regex_search(line, found, function)) return;
+
+  const std::string rest = found.suffix();
+  if (found[1] == "<") {
+    if (errors_.empty() || !is_in_codec(errors_.back()) || !errors_.back().encoded.empty()) return;
+    std::string_view arguments = rest;
+    errors_.back().encoded = take_template_argument(arguments);
+    return;
+  }
+
+  constexpr std::string_view with = "[with T = ";
+  if (!encoded_.empty() || rest.find(with) == rest.npos) return;
+  const std::size_t begin = rest.find(with) + with.size();
+  encoded_ = rest.substr(begin, rest.find_first_of(";]", begin) - begin);
 }
 
 /// Fills in the NODE and CONTENT placeholders of a missing-handler error.

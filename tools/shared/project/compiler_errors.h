@@ -12,6 +12,7 @@ struct CompilerError {
   std::string message;
   std::string node = {};     // the class that lacks a handler: "octet::raft::Raft"
   std::string content = {};  // the unhandled type: "VoteReply"
+  std::string encoded = {};  // the type that the codec was working on: "octet::rpc::Reply"
 };
 
 /// Extracts compiler and linker errors from build output, making paths relative to `root`.
@@ -21,9 +22,10 @@ class CompilerErrors {
 
   void read(std::string_view full_line);
 
-  /// Deduplicates missing-handler errors and points them at the relevant line of the solution in
-  /// `folder`. Call this after reading all output.
-  void locate_handlers(const std::string& folder);
+  /// Deduplicates the errors about missing handlers and about types that can't be encoded, and
+  /// points them at the relevant line of the solution in `folder`. Call this after reading all
+  /// output.
+  void locate_in_solution(const std::string& folder);
 
   const std::vector<CompilerError>& all() const { return errors_; }
 
@@ -40,10 +42,14 @@ class CompilerErrors {
   std::string with_relative_paths(std::string_view line) const;
   void read_instantiation(const std::string& line);
   void name_handler(CompilerError& error);
+  void read_encoded_type(const std::string& line);
+  void locate_handlers(const std::string& folder);
+  void locate_encoded_type(const std::string& folder);
 
   std::string root_;
   std::string node_;  // arguments of the latest MissingHandler instantiation
   std::string content_;
+  std::string encoded_;  // what GCC has said the next error is about
   bool is_out_of_resources_ = false;
   std::string missing_packages_;
   std::vector<CompilerError> errors_;

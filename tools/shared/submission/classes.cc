@@ -28,6 +28,48 @@ std::string name_in(const Declaration& declaration) {
   return std::string(source::spelling(declaration.name).substr(0, max_name_bytes));
 }
 
+bool is_variable(const Declaration& member) {
+  if (member.kind == Declaration::Kind::type || member.name.empty()) return false;
+  for (const char* const word :
+       {"(", "using", "typedef", "static", "const", "friend", "enum", "struct", "class"}) {
+    if (has_token(member.head, word)) return false;
+  }
+  return true;
+}
+
+/// The types whose variables have no value until they are given one.
+class Scalars {
+ public:
+  /// Learns the enums and aliases that the files declare.
+  void add_declared(const SolutionFiles& files) {
+    for (const auto& [name, text] : files) {
+      const std::vector<Token> code = source::tokens_of(text);
+      for (std::size_t at = 0; at + 2 < code.size(); ++at) add_declared(Tokens(code).subspan(at));
+    }
+  }
+
+  /// `word` is the last token of a type.
+  bool has(std::string_view word) const {
+    const bool is_sized_integer = word.starts_with("int") || word.starts_with("uint");
+    return (is_sized_integer && word.ends_with("_t")) || names_.contains(word);
+  }
+
+ private:
+  void add_declared(Tokens code) {
+    if (code[0].text == "enum") names_.emplace(code[code[1].text == "class" ? 2 : 1].text);
+    if (code[0].text != "using" || code[2].text != "=") return;
+
+    const Tokens alias = code.first(std::min(code.size(), max_alias_tokens));
+    const std::size_t end = source::find(alias, ";");
+    if (end < alias.size() && has(alias[end - 1].text)) names_.emplace(code[1].text);
+  }
+
+  static constexpr std::size_t max_alias_tokens = 10;
+  std::set<std::string, std::less<>> names_ = {
+      "*",     "bool",   "char",   "short",    "int",      "long",    "unsigned",
+      "float", "double", "size_t", "Duration", "duration", "seconds", "milliseconds"};
+};
+
 /// Index of the classes in a set of untrusted files, which must outlive this object.
 class Classes {
  public:
@@ -39,6 +81,10 @@ class Classes {
     std::string location_of(const Declaration& member) const {
       const auto before = std::count(file->second.data(), &member.name[0].text.front(), '\n');
       return fmt::format("{}:{}", file->first, before + 1);
+    }
+
+    Member describe(const Declaration& member) const {
+      return {location_of(member), name_in(self), name_in(member)};
     }
   };
 
@@ -53,12 +99,14 @@ class Classes {
   }
 
   bool is_state(const Class& owner, const Declaration& member) const {
-    if (member.kind == Declaration::Kind::type || member.name.empty()) return false;
-    for (const char* const word :
-         {"(", "using", "typedef", "static", "const", "friend", "enum", "struct", "class"}) {
-      if (has_token(member.head, word)) return false;
-    }
-    return !configured_.contains(name_in(owner.self) + "::" + name_in(member));
+    return is_variable(member) &&
+           !configured_.contains(name_in(owner.self) + "::" + name_in(member));
+  }
+
+  /// Whether a constructor of `owner`, or any start(), gives the member a value.
+  bool is_set_at_start(const Class& owner, const Declaration& member) const {
+    return assigned_.contains(name_in(owner.self) + "::" + name_in(member)) ||
+           assigned_.contains("start::" + name_in(member));
   }
 
   std::vector<Class> all;
@@ -68,7 +116,10 @@ class Classes {
     if (scope.size() > max_name_bytes) return;  // limits recursion into deeply nested scopes
     for (const Declaration& each : source::declarations_of(code)) {
       if (each.name.empty()) continue;
-      if (each.kind == Declaration::Kind::function) read_initializers(each);
+      if (each.kind == Declaration::Kind::function) {
+        read_initializers(each);
+        read_assignments(each);
+      }
       if (each.kind == Declaration::Kind::type) all.push_back({&file, scope, each});
       if (each.kind == Declaration::Kind::type || each.kind == Declaration::Kind::name_space) {
         read(file, each.body, scope + name_in(each) + "::");
@@ -88,7 +139,23 @@ class Classes {
     }
   }
 
+  /// Records the names that a function initializes or assigns.
+  void read_assignments(const Declaration& function) {
+    const auto add = [&](const Token& name) {
+      assigned_.insert(fmt::format("{:.100}::{:.100}", function.name.back().text, name.text));
+    };
+
+    const Tokens head = function.head;
+    for (auto at = source::find(head, ":"); at < head.size(); at = source::after(head, at)) {
+      if (head[at].enclosed > 0) add(head[at - 1]);
+    }
+    for (std::size_t at = 1; at < function.body.size(); ++at) {
+      if (function.body[at].text == "=") add(function.body[at - 1]);
+    }
+  }
+
   std::vector<std::vector<Token>> tokens_;
+  std::set<std::string> assigned_;    // "Raft::term_" for a constructor, or "start::term_"
   std::set<std::string> configured_;  // "Raft::config_"
 };
 
@@ -112,6 +179,52 @@ std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string
     return HandlerPlace{each.location_of(place), context};
   }
   return std::nullopt;
+}
+
+std::optional<std::string> find_class(const SolutionFiles& files, std::string_view name) {
+  const Classes classes(files);
+  for (const Classes::Class& each : classes.all) {
+    if (each.scope + name_in(each.self) == name) return each.location_of(each.self);
+  }
+  return std::nullopt;
+}
+
+std::optional<Member> find_member(const SolutionFiles& files, std::string_view token) {
+  const Classes classes(files);
+  for (const Classes::Class& each : classes.all) {
+    for (const Declaration& member : source::declarations_of(each.self.body)) {
+      if (classes.is_state(each, member) && has_token(member.head, token)) {
+        return each.describe(member);
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+std::vector<Member> uninitialized_members(const SolutionFiles& files, const SolutionFiles& api) {
+  Scalars scalars;
+  scalars.add_declared(api);
+  scalars.add_declared(files);
+
+  // The declaration must consist of nothing but a type and a name.
+  const auto is_bare_scalar = [&](const Declaration& member) {
+    const Tokens head = member.head;
+    return member.kind == Declaration::Kind::other && is_variable(member) && head.size() > 1 &&
+           head.back().is_word() && scalars.has(head[head.size() - 2].text);
+  };
+
+  const Classes classes(files);
+  std::vector<Member> found;
+  for (const Classes::Class& each : classes.all) {
+    const std::vector<Declaration> members = source::declarations_of(each.self.body);
+    const bool has_constructor = contains(members, name_in(each.self), name_in);
+    for (const Declaration& member : members) {
+      if (!is_bare_scalar(member) || classes.is_set_at_start(each, member)) continue;
+      found.push_back(each.describe(member));
+      found.back().is_of_plain_struct = !has_constructor && has_token(each.self.head, "struct");
+    }
+  }
+  return found;
 }
 
 std::map<std::string, std::string> unlisted_members(const SolutionFiles& files) {

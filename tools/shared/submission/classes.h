@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/shared/submission/submission.h"
 
@@ -20,6 +21,23 @@ struct HandlerPlace {
 /// back on the start of the class.
 std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string_view node,
                                          std::string_view content);
+
+/// Returns the location of a class's definition, given a name such as "octet::rpc::Reply".
+std::optional<std::string> find_class(const SolutionFiles& files, std::string_view name);
+
+struct Member {
+  std::string location;  // "election/raft.h:27"
+  std::string owner;     // "Raft"
+  std::string name;      // "votes_"
+  bool is_of_plain_struct = false;
+};
+
+/// Finds the first data member whose type contains `token`, such as "unique_ptr" or "*".
+std::optional<Member> find_member(const SolutionFiles& files, std::string_view token);
+
+/// Returns the numbers, pointers, enums and durations that are members of a class, but get no value
+/// from their declaration, a constructor or start(). `api` may declare further types of that kind.
+std::vector<Member> uninitialized_members(const SolutionFiles& files, const SolutionFiles& api);
 
 /// Returns a diagnostic, keyed by class name, for the first few classes whose serialize() omits
 /// members. We exempt members that a constructor computes, assuming them to be configuration.

@@ -364,7 +364,7 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     return ran.has_crashed ? "the compiler crashes" : "the compiler or the linker refuses it";
   }
 
-  errors.locate_handlers("");
+  errors.locate_in_solution("");
   const CompilerError& first = errors.all().front();
   // If the error lies in a library's header, one of its notes leads back to the student's code.
   std::optional<std::string> location;

@@ -18,6 +18,7 @@
 #include "tools/student/hints/offer.h"
 #include "tools/student/plan/route.h"
 #include "tools/student/subcommands/gradescope.h"
+#include "tools/student/subcommands/warnings.h"
 
 namespace octet::lab {
 namespace {
@@ -113,6 +114,50 @@ void offer_our_parts(const GradingJob& job, const Grade& grade) {
   }
 }
 
+/// Returns the warnings to show if one of `parts` fails, wrapped to fit the screen. The fields of
+/// plain structs are included only if the failure `has_garbage`.
+std::string warnings_for(const GradingJob& job, const std::vector<Part>& parts, bool has_garbage) {
+  constexpr std::size_t max_on_screen = 2;
+  if (job.kind != Kind::starter) return {};
+
+  std::vector<Warning> warnings = find_warnings(job.project, job.stage, parts);
+  if (!has_garbage) {
+    std::erase_if(warnings,
+                  [](const Warning& each) { return each.rank == Warning::Rank::unset_field; });
+  }
+
+  const std::optional<Screen> screen = stdout_screen();
+  if (!screen || contains(job.settings.forwarded, "--full"))
+    return warnings_text(warnings, SIZE_MAX);
+  return wrap_text(warnings_text(warnings, max_on_screen), screen->columns);
+}
+
+/// Tells the grader that the screen is smaller than it is, so that warnings fit below its report.
+Command with_room_for_warnings(const GradingJob& job, const Command& grader) {
+  const std::optional<Screen> screen = stdout_screen();
+  if (!screen || contains(job.settings.forwarded, "--full")) return grader;
+
+  const std::size_t needed = lines_of(warnings_for(job, job.parts(), /*has_garbage=*/true)).size();
+  if (needed == 0) return grader;
+
+  const std::size_t rows = screen->rows - std::min(needed, screen->rows / 2);
+  Command command = {"env", fmt::format("COLUMNS={}", screen->columns),
+                     fmt::format("LINES={}", rows)};
+  add_words(command, grader);
+  return command;
+}
+
+/// Prints the warnings about the part whose failure the scorecard shows.
+void print_warnings(const GradingJob& job, const Grade& grade) {
+  const auto test = std::ranges::find(grade.tests, grade.first_failure, &TestResult::name);
+  if (test == grade.tests.end() || !test->shows_mistake()) return;
+
+  std::vector<Part> parts = job.parts();
+  std::erase_if(parts, [&](const Part& part) { return part.id != test->part; });
+  const bool has_garbage = test->output.find("uninitialized") != std::string::npos;
+  fmt::print("{}", warnings_for(job, parts, has_garbage));
+}
+
 /// Reruns the first test that appears to have a memory error under AddressSanitizer, which can
 /// pinpoint the line. The score is unaffected.
 void repeat_with_sanitizer(const GradingJob& job, const Grade& grade) {
@@ -130,7 +175,7 @@ void repeat_with_sanitizer(const GradingJob& job, const Grade& grade) {
         {.kind = job.build.kind, .parts = {test->part}, .sanitizer = "address"});
     Command command = program.command();
     add_words(command, {"--test", test->name, "--seed", std::to_string(test->seed)});
-    run(command);
+    run(with_room_for_warnings(job, command));
   } catch (const Failure& problem) {
     fmt::print(stderr, "The sanitizer cannot run: {}\n", problem.what());
   }
@@ -178,8 +223,8 @@ void print_advice(const GradingJob& job, const Grade& grade, const Grade& known)
 GraderRun run_tests(const GradingJob& job, const Command& grader) {
   const fs::path traces = job.project.state() / "traces" / std::to_string(job.stage.number);
   fs::create_directories(traces);
-  GraderRun ran =
-      run_grader(grading_command(grader, job, fs::proximate(traces)), GraderOutput::shown);
+  const Command command = grading_command(grader, job, fs::proximate(traces));
+  GraderRun ran = run_grader(with_room_for_warnings(job, command), GraderOutput::shown);
 
   const bool is_on_scorecard = ran.status == NoResult::exit_status;
   if (!ran.machine_fault.empty() && !is_on_scorecard) throw NoResult(ran.machine_fault);
@@ -205,6 +250,7 @@ void follow_up(const GradingJob& job, const Grade& grade) {
 
   offer_our_parts(job, grade);
   if (has_sanitizer(job)) repeat_with_sanitizer(job, grade);
+  print_warnings(job, grade);
   if (saved) print_advice(job, grade, *saved);
 }
 

@@ -1,0 +1,130 @@
+#include "tools/student/subcommands/warnings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <regex>
+#include <set>
+
+#include "runtime/read_file.h"
+#include "runtime/text/untrusted_text.h"
+#include "tools/shared/project/build.h"
+#include "tools/shared/project/sources.h"
+#include "tools/shared/submission/classes.h"
+#include "tools/shared/system/files.h"
+
+namespace octet::lab {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t max_warning_size = 1'000;
+
+/// Ranks a warning by its option, such as "sign-compare". Returns nullopt if it is about style, or
+/// if unfinished starter code causes it.
+std::optional<Warning::Rank> rank_of_option(const std::string& option) {
+  static const std::regex harmless(
+      "unused-(function|const|lambda|local|member).*|unneeded-.*|missing-.*-initializers|"
+      "pedantic|extra-semi|gnu-.*|c(99|\\+\\+..)-.*|deprecated-.*");
+  static const std::regex often_harmless("unused-(variable|but-set.*)|sign-compare|reorder.*");
+
+  if (std::regex_match(option, harmless)) return std::nullopt;
+  return std::regex_match(option, often_harmless) ? Warning::Rank::possible_bug
+                                                  : Warning::Rank::likely_bug;
+}
+
+/// Parses a line of the compiler's output, if it is a warning about a file in `starter`.
+std::optional<Warning> parse_warning(const std::string& line, const fs::path& starter) {
+  static const std::regex warning(R"(([^:]+):(\d+):\d+: warning: (.*) \[-W([^\]=]+)=?\])");
+  const std::string prefix = (starter / "").string();
+  if (!line.starts_with(prefix) || line.size() > prefix.size() + max_warning_size) {
+    return std::nullopt;
+  }
+
+  const std::string rest = line.substr(prefix.size());
+  std::smatch found;
+  if (!std::regex_match(rest, found, warning)) return std::nullopt;
+  const std::optional<Warning::Rank> rank = rank_of_option(found[4]);
+  if (!rank) return std::nullopt;
+
+  const std::string file = fs::path(found.str(1)).lexically_normal();
+  std::string text = fmt::format("{}:{}: {}", file, found.str(2), found.str(3));
+  const bool has_coroutines =
+      try_read_file(starter / file).value_or("").find("co_await") != std::string::npos;
+  if (has_coroutines && text.find("nodiscard") != text.npos) text += "; is a co_await missing?";
+  return Warning{*rank, text};
+}
+
+/// Returns the files that are compiled for one folder of the solution, relative to the stage.
+std::vector<fs::path> compiled_files(const SolutionFiles& files, const SolutionFiles& api,
+                                     const std::string& folder) {
+  std::vector<fs::path> paths;
+  for (const auto& [name, text] : files) {
+    if (name.starts_with(folder + "/")) paths.emplace_back("starter/" + name);
+  }
+  for (const auto& [name, text] : api) {
+    const std::string adapter = "adapters/" + folder;
+    if (name.starts_with(adapter + ".") || name.starts_with(adapter + "/")) {
+      paths.emplace_back("api/" + name);
+    }
+  }
+  return paths;
+}
+
+Warning warning_about(const Member& member) {
+  return {
+      member.is_of_plain_struct ? Warning::Rank::unset_field : Warning::Rank::likely_bug,
+      fmt::format("{}: {}::{} has no initial value", member.location, member.owner, member.name)};
+}
+
+}  // namespace
+
+std::vector<Warning> find_warnings(const Project& project, const StageFolder& stage,
+                                   const std::vector<Part>& parts) {
+  std::set<std::string> folders;
+  for (const Part& part : parts) folders.insert(part.links.begin(), part.links.end());
+
+  const fs::path starter = stage.folder / "starter";
+  const SolutionFiles api = read_sources(stage.folder / "api");
+  SolutionFiles files = read_sources(starter);
+  std::erase_if(files, [&](const auto& file) {
+    return !folders.contains(file.first.substr(0, file.first.find('/')));
+  });
+
+  std::set<Warning> warnings;  // several files can include the same header
+  for (const Member& member : uninitialized_members(files, api)) {
+    warnings.insert(warning_about(member));
+  }
+
+  const fs::path saved = build_folder(project, "dev") / "warnings" / stage.folder.filename();
+  for (const std::string& folder : folders) {
+    for (const fs::path& file : compiled_files(files, api, folder)) {
+      for (const std::string& line : lines_of(try_read_file(saved / file += ".txt").value_or(""))) {
+        if (const auto warning = parse_warning(line, starter)) warnings.insert(*warning);
+      }
+    }
+  }
+
+  std::vector<Warning> sorted(warnings.begin(), warnings.end());
+  for (Warning& warning : sorted) {
+    warning.text.insert(0, stage.folder.filename().string() + "/starter/");
+  }
+  return sorted;
+}
+
+std::string warnings_text(const std::vector<Warning>& warnings, std::size_t max) {
+  if (warnings.empty()) return {};
+
+  std::string text = "Warnings about your code, which may be related";
+  if (warnings.size() > max)
+    text += fmt::format(" ({} of {}; --full shows all)", max, warnings.size());
+  text += ":\n";
+  for (std::size_t i = 0; i < std::min(max, warnings.size()); ++i) {
+    text += fmt::format("  {}\n", printable_line(warnings[i].text));
+  }
+  return text;
+}
+
+}  // namespace octet::lab

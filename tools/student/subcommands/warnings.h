@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "tools/shared/project/project.h"
+
+/// Warnings about a student's code, which ./lab grade shows beside a failure.
+namespace octet::lab {
+
+struct Warning {
+  /// How likely the warning is to explain a failure, from most to least.
+  enum class Rank {
+    likely_bug,
+    possible_bug,
+    unset_field,  // a plain struct's field, which is fine if all of its users initialize it
+  };
+
+  Rank rank = Rank::likely_bug;
+  std::string text;  // "stage1-sockets/starter/echo/connection.cc:12: ..."
+
+  auto operator<=>(const Warning&) const = default;
+};
+
+/// Returns the warnings about the code that `parts` link, sorted by rank. They include what the
+/// compiler said when it last compiled each file (tools/cmake/cached), as well as members without
+/// an initial value, which compilers don't report.
+std::vector<Warning> find_warnings(const Project& project, const StageFolder& stage,
+                                   const std::vector<Part>& parts);
+
+/// Lists up to `max` warnings under a heading, or returns "" if there are none.
+std::string warnings_text(const std::vector<Warning>& warnings, std::size_t max);
+
+}  // namespace octet::lab
