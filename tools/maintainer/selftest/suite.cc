@@ -77,6 +77,7 @@ std::span<const Suite> suites() {
        .is_exclusive = true,
        .run = check_commands},
       {.name = "term", .summary = "each assignment can be released, solved and graded in class"},
+      {.name = "slips", .summary = "reports name the line and cause of ordinary C++ mistakes"},
       {.name = "mutants",
        .summary = "graders notice every mistake and accept every correct design",
        .run = check_mutants},
