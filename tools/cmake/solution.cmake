@@ -182,6 +182,11 @@ target_compile_options(octet_student INTERFACE ${warnings} -Wno-unused-parameter
 # These warnings often point to a bug.
 target_compile_options(octet_student INTERFACE -Wimplicit-fallthrough -Wtype-limits
   "$<$<CXX_COMPILER_ID:Clang>:-Wconditional-uninitialized;-Wloop-analysis>")
+# These keep the student's line in a stack trace. With Clang's DWARF 5, addr2line can't follow an inlined function such as
+# map::at() back to its caller, and two calls that are merged into one have no line at all.
+if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
+  target_compile_options(octet_student INTERFACE -fdebug-default-version=4 "SHELL:-mllvm -enable-tail-merge=false")
+endif()
 # These options let Clang report which of the jail's resource limits was exceeded.
 target_compile_options(octet_student INTERFACE "$<$<CXX_COMPILER_ID:Clang>:-fno-integrated-cc1;-fno-crash-diagnostics>")
 
