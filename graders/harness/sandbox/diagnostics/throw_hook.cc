@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <cstdlib>
 #include <exception>
+#include <string_view>
 #include <typeinfo>
 
-#include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/report.h"
 
 namespace octet::grading {
@@ -31,15 +31,18 @@ const std::exception* as_exception(void* object, const std::type_info* type) {
 
 /// Whether the exception may come from the solution. The test's own exceptions often follow the one
 /// that caused the failure, and must not overwrite it.
-bool may_be_of_solution(const std::exception& exception) {
+bool may_be_of_solution(const std::type_info& type) {
+  constexpr std::string_view our_namespace = "N5octet7grading";  // octet::grading, when mangled
+  if (std::string_view(type.name()).starts_with(our_namespace)) return false;
+
   const sim::Progress& progress = report()->progress;
   const bool is_between_handlers = progress.handlers > 0 && !progress.in_handler;
-  return !is_between_handlers && dynamic_cast<const Failed*>(&exception) == nullptr;
+  return !is_between_handlers;
 }
 
 void note_throw(void* object, const std::type_info* type) {
   const std::exception* const exception = records_throws ? as_exception(object, type) : nullptr;
-  if (exception == nullptr || !may_be_of_solution(*exception)) return;
+  if (exception == nullptr || !may_be_of_solution(*type)) return;
 
   Report::Throw& last = report()->last_throw;
   last.stack.depth = 0;
