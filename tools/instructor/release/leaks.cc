@@ -94,8 +94,13 @@ std::vector<std::string> unnamed_solutions(const lab::Project& project, const Co
   for (const lab::StageFolder& stage : project.stages()) {
     for (const lab::Part& part : stage.parts) {
       if (contains(given.solved_parts, part.id)) continue;
-      for (const fs::path& ours : {stage.folder / "reference", plain_reference(stage)})
+      const auto add = [&](const fs::path& ours) {
         folders.push_back(ours.lexically_relative(project.root()) / part.folder / "");
+      };
+      add(stage.folder / "reference");
+
+      // The plain reference has only placeholders for the electives, which it needs to compile.
+      if (has_plain_reference(stage, part)) add(plain_reference(stage));
     }
   }
   return folders;
