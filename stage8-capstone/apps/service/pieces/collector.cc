@@ -21,27 +21,35 @@ class LogCollector {
       : file_(folder), seal_(collector_seal(secret)) {}
 
   /// Answers each request in order, and hangs up after an invalid one.
-  asio::awaitable<void> serve(std::shared_ptr<sockets::Connection> connection) {
-    sockets::FrameDecoder decoder(max_collector_request);
-    while (!decoder.too_long()) {
-      const std::string_view bytes = co_await connection->read();
-      if (bytes.empty()) co_return;
-      limit_processor_time(max_handler_time);
+  asio::awaitable<void> serve(std::shared_ptr<sockets::Connection> client) {
+    sockets::FrameDecoder requests(max_collector_request);
+    for (;;) {
+      const std::optional<std::string> request = co_await next_request(*client, requests);
+      const std::optional<std::string> reply = request ? answer(*request) : std::nullopt;
+      if (!reply) co_return;
 
-      decoder.feed(bytes);
-      while (const std::optional<std::string> request = decoder.next()) {
-        const std::optional<std::string> reply = answer(*request);
-        if (!reply) co_return;
-
-        std::string frame;
-        sockets::append_frame(frame, seal_.close(*reply));
-        connection->send(frame);
-        co_await connection->drain(sockets::Connection::high_watermark);
-      }
+      std::string frame;
+      sockets::append_frame(frame, seal_.close(*reply));
+      client->send(frame);
+      co_await client->drain();
     }
   }
 
  private:
+  /// Returns nullopt if the client has left or has announced an oversized request.
+  static asio::awaitable<std::optional<std::string>> next_request(sockets::Connection& client,
+                                                                  sockets::FrameDecoder& requests) {
+    for (;;) {
+      limit_processor_time(max_handler_time);
+      std::optional<std::string> request = requests.next();
+      if (request || requests.too_long()) co_return request;
+
+      const std::string_view received = co_await client.read();
+      if (received.empty()) co_return std::nullopt;
+      requests.feed(received);
+    }
+  }
+
   std::optional<std::string> answer(std::string_view sealed) {
     const std::string request = seal_.open(sealed).value_or("");
     if (request.starts_with(append_verb)) {
