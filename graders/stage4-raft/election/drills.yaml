@@ -12,7 +12,7 @@ drills:
       and consider which timers each role requires.
 
   - mutant: 128_never_resets_its_vote
-    test: Election.RandomFaults
+    test: Election.ALeaderIsReplaced
     rule: 4a.6
     report: >-
       Our cluster was healthy until one server became unreachable. The other three can still communicate, but the term

@@ -51,10 +51,10 @@ drills:
 
   - mutant: 245_acknowledges_its_whole_log
     test: Replication.AnOldLeaderReturns
-    rule: 4b.6
+    rule: 4b.5
     report: >-
-      Our former leader has rejoined the cluster but isn't applying any new commands. Strangely, the new leader
-      considered it fully up to date at one point.
+      Shortly after our former leader rejoined the cluster, the new leader committed a command. When we inspected the
+      logs, however, only a minority of the servers had that command.
     explanation: >-
       Followers acknowledged their entire log rather than just the portion verified by the request. If that log ended in
       stale entries from an earlier term, the leader counted them as successfully replicated and never replaced them. By
