@@ -13,7 +13,7 @@
 namespace octet::service::app {
 namespace {
 
-constexpr std::chrono::minutes patience(3);  // only to end a test that hangs
+constexpr std::chrono::minutes wait_timeout(3);  // only to end a test that hangs
 constexpr std::chrono::milliseconds poll_interval(100);
 
 }  // namespace
@@ -42,7 +42,7 @@ RunningService::RunningService(const Programs& programs) {
 }
 
 void RunningService::wait_until(const std::string& goal, const std::function<bool()>& is_reached) {
-  const Clock::time_point deadline = Clock::now() + patience;
+  const Clock::time_point deadline = Clock::now() + wait_timeout;
   while (!is_reached()) {
     processes_.check();
     if (Clock::now() > deadline) throw std::runtime_error("timed out waiting until " + goal);
@@ -112,7 +112,7 @@ std::optional<http::Response> RunningService::ask(std::uint16_t port, const http
                                                   std::uint32_t visitor) {
   const asio::ip::address_v4 source(asio::ip::address_v4::loopback().to_uint() + visitor);
   http::Client client(io_, net::loopback(port), source);
-  return block_on(io_, client.ask(request, patience));
+  return block_on(io_, client.ask(request, wait_timeout));
 }
 
 }  // namespace octet::service::app
