@@ -92,7 +92,7 @@ Contents last_contents(const lab::Project& project, const fs::path& course,
                        const std::string& commit) {
   const Git git(course);
   const std::string release = last_release(course, commit);
-  const Contents contents = contents_of(git({"log", "-1", "--format=%B", release}));
+  Contents contents = contents_of(git({"log", "-1", "--format=%B", release}));
 
   const int version = contents.major_version;
   if (version != std::stoi(octet_version)) {

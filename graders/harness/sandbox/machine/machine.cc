@@ -113,6 +113,8 @@ void probe_disk_load() {
 
   const TemporaryFolder folder;
   const Descriptor file(creat((folder.path() / "probe").c_str(), 0600));
+  if (!file.is_open()) throw std::runtime_error("cannot create a file to test the disk");
+
   for (int i = 0; i < count; ++i) {
     const bool is_durable = file.write_all("x") && fsync(file.number()) == 0;
     if (is_durable && std::chrono::steady_clock::now() < deadline) continue;
