@@ -79,12 +79,19 @@ function(used_parts variable)
   set(${variable} "${used}" PARENT_SCOPE)
 endfunction()
 
-# main_path_parts(VARIABLE PARTS...): filters out the electives.
-function(main_path_parts variable)
+# parts_with_plain_reference(VARIABLE PARTS...): selects the same parts as has_plain_reference() in
+# tools/shared/project/plain.h.
+function(parts_with_plain_reference variable)
   set(found)
   foreach(id IN LISTS ARGN)
-    read_part(${id} MAIN_PATH)
-    if(part_main_path)
+    read_part(${id} MAIN_PATH EXTENDS)
+    set(candidates)
+    foreach(each IN LISTS id part_extends)
+      read_part(${each} STAGE FOLDER)
+      list(APPEND candidates ${part_stage}/reference/plain/${part_folder})
+    endforeach()
+    find_files(plain_folders ${candidates})
+    if(part_main_path AND plain_folders)
       list(APPEND found ${id})
     endif()
   endforeach()

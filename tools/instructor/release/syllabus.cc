@@ -28,15 +28,22 @@ bool has_part(const Contents& contents, const std::string& id) {
 
 enum class Reference { plain, full };
 
+/// Whether `part` is an elective that a plain reference replaces with a placeholder.
+bool has_placeholder(const lab::StageFolder& stage, const lab::Part& part) {
+  const auto links_it = [&](const lab::Part& other) {
+    return contains(other.links, part.folder) && has_plain_reference(stage, other);
+  };
+  return !part.on_main_path && std::ranges::any_of(stage.compiled_parts(), links_it);
+}
+
 /// Adds `part` and its transitive dependencies to `ids`. A plain reference links no electives.
 void add_with_needs(const Stages& stages, const lab::Part& part, Reference reference,
                     std::set<std::string>& ids) {
   if (!ids.insert(part.id).second) return;
   for (const lab::StageFolder& stage : stages) {
-    const bool is_plain = reference == Reference::plain && exists(plain_reference(stage));
     for (const lab::Part& other : stage.compiled_parts()) {
-      const bool is_linked =
-          contains(part.links, other.folder) && (other.on_main_path || !is_plain);
+      const bool is_linked = contains(part.links, other.folder) &&
+                             (reference == Reference::full || !has_placeholder(stage, other));
       if (is_linked || contains(part.needs, other.id))
         add_with_needs(stages, other, reference, ids);
     }

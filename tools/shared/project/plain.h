@@ -1,19 +1,27 @@
 #pragma once
 
+#include <algorithm>
 #include <filesystem>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/project.h"
 
-/// Where electives are woven into the code of the main path, as they are in Raft, a stage also has
-/// a *plain reference*. It has the layout of starter/, and solves just the parts on the main path.
+/// Where extensions are woven into the code of the main path, as they are in Raft, a part also has
+/// a *plain reference*, which is just the lesson's algorithm. It has the layout of starter/, and
+/// needs every folder that the part links, with placeholders for the electives.
 namespace octet::lab {
 
 inline std::filesystem::path plain_reference(const StageFolder& stage) {
   return stage.folder / "reference/plain";
 }
 
+/// Whether `part` is on the main path and the plain reference has a folder with its code.
 inline bool has_plain_reference(const StageFolder& stage, const Part& part) {
-  return part.on_main_path && exists(plain_reference(stage));
+  const auto holds_its_code = [&](const Part& each) {
+    return (each.id == part.id || contains(part.extends, each.id)) &&
+           exists(plain_reference(stage) / each.folder);
+  };
+  return part.on_main_path && std::ranges::any_of(stage.compiled_parts(), holds_its_code);
 }
 
 /// Returns the counterpart of starter/ that a student should read after finishing this part.
