@@ -9,6 +9,7 @@ const overflowWatcher = new ResizeObserver(changes => {
 });
 addEventListener('load', () => {
   for (const box of document.querySelectorAll('pre > code, .md-typeset__scrollwrap')) overflowWatcher.observe(box);
+  for (const picture of document.querySelectorAll('img.wide')) overflowWatcher.observe(picture.parentNode);
 });
 document.querySelector('.md-search__scrollwrap').tabIndex = 0;
 document.querySelector('.md-search').ariaLabel = 'Search';

@@ -16,6 +16,8 @@ LINK = r"\[((?:`[^`]*`|[^]`[])*)\]\(([^)#\s]*)(#[^)\s]*)?\)"
 PRIVATE = {"starter", "reference", "attacks", "mutants.md", "alternatives.md", "survivors.md", "plain.md",
            "symptoms.txt", "runs.yaml"}
 PICTURES = (".svg", ".png", ".gif")
+PHONE_WIDTH = 480  # a picture of up to this many pixels is still legible when it shrinks to fit a phone
+COLUMN_WIDTH = 680  # the narrowest that a page gets on a laptop
 MOVED = {"docs/README.md": "index.md", "README.md": "about.md"}  # the home page is for learners
 
 
@@ -75,6 +77,29 @@ def reindent(text):
             margins.append(margin + item.end())
         is_fenced ^= line.lstrip().startswith("```")
     return "\n".join(lines) + "\n"
+
+
+def attributes_of(file):
+    """The attributes of a link's picture. A wide one scrolls rather than shrinking until its text is illegible."""
+    attributes, width = [], 0
+    if file.suffix == ".png":
+        width = int.from_bytes(file.read_bytes()[16:20], "big")
+    if file.suffix == ".svg":
+        declared = re.search(r"<svg[^>]*\swidth=.(\d+)", file.read_text())
+        width = int(declared[1]) if declared else 0
+        if "prefers-color-scheme" not in file.read_text():
+            attributes.append(".light-only")
+
+    if width > PHONE_WIDTH:
+        attributes.append(f'.wide style="--legible-width: {min(width * 7 // 8, COLUMN_WIDTH)}px"')
+    return f"{{{' '.join(attributes)}}}" if attributes else ""
+
+
+def with_classes(text):
+    """Marks the captions, which are the paragraphs in italics below pictures, and the kinds of folded text."""
+    text = re.sub(r"^!\[(.+\n)+\n\*[^*](.+\n)+", r"\g<0>{.caption}\n", text, flags=re.M)
+    text = re.sub(r"<details>(?=<summary><b>(Hint|Predict))", lambda match: f'<details markdown class="{match[1].lower()}-box">', text)
+    return text.replace("<details>", "<details markdown>")
 
 
 def switches(page):
@@ -151,8 +176,7 @@ class Book:
         target = target.resolve()
         if not target.is_relative_to(ROOT) or not target.exists() or PRIVATE & set(target.relative_to(ROOT).parts):
             return text
-        style = "{.light-only}" if target.suffix == ".svg" and "prefers-color-scheme" not in target.read_text() else ""
-        return f"[{text}]({os.path.relpath(self.add(target), place_of(page).parent)}{anchor}){style}"
+        return f"[{text}]({os.path.relpath(self.add(target), place_of(page).parent)}{anchor}){attributes_of(target)}"
 
     def page(self, page):
         def replace(match):
@@ -170,7 +194,7 @@ class Book:
 
         # No links are added to code, or to a question, which is itself the button that unfolds its answer.
         verbatim = r"<summary>[\s\S]*?</summary>|^ *```[\s\S]*?^ *```|\n(?:\n    .*)+|`[^`]*`"
-        text = re.sub(r"<!--[\s\S]*?-->\n", "", page.read_text()).replace("<details>", "<details markdown>")
+        text = with_classes(re.sub(r"<!--[\s\S]*?-->\n", "", page.read_text()))
         return reindent(re.sub(rf"{DEFINITION}|{LINK}|`([\w/-]+\.h)`|{verbatim}|\b({RULE})\b", replace, text, flags=re.M))
 
     def with_tour(self, page, text):
