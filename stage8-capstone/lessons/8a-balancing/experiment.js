@@ -28,9 +28,9 @@ function draw() {
       [0, 1, 2].map(i => disk(52 - 22 * (i + shop.untilNext / 1000), 92, 5.5, 'blue')),
       shop.hosts.map(drawHost), box(46, 73, 68, 38, 'hollow'), text(80, 92, 'balancer'),
       text(2, 10, `${(shop.now / 1000).toFixed(2)} s`, 'start'), text(358, 10, 'received', 'end'),
-      text(198, 182, 'worst latency in ms, over the last 3 s'), chart(200, 200, {orange: shop.worst}),
+      text(198, 182, 'worst latency of new requests, in ms'), chart(200, 200, {orange: shop.worst}),
     ],
-    summary: `In progress: ${loads}. The slowest recent response took ${shop.worst.at(-1)} ms. ` +
+    summary: `In progress: ${loads}. The slowest of the new requests will take ${shop.worst.at(-1)} ms. ` +
              `Together, the hosts can serve ${capacity} requests per second.`,
   };
 }
@@ -44,5 +44,5 @@ const panel = new Panel({
     ...shop.hosts.map(({name}) => slider(name, `${name}’s ms per request`, 10, 90, 5)),
   ],
 });
-panel.addClock({speed: 1 / 25, skipSeconds: 1, advance: ms => shop.advance(ms)});
+panel.addClock({speed: 1 / 8, skip: {label: 'Skip 1 s', ms: 1000}, advance: ms => shop.advance(ms)});
 panel.addButton('Restart', restart);

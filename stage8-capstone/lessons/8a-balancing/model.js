@@ -26,7 +26,7 @@ class Shop {
   hosts = Object.entries({A: 3, B: 3, C: 1}).map(([name, weight]) => ({name, weight, credit: 0, queue: [], worked: 0, received: 0}));
   last = null;      // the host that was chosen most recently
   untilNext = 0;    // the wait for the next request, in thousandths of the interval between two
-  worst = [];       // the highest latency among the responses of each 100 ms
+  worst = [];       // the highest latency that awaits the requests arriving in each 100 ms
   now = 0;
   #end = 0;
   #latencies = [];
@@ -48,7 +48,7 @@ class Shop {
   #work(host) {
     if (!host.queue.length || ++host.worked < this.settings[host.name]) return;
     host.worked = 0;
-    this.#latencies.push(this.now - host.queue.shift());
+    host.queue.shift();
   }
 
   #arrive() {
@@ -56,5 +56,6 @@ class Shop {
     this.last = algorithms[this.settings.algorithm](this);
     this.last.queue.push(this.now);
     ++this.last.received;
+    this.#latencies.push(this.last.queue.length * this.settings[this.last.name] - this.last.worked);
   }
 }

@@ -47,6 +47,9 @@ const panel = new Panel({
     slider('attempts', 'Attempts per customer', 1, 3, 1),
   ],
 });
-panel.addClock({speed: 1, skipSeconds: 5, advance: ms => server.advance(ms)});
-panel.addButton('Spike', () => server.spike());
+panel.addClock({speed: 1, skip: {label: 'Skip 5 s', ms: 5000}, advance: ms => server.advance(ms)});
+panel.addButton('Spike', () => {
+  server.spike();
+  if (!panel.isPlaying) server.advance(1000);
+});
 panel.addButton('Restart', restart);
