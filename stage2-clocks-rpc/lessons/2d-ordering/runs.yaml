@@ -1,5 +1,5 @@
 tour:
-  title: A text is delayed, and all members still deliver in one order
+  title: Despite a delay, all members deliver in timestamp order
   test: TotalOrder.AnAcknowledgementOvertakesAMulticast
   marks:
     - event: node 979 sends Envelope ... "early"

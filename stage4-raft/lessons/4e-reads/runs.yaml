@@ -1,23 +1,27 @@
 tour:
-  title: A leader answers a read with its lease, but none after the lease ends
+  title: A leader answers reads only while its lease lasts
   test: Reads.AFormerLeaderDoesNotAnswer
-  from: 96.03
+  from: 76.0335
   to: 181.71
   hide:
-    - Append
     - LogFrom
   marks:
+    - event: node 9 gets AppendReply ... "begun":"76.03 ... from node 4
+      say: >-
+        Each follower promises not to vote for a minute. With a majority's promises, node 9 holds a lease, which is
+        slightly shorter to allow for clock drift.
     - event: node 9 tells its application ReadAt{"number":1,"index":2}
       say: >-
-        Node 9 is the leader and holds a lease, so it answers this read immediately, without sending a message. Then it
-        is cut off. In this run, the election timeout is one minute.
-    - event: 'node 9 its timer HeartbeatTimeout ... role: "leader", now "follower"'
+        No other leader can exist during the lease, so node 9 answers this read without sending a message. Then it is
+        cut off, and can't renew the lease.
+    - event: node 9 sends AppendEntries ... "begun":"136.03
       say: >-
-        No reply has arrived for a whole election timeout. The lease has already expired, and CheckQuorum now makes
-        node 9 step down, even though it hasn't seen a later term.
+        The lease expires before the promises do. Node 9 still considers itself the leader, but it can no longer answer
+        reads on its own.
     - event: node 21 tells its application Committed{"index":4,"term":2,"command":"command 2"}
       say: >-
-        The promises of the other two have expired as well. They elect node 21, which commits "command 2" at index 4.
+        Once their promises have expired, the other two elect node 21. It gets a lease of its own, and commits "command 2"
+        at index 4.
     - event: node 9 tells its application NoRead{"number":2
       say: >-
         Index 2 would now be stale. Node 9 knows nothing about the new entry, but it has neither a lease nor a leader to

@@ -1,8 +1,8 @@
 tour:
-  title: A proposer gives up its value, because another may already be chosen
+  title: A proposer adopts a value that may already be chosen
   test: Paxos.AChosenValueIsAdopted
   to: 0.15
-  hide: [node 95]
+  hide: [node 64, node 95]
   marks:
     - event: node 21 gets Accept{"vote":{"ballot":2,"value":"value 1"}} from node 88
       say: >-

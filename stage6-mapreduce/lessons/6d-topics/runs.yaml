@@ -11,7 +11,7 @@ tour:
       say: >-
         Node 17 leads, and nodes 5 and 31 follow. All three are in sync, and now all have batch 1, a single record, on
         disk. That record is committed, so the leader raises the high watermark to 1.
-    - event: client 1 gets ok ... "call":4,"batches":[],"high_watermark":1
+    - event: node 17 tells its application Records{"call":4,"batches":[],"high_watermark":1
       say: >-
         Node 31 is isolated, but still in the in-sync set. It lacks batches 2 and 3, so they are not committed. A
         consumer reads at offset 1 and gets nothing, although the leader has both.

@@ -36,6 +36,7 @@ class Player {
       this.showCaption(stop);
       this.showEvent(stop.last);
     }
+    if (this.timeline.illustration) this.timeline.linkChanges.forEach(i => this.showEvent(i));  // a half-made partition has a longer label
     const {box, height} = this.scene.network, room = phoneHeight - (document.body.offsetHeight - box.offsetHeight);
     if (document.body.matches('.embedded')) box.style.height = clamp(room, Math.min(height, Math.max(190, height - 60)), height + 20) + 'px';
     this.moveTo(this.goal, 0);

@@ -155,7 +155,7 @@ class Timeline {
 
   noteOf(i, isFocus) {
     const {run} = this, kind = run.kind[i], room = isFocus ? 64 : 36;
-    const words = ['fire', 'input', 'emit'].includes(kind) && this.wordsOf(i, isFocus);
+    const words = ['fire', 'input', 'emit', isFocus && 'persist'].includes(kind) && this.wordsOf(i, isFocus);
     if (this.farEnds[i] >= 0) return '';
     if (words) return words;
     if (this.illustration && (kind === 'crash' || run.kind[i - 1] === 'restart')) return kind === 'crash' ? 'crashes' : 'restarts from its disk';

@@ -22,6 +22,32 @@ topics.swim = {
   board: () => [['#0 and #1 are incarnation numbers']],
 };
 
+topics.transactions = {
+  tourWords: {
+    Begin: () => 'begin a transaction',
+    Prepare: ({write}) => `can you write ${write.key}?`,
+    StateReport: ({state}) => state === 'prepared' ? 'I vote yes' : 'I have ' + state,
+    AllVotedYes: () => 'writes its decision',
+    EnterState: ({state}) => state === 'committed' ? 'commit' : undefined,
+    Decided: ({committed}) => committed ? 'committed' : 'aborted',
+  },
+  hidesRoles: true,
+  card(at) {
+    if (at.noun === 'coordinator') {
+      const voters = at.own('deliver StateReport').filter(({content}) => content.state === 'prepared').map(({peer}) => peer);
+      return [['yes votes', ...at.nodes.filter(id => id !== at.id).map(id => chip(tagOf(id), voters.includes(id) ? 'good' : 'vacant'))]];
+    }
+    const {values, locked} = at.view, hasCommitted = Object.keys(values).length;
+    return [['', hasCommitted ? chip('committed', 'large good') : locked.length ? chip('in doubt', 'large busy') : chip('idle', 'large vacant')],
+      ['locks', ...locked.length ? locked.map(key => chip('key ' + key, 'bad')) : [chip('none', 'vacant')]]];
+  },
+  disk(at) {
+    const write = at.own('persist Prepare', 'persist AllVotedYes', 'persist Decided').at(-1);
+    if (!write) return [['disk', chip('empty', 'vacant')]];
+    return [['disk', write.fate === 'in flight' ? chip('writing…', 'busy') : chip(write.name === 'Prepare' ? 'yes vote' : 'commit', 'good')]];
+  },
+};
+
 const taskName = ({task}) => task.phase + ' ' + task.number;
 
 // Replays what the coordinator has heard, and returns each task's worker and stage by name.
@@ -54,6 +80,36 @@ topics.scheduling = {
     const started = at.own('emit Execute').map(({content}) => taskName(content)), done = at.own('input Executed').length;
     return [['runs', started[done] ? chip(started[done], 'busy') : chip('nothing', 'vacant')], ['outputs', ...started.slice(0, done).map(name => chip(name, 'good'))]];
   },
+};
+
+const batchName = ({records}) => records.replace('|', '');
+
+// Replays a replica's writes, and returns the batches that its log still has.
+function batchesOf(at) {
+  return at.own('persist Entry', 'persist Truncation').reduce(
+    (batches, {name, content}) => name === 'Entry' ? [...batches, content.batch] : batches.filter(({offset}) => offset < content.end), []);
+}
+
+topics.partitions = {
+  tourWords: {
+    LeaderAndIsr: ({epoch, leader}) => `${tagOf(leader)} leads epoch ${epoch}`,
+    OffsetForLeaderEpoch: () => 'how far do our logs agree?',
+    EpochEndOffset: ({end}) => `keep ${countOf(end, 'record') || 'nothing'}`,
+    Append: ({batch}) => 'append ' + batchName(batch),
+    Appended: ({offset}) => `acknowledges offset ${offset}`,
+    Fetch: ({end}) => `fetch from offset ${end}`,
+    FetchResponse: ({entries}) => entries.map(({batch}) => batchName(batch)).join(', ') || 'nothing new',
+    HighWatermarkAdvanced: ({high_watermark: mark}) => `high watermark is ${mark}`,
+    Read: ({offset}) => `read from offset ${offset}`,
+    Records: ({batches}) => 'returns ' + (batches.map(batchName).join(', ') || 'nothing'),
+  },
+  hidesRoles: true,
+  card(at) {
+    const {leader, epoch, high_watermark: mark} = at.view;
+    return [leader && ['', chip(`${leader === at.id ? 'leads' : 'follows in'} epoch ${epoch}`)], ['high watermark', chip(mark)],
+      ['', ...batchesOf(at).map(batch => batch.offset < mark ? chip('✓ ' + batchName(batch), 'good') : chip(batchName(batch), 'busy'))]];
+  },
+  board: at => [['in-sync set', ...at.all('input LeaderAndIsr').at(-1)?.content.in_sync.map(id => chip(tagOf(id))) ?? []]],
 };
 
 const purchaseWords = ({Buy: {seat, order}}) => `order ${order}: buy seat ${seat}`;

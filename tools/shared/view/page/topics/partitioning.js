@@ -63,3 +63,55 @@ topics.quorums = {
       })]];
   },
 };
+
+const writtenValue = ({write}) => abbreviated(write.Put.value);
+
+topics.failover = {
+  tourWords: {
+    Submit: request => 'write ' + writtenValue(request),
+    Replicate: ({entries}) => 'store ' + entries.map(entry => entry.write ? writtenValue(entry) : 'an empty entry').join(', '),
+    Replicated: ({index}) => `I have up to index ${index}`,
+    Acknowledged: () => 'acknowledges the write',
+    FailOver: ({epoch}) => `fail over to epoch ${epoch}`,
+    Fence: ({epoch}) => `reject epochs before ${epoch}`,
+    Promised: ({end}) => `promised; my log ends at ${end.index}`,
+    BecomeLeader: ({epoch}) => `you lead epoch ${epoch}`,
+  },
+  keepsLog: true,
+  card: at => at.own('persist Promise').slice(-1).map(({content}) => ['', chip(`rejects epochs before ${content.epoch}`, 'busy')]),
+  board(at) {
+    const acknowledged = at.all('emit Acknowledged').map(({content}) => content.number);
+    const writes = at.all('input Submit').map(({content}) => content).filter(({number}) => acknowledged.includes(number));
+    return [['acknowledged writes', ...writes.length ? writes.map(write => chip(writtenValue(write), 'good')) : [chip('none', 'vacant')]]];
+  },
+};
+
+const merkleLevels = ['root', 'level 1', 'level 2', 'leaf'];
+const valuesIn = slots => Object.values(slots).flatMap(Object.values).flat();
+
+topics.repair = {
+  timer: {name: 'RepairTimeout', legend: 'time until the next repair'},
+  tourWords: {
+    Put: ({value}) => `write ${quoted(value)}`,
+    WriteReplica: ({copy}) => 'store ' + siblingWords(copy),
+    Hint: () => 'keeps a hint',
+    Stored: () => 'the write succeeds',
+    HandOff: () => 'I kept this for you',
+    HandOffAck: () => 'it is on my disk',
+    CompareSubtrees: ({subtrees}) => subtrees[0].level ? `${subtrees.length} digests at level ${subtrees[0].level}` : 'the digest of my root',
+    CompareKeys: ({keys}) => `my leaf has ${countOf(Object.keys(keys).length, 'key') || 'no keys'}`,
+    Exchange: ({copies}) => 'you lack ' + Object.values(copies).map(siblingWords).join(', '),
+  },
+  hidesRoles: true,
+  rows: [[21], [4, 37]],
+  card(at) {
+    const isStandIn = at.own('input Put').length, [value] = valuesIn(isStandIn ? at.view.hints : at.view.slots);
+    const noun = isStandIn ? 'hint' : 'copy';
+    return [['', value ? chip(`${noun}: ${quoted(value)}`, isStandIn ? 'large busy' : 'large good') : chip('no ' + noun, 'large vacant')]];
+  },
+  board(at) {
+    const compared = at.all('deliver CompareSubtrees').map(({content}) => content.subtrees[0].level), isRepaired = at.all('deliver Exchange').length;
+    const levelChip = (name, level) => isRepaired ? chip('= ' + name, 'good') : compared.includes(level) ? chip('≠ ' + name, 'bad') : chip(name, 'vacant');
+    return [['Merkle trees', ...merkleLevels.map(levelChip)]];
+  },
+};

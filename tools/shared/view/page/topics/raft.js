@@ -1,4 +1,4 @@
-// The topics (topics.js) of Raft and its key-value store.
+// The topics (topics.js) of consensus: Raft, its key-value store, and Paxos.
 
 function operationWords(operation) {
   const [kind, fields] = variantOf(operation);
@@ -97,5 +97,82 @@ topics.store = {
     return [['x =', x ? chip(quoted(x), 'good') : chip('unset', 'vacant')],
       isLogged && log.last_index > log.commit_index && ['', chip(`logged entry ${log.last_index}`, 'busy')],
       repeated && ['', chip(`#${repeated.content.id.sequence} is a repeat`, 'busy')]];
+  },
+};
+
+// In the tour of 4e, a follower's promise lasts one election timeout. A lease is shorter, to allow for a drift of 1%.
+const promiseSeconds = 60, leaseSeconds = promiseSeconds * 0.99 / 1.01;
+
+// A chip that counts down to `end`, a time in seconds.
+function countdownChip(at, noun, end, look) {
+  const left = Math.round(end - at.run.at[at.last] / 1e9);
+  return left > 0 ? chip(`${noun}: ${left} s left`, 'large ' + look) : chip(noun + ' expired', 'large bad');
+}
+
+// A server's latest lease or promise. With three servers, one reply makes a majority.
+function leaseChip(at) {
+  const last = at.own('deliver AppendReply', 'deliver AppendEntries').at(-1);
+  if (!last) return chip('no lease', 'large vacant');
+  if (last.name === 'AppendReply') return countdownChip(at, 'lease', parseFloat(last.content.round.begun) + leaseSeconds, 'good');
+  return countdownChip(at, 'promise', at.run.at[last.i] / 1e9 + promiseSeconds, 'busy');
+}
+
+topics.leases = {
+  ...topics.raft,
+  tourWords: {
+    ...topics.raft.words,
+    Read: () => 'a client reads',
+    ReadAt: ({index}) => `answers at index ${index}`,
+    NoRead: () => 'rejects the read',
+    HeartbeatTimeout: () => 'heartbeat timer',
+  },
+  card: at => [['', leaseChip(at)], ['commit index', chip(at.view.commit_index)]],
+};
+
+topics.snapshots = {
+  ...topics.raft,
+  tourWords: {
+    ...topics.raft.words,
+    SaveSnapshot: ({index}) => `saves a snapshot up to ${index}`,
+    InstallSnapshot: ({snapshot}) => `take my snapshot up to ${snapshot.index}`,
+    Install: ({index}) => `installs the state up to ${index}`,
+  },
+  keepsLog: true,
+  card: () => [],
+  disk(at) {
+    const write = at.own('persist compact').at(-1);
+    if (!write) return [];
+    const {index} = at.all('input SaveSnapshot').at(-1).content;
+    return [['snapshot', {'in flight': chip('still writing…', 'busy'), durable: chip(`entries 1–${index}`, 'good'), lost: chip('lost', 'bad')}[write.fate]]];
+  },
+};
+
+const voteWords = ({ballot, value}) => `${quoted(value)} in ballot ${ballot}`;
+
+function proposerRows(at) {
+  const {ballot, phase, value} = at.view, wish = at.own('input Propose').at(-1)?.content.value;
+  if (!wish) return [['', chip('idle', 'vacant')]];
+  return [['ballot', chip(ballot)], ['', chip(value, phase === 'done' ? 'good' : 'busy'), value !== wish && chip('not ' + wish, 'bad')]];
+}
+
+topics.paxos = {
+  tourWords: {
+    Propose: ({value}) => `propose ${quoted(value)}`,
+    Prepare: ({ballot}) => `prepare ballot ${ballot}`,
+    Promise: ({vote}) => vote ? 'promised; I voted for\n' + voteWords(vote) : 'promised; no vote yet',
+    Accept: ({vote}) => 'accept ' + voteWords(vote),
+    Accepted: ({vote}) => 'voted in ballot ' + vote.ballot,
+    Chosen: ({value}) => `${quoted(value)} is chosen`,
+  },
+  hidesRoles: true,
+  rows: [[88, 70, 51], [21, 4, 9]],
+  card(at) {
+    if (at.noun === 'proposer') return proposerRows(at);
+    if (at.noun === 'learner') {
+      const chosen = at.own('emit Chosen')[0]?.content.value;
+      return [['chosen', chosen ? chip(chosen, 'good') : chip('nothing', 'vacant')]];
+    }
+    const {promised, vote} = at.view;
+    return [['promised', chip(promised)], ['', vote ? chip(`${vote.value}\nin ballot ${vote.ballot}`, 'busy') : chip('no vote', 'vacant')]];
   },
 };
