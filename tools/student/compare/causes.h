@@ -11,8 +11,13 @@ namespace octet::compare {
 ///
 ///      85%  400 × Push, mostly in entries.value; they grow during the run
 ///
-/// We group messages, records or (when measuring time) fired timers by name, and estimate bytes
-/// from the trace's JSON. The result is empty if the run contains no such events.
+/// We group messages and records by name, and estimate bytes from the values in the trace. Time
+/// can't be divided up in this way, since timers run concurrently, so for a measure of time we just
+/// list the most frequent timers and how long they ran:
+///
+///      12 × Retry, after 100 to 1000 ms
+///
+/// The result is empty if the run contains no such events.
 std::string causes(const trace::Trace& run, Counted counted);
 
 }  // namespace octet::compare

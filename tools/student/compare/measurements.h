@@ -1,9 +1,6 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <filesystem>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,9 +20,8 @@ struct PassedTest {
 };
 
 struct Measurements {
-  std::vector<PassedTest> tests = {};             // in the stage's order
-  std::vector<std::string> failed = {};           // names of the failed tests
-  std::map<std::string, std::size_t> lines = {};  // lines of code, by part
+  std::vector<PassedTest> tests = {};    // in the stage's order
+  std::vector<std::string> failed = {};  // names of the failed tests
 };
 
 /// Builds the selected parts of a solution for measurement, skipping any part that defines no
@@ -48,8 +44,5 @@ class Solution {
   lab::Command selection_;  // grader options that select the measured tests
   std::optional<lab::GraderProgram> grader_;
 };
-
-/// Returns the number of lines of C++ in a folder, excluding blank lines and comments.
-std::size_t lines_of_code(const std::filesystem::path& folder);
 
 }  // namespace octet::compare

@@ -15,6 +15,9 @@ namespace octet::compare {
 using lab::Counted;
 using lab::Measure;
 
+/// File in each stage's folder that has the measurements of our solution in a students' tree.
+inline constexpr auto released_file = "measured.json";
+
 /// Computes a measure from a test's simulated `work` and logged `steps`, returning infinity if a
 /// required value was not logged.
 double value_of(const Measure& measure, const sim::Work& work,

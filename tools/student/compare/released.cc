@@ -9,18 +9,17 @@
 #include "tools/shared/project/graded_tests.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
+#include "tools/student/compare/measures.h"
 
 namespace octet::compare {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PassedTest, name, part, work, steps)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Measurements, lines, tests)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Measurements, tests)
 
 namespace {
 
 namespace fs = std::filesystem;
 using nlohmann::json;
-
-constexpr auto file_name = "measured.json";
 
 }  // namespace
 
@@ -28,7 +27,7 @@ void release_measurements(const lab::Project& project, const lab::StageFolder& s
                           const fs::path& tree, const fs::path& previous) {
   const fs::path old = previous / stage.folder.filename(), now = tree / stage.folder.filename();
   if (lab::capture({"diff", "-rq", lab::grader_of(old), lab::grader_of(now)}).status == 0) {
-    if (exists(old / file_name)) fs::copy(old / file_name, now);
+    if (exists(old / released_file)) fs::copy(old / released_file, now);
     return;
   }
 
@@ -37,11 +36,11 @@ void release_measurements(const lab::Project& project, const lab::StageFolder& s
       Solution(project, stage, stage.parts, lab::SolutionKind::reference).measure(released_seed);
   const std::set<std::string> released = lab::tests_of(tree, stage);
   std::erase_if(measured.tests, [&](const auto& test) { return !released.contains(test.name); });
-  lab::write_file(now / file_name, json(measured).dump(1) + '\n');
+  lab::write_file(now / released_file, json(measured).dump(1) + '\n');
 }
 
 std::optional<Measurements> released_measurements(const lab::StageFolder& stage) {
-  const fs::path file = stage.folder / file_name;
+  const fs::path file = stage.folder / released_file;
   std::ifstream in(file);
   if (!in) return std::nullopt;
   try {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 
 namespace octet::compare {
@@ -12,7 +13,7 @@ namespace {
 
 constexpr std::size_t name_width = 51;  // what two numbers and a remark leave of 80 columns
 
-std::string line(const std::string& name, const auto& yours, const auto& ours,
+std::string line(const std::string& name, const std::string& yours, const std::string& ours,
                  const char* remark = "") {
   std::vector<std::string> rows = wrap_line(name, name_width, 4);
   rows.back() = fmt::format("{:<{}}{:>9}{:>9}{}", rows.back(), name_width, yours, ours, remark);
@@ -34,19 +35,17 @@ std::vector<Row> rows_of(const std::vector<Measure>& measures, const Measurement
   return rows;
 }
 
-std::string table(const std::vector<lab::Part>& parts, const std::vector<Row>& rows,
-                  const Measurements& yours, const Measurements& ours) {
+std::string table(const std::vector<lab::Part>& parts, const std::vector<Row>& rows) {
   std::string text = line("", "yours", "ours");
   for (const lab::Part& part : parts) {
+    if (!contains(rows, part.id, &Row::part)) continue;
+
     text += fmt::format("{} {}\n", part.id, part.title);
     for (const Row& row : rows) {
       if (row.part != part.id) continue;
       text += line("  " + row.measure.title, number_text(row.yours), number_text(row.ours),
                    row.is_much_worse() ? "  much more" : "");
     }
-
-    const std::size_t our_lines = ours.lines.at(part.id);
-    if (our_lines > 0) text += line("  lines of code", yours.lines.at(part.id), our_lines);
   }
   return text;
 }

@@ -24,8 +24,7 @@ struct Row {
 std::vector<Row> rows_of(const std::vector<Measure>& measures, const Measurements& yours,
                          const Measurements& ours);
 
-/// Formats the rows and the lines of code, grouped by part.
-std::string table(const std::vector<lab::Part>& parts, const std::vector<Row>& rows,
-                  const Measurements& yours, const Measurements& ours);
+/// Formats the rows, grouped by part. Parts without a row are left out.
+std::string table(const std::vector<lab::Part>& parts, const std::vector<Row>& rows);
 
 }  // namespace octet::compare

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/parts.h"
@@ -63,7 +64,7 @@ fs::path print_causes(const Project& project, const Row& row, const compare::Sol
 /// side.
 void explain(const Project& project, const Row& row, const compare::Solution& yours,
              const compare::Solution* ours, std::uint64_t seed) {
-  constexpr const char* shares[] = {"messages", "bytes", "records", "timers that fire"};
+  constexpr const char* shares[] = {"messages", "estimated bytes", "records", "timers that fire"};
   print_wrapped(fmt::format("\n{}: {}\nThe {} in one run of {}:\n", row.part, row.measure.title,
                             shares[static_cast<std::size_t>(row.measure.counted)],
                             row.measure.test));
@@ -90,14 +91,27 @@ void suggest_sections(const StageFolder& stage, const Part& part, const std::vec
                             (stage.folder.filename() / part.page()).string()));
 }
 
-void compare_solutions(const Project& project, const StageFolder& stage, const Options& options) {
-  const std::vector<Part> parts =
-      options.parts.empty() ? started_parts(stage) : select_parts(stage, options.parts);
-  if (parts.empty()) {
-    throw Failure(fmt::format(
-        "you have not begun stage {0} yet; ./lab grade {0} says where to begin", stage.number));
+/// Explains why measures are missing from the table.
+void print_gaps(const std::vector<Part>& parts, const std::vector<Row>& rows,
+                const Measurements& yours) {
+  if (!yours.failed.empty()) {
+    print_wrapped(
+        fmt::format("These tests were not measured, because your solution fails them: {}\n",
+                    fmt::join(yours.failed, ", ")));
   }
 
+  for (const Part& part : parts) {
+    if (contains(rows, part.id, &Row::part) ||
+        !contains(yours.tests, part.id, &compare::PassedTest::part)) {
+      continue;
+    }
+    print_wrapped(fmt::format("This tree has no measurements of our solution to {}.\n", part.id));
+  }
+}
+
+/// Prints the table for `parts`, all of which define a measure, and breaks down the large costs.
+void compare_costs(const Project& project, const StageFolder& stage, const std::vector<Part>& parts,
+                   const Options& options) {
   std::optional<compare::Solution> reference;
   if (std::ranges::all_of(parts, [&](auto& part) { return has_reference(project, part.id); })) {
     reference.emplace(project, stage, parts, SolutionKind::reference);
@@ -109,23 +123,40 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
   const Measurements yours = starter.measure(options.seed);
 
   const std::vector<Row> rows = rows_of(compare::read_measures(stage), yours, ours);
-  fmt::print("{}", table(parts, rows, yours, ours));
-  if (!yours.failed.empty()) {
-    print_wrapped(
-        fmt::format("These tests were not measured, because your solution fails them: {}\n",
-                    fmt::join(yours.failed, ", ")));
+  if (!rows.empty()) {
+    fmt::print("{}\nLower costs are better, but they do not affect your score.\n",
+               table(parts, rows));
   }
+  print_gaps(parts, rows, yours);
 
   for (const Row& row : rows) {
     if (!stage.nodes || !row.is_much_worse() || !row.measure.logged.empty()) continue;
     explain(project, row, starter, reference ? &*reference : nullptr, options.seed);
   }
+  for (const Part& part : parts) suggest_sections(stage, part, rows);
+}
+
+void compare_solutions(const Project& project, const StageFolder& stage, const Options& options) {
+  const std::vector<Part> parts =
+      options.parts.empty() ? started_parts(stage) : select_parts(stage, options.parts);
+  if (parts.empty()) {
+    throw Failure(fmt::format(
+        "you have not begun stage {0} yet; ./lab grade {0} says where to begin", stage.number));
+  }
+
+  std::vector<Part> measured;
+  for (const Part& part : parts) {
+    if (exists(stage.grader() / part.folder / measures_file)) {
+      measured.push_back(part);
+    } else {
+      fmt::print("Part {} has no costs to measure.\n", part.id);
+    }
+  }
+  if (!measured.empty()) compare_costs(project, stage, measured, options);
 
   for (const Part& part : parts) {
-    suggest_sections(stage, part, rows);
     if (has_reference(project, part.id)) fmt::print("\n{}", compare::reading_list(stage, part));
   }
-  fmt::print("\nLower numbers are better, but they do not affect your score.\n");
 }
 
 int run_compare(const Project& project, Options options) {
@@ -139,7 +170,7 @@ int run_compare(const Project& project, Options options) {
 
   const fs::path walkthrough = stage.folder.filename() / "reference/README.md";
   if (exists(project.root() / walkthrough)) {
-    fmt::print("A walkthrough of our solution: {}\n", walkthrough.string());
+    fmt::print("\nA walkthrough of our solution: {}\n", walkthrough.string());
   }
   return 0;
 }

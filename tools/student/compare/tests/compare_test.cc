@@ -28,8 +28,7 @@ lab::StageFolder stage(const fs::path& folder = {}) {
 }
 
 Measurements elections(std::uint64_t messages) {
-  return {.tests = {{"Election.First", "9a", {.runs = 2, .requests = 4, .messages = messages}}},
-          .lines = {{"9a", 120}, {"9b", 30}}};
+  return {.tests = {{"Election.First", "9a", {.runs = 2, .requests = 4, .messages = messages}}}};
 }
 
 TEST(Measures, DivideByRunsOrRequests) {
@@ -80,7 +79,8 @@ TEST(Table, MarksWhatIsMuchWorse) {
                                          {.test = "Election.Fails"}};
   const auto rows = rows_of(measures, elections(400), elections(100));
   ASSERT_EQ(rows.size(), 1U);
-  const std::string text = table(stage().parts, rows, elections(400), elections(100));
+  const std::string text = table(stage().parts, rows);
+  EXPECT_EQ(text.find("9b"), text.npos) << text;
   EXPECT_NE(text.find("  200     50.0  much more\n"), text.npos) << text;
   EXPECT_FALSE(rows_of(measures, elections(120), elections(100)).at(0).is_much_worse());
 }
@@ -90,7 +90,7 @@ TEST(Table, FitsEightyColumns) {
       .title = "messages until every one of the five servers knows the new leader",
       .test = "Election.First"};
   const auto rows = rows_of({measure}, elections(400), elections(100));
-  const std::string text = table(stage().parts, rows, elections(400), elections(100));
+  const std::string text = table(stage().parts, rows);
   for (const std::string& line : lab::lines_of(text)) EXPECT_LE(line.size(), 80U) << line;
   EXPECT_NE(text.find("new leader"), text.npos) << text;
 }
@@ -122,38 +122,58 @@ TEST(Causes, NameTheMessageAndTheFieldThatGrows) {
   EXPECT_EQ(causes(run, Counted::messages), "     75%  12 × Ack\n     25%  4 × Store\n");
   EXPECT_EQ(
       causes(run, Counted::bytes),
-      "     96%  4 × Store, mostly in copies.seen; they grow during the run\n      3%  12 × Ack\n");
+      "     98%  4 × Store, mostly in copies.seen; they grow during the run\n      1%  12 × Ack\n");
   EXPECT_EQ(causes(run, Counted::writes), "");
 }
 
-TEST(LinesOfCode, AreNeitherEmptyNorComments) {
-  const TemporaryFolder folder;
-  std::ofstream(folder.path() / "a.cc")
-      << "// one\n\nint a;  // two\n/* three\nfour */\n  int b;\r\n";
-  std::ofstream(folder.path() / "notes.txt") << "five\n";
-  EXPECT_EQ(lines_of_code(folder.path()), 2U);
-  EXPECT_EQ(lines_of_code(folder.path() / "missing"), 0U);
+TEST(Causes, IgnoreTheNamesOfFields) {
+  const auto sent = [](const char* name, const char* json) {
+    return trace::Event{
+        .kind = trace::Event::Kind::send, .node = 1, .peer = 2, .name = name, .json = json};
+  };
+  const trace::Trace run{.events = {sent("Ack", R"({"highest_acknowledged_request_number":1})"),
+                                    sent("Push", R"({"a":1,"b":2,"c":3})")}};
+
+  EXPECT_TRUE(causes(run, Counted::bytes).starts_with("     73%  1 × Push\n"));
 }
 
-TEST(LinesOfCode, MayBeginWithAComment) {
-  const TemporaryFolder folder;
-  std::ofstream(folder.path() / "a.cc") << "start(1,\n      /*flag=*/true);\nstop();\n";
-  EXPECT_EQ(lines_of_code(folder.path()), 3U);
+TEST(Causes, ShowTheWholeRangeOfABackoff) {
+  using namespace std::chrono_literals;
+  using Kind = trace::Event::Kind;
+
+  trace::Trace run;
+  Duration now{};
+  for (const Duration delay : {100ms, 400ms, 1000ms}) {
+    run.events.push_back({.kind = Kind::set_timer, .at = now, .node = 1, .name = "Retry"});
+    now += delay;
+    run.events.push_back({.kind = Kind::fire, .at = now, .node = 1, .name = "Retry"});
+  }
+  // A timer that never fires delays nothing.
+  run.events.push_back({.kind = Kind::set_timer, .at = now, .node = 1, .name = "Retry"});
+
+  EXPECT_EQ(causes(run, Counted::ms), "    3 × Retry, after 100 to 1000 ms\n");
+}
+
+TEST(Causes, CountWhatTheyLeaveOut) {
+  trace::Trace run;
+  for (const char* const name : {"A", "B", "C", "D", "E"}) {
+    run.events.push_back({.kind = trace::Event::Kind::persist, .node = 1, .name = name});
+  }
+  EXPECT_TRUE(causes(run, Counted::writes).ends_with("and 2 other kinds\n"));
 }
 
 TEST(Released, MeasurementsAreInTheStagesFolder) {
   const TemporaryFolder folder;
   EXPECT_FALSE(released_measurements(stage(folder.path())));
 
-  std::ofstream(folder.path() / "measured.json") << R"({"lines": {"9a": 120}, "tests": [
+  std::ofstream(folder.path() / "measured.json") << R"({"tests": [
       {"name": "Election.InitialElection", "part": "9a", "work": {"runs": 1, "requests": 0, "messages": 7,
        "bytes": 70, "disk_writes": 2, "waited_ns": 5}, "steps": []}]})";
   const auto measured = released_measurements(stage(folder.path()));
   ASSERT_TRUE(measured);
-  EXPECT_EQ(measured->lines.at("9a"), 120U);
   EXPECT_EQ(measured->tests.at(0).work.messages, 7U);
 
-  std::ofstream(folder.path() / "measured.json") << "{\"lines\": ";
+  std::ofstream(folder.path() / "measured.json") << "{\"tests\": ";
   EXPECT_THROW(released_measurements(stage(folder.path())), lab::Failure);
 }
 
