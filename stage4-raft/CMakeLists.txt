@@ -11,14 +11,15 @@ add_part(4f pre-vote "Pre-vote" POINTS 5 HOURS 3 CHALLENGE NEEDS 4e EXTENDS 4b S
 add_part(4g transfer "Leadership transfer" POINTS 5 HOURS 2 CHALLENGE NEEDS 4f USES 4a SUITES Transfer SAFETY 3 4)
 add_part(4h pipelining "Pipelining" POINTS 5 HOURS 4 CHALLENGE NEEDS 4c EXTENDS 4b SUITES Pipelining)
 add_part(4i paxos "Paxos" POINTS 5 HOURS 6 RECOMMENDED CHALLENGE SUITES Paxos SAFETY 1 2 3 4)
-add_part(4j multi-paxos "Multi-Paxos" POINTS 5 HOURS 11 CHALLENGE NEEDS 4d 4i USES 4d 4i SUITES MultiPaxos
+add_part(4j multi-paxos "Multi-Paxos" POINTS 10 HOURS 11 CHALLENGE NEEDS 4d 4i USES 4d 4i SUITES MultiPaxos
   SAFETY 1 2 3 L1 L2 L3)
-add_part(4k viewstamped "Viewstamped Replication" POINTS 5 HOURS 16 CHALLENGE NEEDS 4d USES 4d
+add_part(4k viewstamped "Viewstamped Replication" POINTS 15 HOURS 16 CHALLENGE NEEDS 4d USES 4d
   SUITES Viewstamped SAFETY 2 3 4 5 L1 L2 L3)
-add_part(4l zab "ZAB" POINTS 5 HOURS 11 CHALLENGE NEEDS 4d USES 4d 4k SUITES Zab SAFETY 1 2 3 4 L1 L2 L3)
+add_part(4l zab "ZAB" POINTS 10 HOURS 11 CHALLENGE NEEDS 4d USES 4d 4k SUITES Zab SAFETY 1 2 3 4 L1 L2 L3)
 add_stage(NUMBER 4 NAME raft NODES)
 
 add_app(kv USES 4d)
+
 add_subdirectory(${CMAKE_SOURCE_DIR}/graders/stage4-raft/program program)
 
 add_folders(reference/tests)

@@ -1,6 +1,6 @@
 add_part(7a counters "Counters and registers" POINTS 10 HOURS 2 MAIN_PATH SUITES Counters Registers SAFETY 1 2 3 4 5 6)
 add_part(7b sets "Sets and maps" POINTS 16 HOURS 3 MAIN_PATH HEADLINE SUITES Sets Maps SAFETY 1 2 3 4 5 6)
-add_part(7c text "Text" POINTS 16 HOURS 6 RECOMMENDED SUITES Text SAFETY 1 2 3 4 5 6 7)
+add_part(7c text "Text" POINTS 16 HOURS 2 RECOMMENDED SUITES Text SAFETY 1 2 3 4 5 6 7)
 add_part(7d deltas "Deltas" POINTS 10 HOURS 3 USES 7b SUITES Deltas SAFETY 1 3 4)
 add_part(7e generals "Byzantine generals" POINTS 8 HOURS 2 RECOMMENDED SUITES Generals SAFETY 1 2 3)
 add_part(7f pbft "PBFT" POINTS 18 HOURS 25 NO_QUIZ SUITES Pbft SAFETY 1 2 3 4 5 Pbft.ForgedStateOfAKnownCheckpoint)

@@ -5,7 +5,7 @@ add_part(8c retries "Retries and deadlines" POINTS 10 HOURS 2 RECOMMENDED SUITES
 add_part(8d proxy "Proxy" POINTS 14 HOURS 34 NEEDS 8a 8b 8c USES 1a 8a 8b 8c 8i SUITES Proxy
   SAFETY 3 5 11 Proxy.EachClientGetsItsOwnResponse Proxy.ATruncatedResponseIsNoticed Proxy.ExtraBytesReachNobody
          Proxy.AStartedResponseIsNotRetried)
-add_part(8e sessions "Sessions" POINTS 5 HOURS 2 CHALLENGE SUITES Sticky SAFETY 1 2 3)
+add_part(8e sessions "Sessions" POINTS 2 HOURS 2 CHALLENGE SUITES Sticky SAFETY 1 2 3)
 add_part(8f caching "Caching and rate limits" POINTS 10 HOURS 4 RECOMMENDED SUITES Cache RateLimit SAFETY 3 4)
 add_part(8g database "Database tier" POINTS 10 HOURS 3 CHALLENGE SUITES Router Monitor Pooler SAFETY 2 3 4 5 7)
 add_part(8h scaling "Service discovery and autoscaling" POINTS 5 HOURS 2 CHALLENGE SUITES Resolver Autoscaler
