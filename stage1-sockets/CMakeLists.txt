@@ -10,4 +10,10 @@ add_stage(NUMBER 1 NAME sockets SOCKETS)
 
 add_app(cap USES 1a 1e)
 
+offer_demo(1a "run 1 echo_server -- --port 7011" SECTION "An echo over a bad network")
+offer_demo(1b "run 1 kv_server" SECTION "Latency")
+offer_demo(1c "run 1 chat_server" SECTION "Chat")
+offer_demo(1d "run 1 client -- --port 7001 --every 500 --count 6" SECTION "A crash" NEEDS 1a)
+offer_demo(1e "run 1 cap" SECTION "CAP" NEEDS 1a)
+
 add_folders(reference/tests)

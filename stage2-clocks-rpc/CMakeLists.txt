@@ -13,4 +13,10 @@ add_stage(NUMBER 2 NAME clocks-rpc NODES)
 
 add_app(queue USES 2c 2h)
 
+offer_demo(2a "run 2 clocks" SECTION "Three clocks")
+offer_demo(2b "run 2 fields" SECTION "Two versions of a message")
+offer_demo(2c "cluster 2 queue --nodes 3" SECTION "A queue that survives its machine" NEEDS 2h)
+offer_demo(2d "cluster 2 chat --nodes 3" SECTION "A chat, without and with a total order")
+offer_demo(2h "cluster 2 queue --nodes 3" SECTION "A queue that survives its machine" NEEDS 2c)
+
 add_folders(reference/tests)

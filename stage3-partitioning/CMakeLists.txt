@@ -16,4 +16,8 @@ add_stage(NUMBER 3 NAME partitioning NODES)
 
 add_app(store USES 3b 3e)
 
+offer_demo(3a "bench 3 --starter --only placements --quick" SECTION "Measurements")
+offer_demo(3e "cluster 3 --nodes 6 --resp 7300" SECTION "A cluster that you break by hand" NEEDS 3b)
+offer_demo(3f "run 3 cart" SECTION "A shopping cart")
+
 add_folders(reference/tests)

@@ -20,6 +20,7 @@ add_stage(NUMBER 4 NAME raft NODES)
 
 add_app(kv USES 4d)
 
+offer_demo(4d "cluster 4 --nodes 3 --resp 7400" SECTION "A cluster that you break by hand")
 add_subdirectory(${CMAKE_SOURCE_DIR}/graders/stage4-raft/program program)
 
 add_folders(reference/tests)

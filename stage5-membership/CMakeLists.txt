@@ -19,4 +19,10 @@ add_app(backup USES 5c)
 add_app(locks USES 5c 5f)
 add_app(shards USES 5h)
 
+offer_demo(5b "cluster 5 --nodes 8" SECTION "Who believes what")
+offer_demo(5c "cluster 5 snapshots" SECTION "Back up and restore")
+offer_demo(5e "run 5 partition" SECTION "Where three phases fail")
+offer_demo(5f "run 5 locks" SECTION "Locks for real processes" NEEDS 5c)
+offer_demo(5h "cluster 5 shards" SECTION "Shards that move")
+
 add_folders(reference/tests)

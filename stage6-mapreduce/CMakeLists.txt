@@ -15,4 +15,12 @@ add_app(kafka USES 6d)
 add_app(connect USES 6d)
 add_app(live USES 6d 6e 6f)
 
+offer_demo(6a "run 6 wordcount -- --input README.md --output .lab/6a"
+  SECTION "Count words, and kill a worker" NEEDS 6b)
+offer_demo(6b "run 6 wordcount -- --input README.md --output .lab/6b"
+  SECTION "Count words, and kill a worker" NEEDS 6a)
+offer_demo(6d "cluster 6" SECTION "Topics for Kafka clients")
+offer_demo(6e "run 6 live" SECTION "Lines per minute, live" NEEDS 6d 6f)
+offer_demo(6f "run 6 live" SECTION "Lines per minute, live" NEEDS 6d 6e)
+
 add_folders(reference/tests)

@@ -24,4 +24,10 @@ endif()
 add_app(postgres USES 8g)
 add_app(service USES 8a 8b 8j 8k)  # and whichever electives are written
 
+offer_demo(8a "up 8" SECTION "Steer around a slow server")
+offer_demo(8b "up 8" SECTION "Eject a server that hangs")
+offer_demo(8d "run 8 balancer" SECTION "Build it")
+offer_demo(8j "up 8" SECTION "Survive a spike and an outage" NEEDS 4d 8k)
+offer_demo(8k "up 8" SECTION "Run it for real" NEEDS 4d)
+
 add_folders(reference/tests)

@@ -47,6 +47,21 @@ function(add_app name)
   endif()
 endfunction()
 
+# offer_demo(PART "run 2 clocks" SECTION "Three clocks" [NEEDS PARTS...]): the arguments of ./lab that a student is offered
+# once the part has full marks (tools/student/plan/offers.h). The test demo.PART checks that they reach her code.
+#
+# SECTION    the heading that describes the demo, in the stage's lessons/try-it.md or in the part's lesson
+# NEEDS 2h   the other parts that the demo runs, unless the part's own tests run them too
+function(offer_demo id command)
+  cmake_parse_arguments(DEMO "" "SECTION" "NEEDS" ${ARGN})
+  if(NOT DEMO_SECTION)
+    message(FATAL_ERROR "the demo of part ${id} is missing the required argument SECTION")
+  endif()
+  list(JOIN DEMO_NEEDS " " needs)
+  set_property(GLOBAL APPEND_STRING PROPERTY OCTET_DEMOS "${id}|${command}|${DEMO_SECTION}|${needs}\n")
+  add_demo_test(${id} "${command}" ${DEMO_NEEDS})
+endfunction()
+
 function(check_parts_of_app name parts)
   if(NOT parts)
     message(FATAL_ERROR "application ${name} must list the parts it needs with USES")

@@ -69,4 +69,8 @@ function(describe_stages)
   get_property(stages GLOBAL PROPERTY OCTET_STAGES)
   list(JOIN stages ",\n" text)
   file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/stages.json CONTENT "[${text}]\n" @ONLY)
+
+  # The graders embed their stage's description, so we keep the demos (app.cmake) apart from it.
+  get_property(demos GLOBAL PROPERTY OCTET_DEMOS)
+  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/demos.txt CONTENT "${demos}" @ONLY)
 endfunction()

@@ -5,7 +5,7 @@
 #   units, mutants, asan, ...  its suite
 #   graded                     a graded test, on the student's code
 #   quick                      ./lab test runs it
-#   manual                     it takes hours, so it runs only on request
+#   manual                     it is expensive, so it runs only on request
 
 # add_unit_tests(NAME FILES... LIBRARIES ... [LABELS ...] [PROGRAMS MACRO=target ...])
 #
@@ -111,6 +111,33 @@ function(add_part_tests n id has_nodes)
     add_suite(tsan.${id} grades ${id} --sanitizer thread SUITE tsan ${labels} PROPERTIES COST 40
               SHARES runner${n}_thread grade_${n}_reference_thread.${id} READS ${reference} octet_tcp)
   endif()
+endfunction()
+
+# add_demo_test(ID COMMAND NEEDS...): runs the demo that offer_demo() declares on the untouched starter.
+function(add_demo_test id command)
+  if(NOT TARGET grade_${stage_number}_variants)
+    return()  # a students' tree
+  endif()
+
+  read_part(${id} FOLDER EXTENDS)
+  set(own ${part_folder})
+  foreach(extended IN LISTS part_extends)
+    read_part(${extended} FOLDER)
+    list(APPEND own ${part_folder})
+  endforeach()
+  linked_folders(others ${id} ${ARGN})
+  list(JOIN own | own)
+  list(JOIN others | others)
+
+  # From stage 3 on, a demo is usually a whole application, which we would have to build again for the starter.
+  set(labels demos ${id} stage${stage_number})
+  if(stage_number GREATER 2)
+    list(APPEND labels manual)
+  endif()
+
+  add_lab_test(demo.${id} COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/demo ${id} ${own} ${others} "${command}"
+               LABELS ${labels} READS whole-lab whole-stage-${stage_number} */selftest/demo
+               PROPERTIES COST 10 RUN_SERIAL ON TIMEOUT 900)
 endfunction()
 
 # add_graded_tests(NUMBER PARTS...): has CTest discover the graded tests of these parts each time it starts.

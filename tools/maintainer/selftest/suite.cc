@@ -76,6 +76,7 @@ std::span<const Suite> suites() {
        .summary = "every command that a page shows works",
        .is_exclusive = true,
        .run = check_commands},
+      {.name = "demos", .summary = "the demos offered in stages 1 and 2 run the student's code"},
       {.name = "term", .summary = "each assignment can be released, solved and graded in class"},
       {.name = "slips", .summary = "reports name the line and cause of ordinary C++ mistakes"},
       {.name = "mutants",

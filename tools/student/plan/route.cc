@@ -1,13 +1,11 @@
 #include "tools/student/plan/route.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "runtime/contains.h"
 #include "tools/shared/project/parts.h"
-#include "tools/student/drill/drills.h"
 #include "tools/student/plan/pace.h"
 
 namespace octet::plan {
@@ -109,19 +107,6 @@ Position position_on_route(const lab::Project& project) {
           .behind = {route.begin(), here}};
 }
 
-/// Names the stage's page of demos. Its first command needs only the stage's parts on the main
-/// path, so we show that too once they are done, unless it takes arguments that the page has to
-/// explain.
-std::string demo_of(const StageFolder& stage, bool is_path_done, const std::string& options) {
-  const fs::path page = "lessons/try-it.md";
-  const std::string shown = stage.folder.filename() / page;
-  const auto commands =
-      lab::Page::load(stage.folder / page).find_all(R"(\n(?:\$ )?(\./lab (?:run|cluster|up) .*))");
-  if (!is_path_done || commands.empty() || commands.front().find(" -- ") != std::string::npos)
-    return "see " + shown;
-  return fmt::format("{}{}\n               as described in {}", commands.front(), options, shown);
-}
-
 }  // namespace
 
 std::vector<std::string> default_route(const lab::Project& project) {
@@ -179,41 +164,12 @@ std::string why_go_back(const lab::Project& project) {
   const auto [in_progress, ahead, behind] = position_on_route(project);
   const auto all_pass = [&](const auto& ids) { return !next_in_parts(project, ids); };
   if (ahead.empty() || !all_pass(in_progress) || !all_pass(ahead) || all_pass(behind)) return "";
-  return fmt::format(
-      "Congratulations on finishing {}! All that remains on your path are the earlier\n"
-      "parts that you skipped or haven't completed.\n",
-      ahead.back());
+  return "Only parts that you skipped or left unfinished remain on your path.\n";
 }
 
-std::string things_to_try(const lab::Project& project, const StageFolder& stage, const Part& part) {
-  const bool has_borrowed = last_grade(project, stage).options.starts_with(" --on-reference");
-  const char* const borrow =
-      has_borrowed || should_borrow(project, stage, part) ? " --on-reference" : "";
-
-  std::vector<Part> left = stage.parts;
-  std::erase_if(left, [&](const Part& each) { return is_done(project, each); });
-  const bool is_path_done = part.on_main_path && std::ranges::none_of(left, &Part::on_main_path);
-
-  std::string text = fmt::format(
-      "Part {0} is complete. Now you can:\n"
-      "  run it       {1}\n"
-      "  compare it   ./lab compare {0}{2}\n",
-      part.id, demo_of(stage, is_path_done, borrow), borrow);
-  if (exists(drill::pool_folder(stage, part) / drill::practice_file))
-    text += fmt::format("  try a drill  ./lab drill {}\n", part.id);
-
-  std::vector<std::string> electives;
-  for (const Part& other : left) {
-    if (is_path_done && other.is_recommended) electives.push_back(other.id + " " + other.title);
-  }
-  if (!electives.empty()) text += fmt::format("  go further   {}\n", fmt::join(electives, ", or "));
-
-  const fs::path closing = stage.folder.filename() / "lessons/real-systems/README.md";
-  if (is_path_done && exists(project.root() / closing))
-    text += fmt::format(
-        "\nYou have reached the end of the main path. To see where it leads, read\n{}\n",
-        closing.string());
-  return text;
+bool is_borrowing(const lab::Project& project, const StageFolder& stage, const Part& part) {
+  return last_grade(project, stage).options.starts_with(" --on-reference") ||
+         should_borrow(project, stage, part);
 }
 
 }  // namespace octet::plan

@@ -31,8 +31,9 @@ std::optional<lab::NextStep> what_next(const lab::Project& project);
 /// any other situation.
 std::string why_go_back(const lab::Project& project);
 
-/// Suggests what to do with a part that has just earned full marks.
-std::string things_to_try(const lab::Project& project, const lab::StageFolder& stage,
-                          const lab::Part& part);
+/// Whether the commands that we suggest for this part need --on-reference, because the student has
+/// used it for the stage's latest grade or has skipped an earlier stage that the part builds on.
+bool is_borrowing(const lab::Project& project, const lab::StageFolder& stage,
+                  const lab::Part& part);
 
 }  // namespace octet::plan

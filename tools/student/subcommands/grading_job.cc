@@ -16,6 +16,7 @@
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/yaml_value.h"
 #include "tools/student/hints/offer.h"
+#include "tools/student/plan/offers.h"
 #include "tools/student/plan/route.h"
 #include "tools/student/subcommands/gradescope.h"
 #include "tools/student/subcommands/warnings.h"
@@ -181,19 +182,35 @@ void repeat_with_sanitizer(const GradingJob& job, const Grade& grade) {
   }
 }
 
-/// If the run found no mistake, suggests what to do with the last part that it completed.
-void print_things_to_try(const GradingJob& job, const Grade& grade) {
+bool has_full_marks(const Grade& grade, const Part& part) {
+  return grade.score_of(part.id) + grade.hidden_points(part.id) >= part.points;
+}
+
+/// If the run found no mistake, suggests what to do with a part that it completed. We prefer one
+/// that was still unfinished in the `previous` grade.
+void print_things_to_try(const GradingJob& job, const Grade& grade, const Grade& previous) {
   std::vector<Part> done = job.parts();
-  std::erase_if(done, [&](const Part& part) {
-    return grade.score_of(part.id) + grade.hidden_points(part.id) < part.points;
-  });
+  std::erase_if(done, [&](const Part& part) { return !has_full_marks(grade, part); });
   if (job.kind != Kind::starter || done.empty() || !grade.first_failure.empty()) return;
-  fmt::print("\n{}\n", plan::things_to_try(job.project, job.stage, done.back()));
+
+  const Part* part = &done.back();
+  for (const Part& each : done) {
+    if (!has_full_marks(previous, each)) part = &each;
+  }
+
+  fmt::print("\n");
+  if (!has_full_marks(previous, *part) && plan::ends_main_path(job.stage, *part)) {
+    fmt::print("Congratulations! You have finished the last part of the main path.\n");
+  }
+  const std::string offers = plan::things_to_try(job.project, job.stage, *part);
+  fmt::print("Part {} is complete.{}\n{}\n", part->id,
+             offers.empty() ? "" : " Now you can:", offers);
 }
 
 /// Suggests the next step based on `known`, which includes earlier results. We omit the step if the
 /// scorecard already shows where to start or a compile error has to be fixed first.
-void print_advice(const GradingJob& job, const Grade& grade, const Grade& known) {
+void print_advice(const GradingJob& job, const Grade& grade, const Grade& known,
+                  const Grade& previous) {
   const bool has_mistake = std::ranges::any_of(grade.tests, &TestResult::shows_mistake);
   const bool has_begun = has_mistake || std::ranges::any_of(grade.tests, &TestResult::passed);
   const bool compiles = !contains(grade.tests, PartState::broken, &TestResult::part_state);
@@ -213,7 +230,7 @@ void print_advice(const GradingJob& job, const Grade& grade, const Grade& known)
     return;
   }
 
-  print_things_to_try(job, grade);
+  print_things_to_try(job, grade, previous);
   if (has_step) fmt::print("{}Next: {}\n", plan::why_go_back(job.project), step->text());
   if (has_hint) fmt::print("If you are stuck: ./lab hint\n");
 }
@@ -245,13 +262,14 @@ bool has_sanitizer(const GradingJob& job) {
 /// Records a complete grade, and then prints the advice that follows the scorecard.
 void follow_up(const GradingJob& job, const Grade& grade) {
   gradescope::add_leaderboard(job.settings.gradescope, job.stage, grade);
+  const Grade previous = SavedGrades(job.project).last(job.stage.number).value_or(Grade());
   std::optional<Grade> saved;
   if (tracks_progress(job)) saved = save_grade(job, grade);
 
   offer_our_parts(job, grade);
   if (has_sanitizer(job)) repeat_with_sanitizer(job, grade);
   print_warnings(job, grade);
-  if (saved) print_advice(job, grade, *saved);
+  if (saved) print_advice(job, grade, *saved, previous);
 }
 
 }  // namespace
