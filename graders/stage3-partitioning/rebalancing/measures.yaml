@@ -3,4 +3,4 @@ measures:
     test: Shards.TrafficIsBounded
     count: bytes
     per: run
-    heading: What moves with a key
+    heading: Costs and limits
