@@ -25,6 +25,11 @@ void write_drill(const lab::StageFolder& stage, const lab::Part& part, const Dri
 }
 
 void write_sources(const variants::Sources& sources, const fs::path& folder) {
+  // The build compiles the whole folder, so files that our solution no longer has must go.
+  for (const auto& [name, text] : lab::read_sources(folder)) {
+    if (!sources.contains(name)) fs::remove(folder / name);
+  }
+
   for (const auto& [name, text] : sources) {
     if (try_read_file(folder / name) != text) lab::write_with_folders(folder / name, text);
   }
