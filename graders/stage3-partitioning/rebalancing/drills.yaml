@@ -6,7 +6,7 @@ drills:
       We started rebalancing during last night's maintenance window, and it still hasn't finished. All servers are up
       and have the latest map, but one is holding on to a slot that belongs elsewhere.
     explanation: >-
-      On startup, servers recovered their slots and promises but didn't resume offering them. Because timers don't
+      On startup, servers recovered their slots and promises but didn't resume sending them. Because timers don't
       survive a crash, the transfer was never retried. When a system goes quiet with work outstanding, find the last
       message about that work and check what happened to the sender afterward.
 

@@ -49,24 +49,25 @@ drills:
 
   - mutant: 237_forgets_move_count
     difficulty: hard
-    test: Shards.LateDuplicates
-    rule: 3b.2
+    test: Shards.RandomFaults
+    rule: 3b.1
     report: >-
-      Long after a rebalancing had finished, a server started serving a slot that it had passed on, using outdated
-      contents.
+      We moved a slot back and forth over an unreliable network, and now it has outdated contents. An acknowledged write
+      has vanished, although no server crashed.
     explanation: >-
       A server forgot a slot's move number when it dropped the contents, so a delayed duplicate of an earlier transfer
       looked new.
 
-  - mutant: 284_accepts_stale_pull
+  - mutant: 256_a_restart_forgets_how_often
     difficulty: hard
-    test: Shards.LateResponses
-    rule: 3b.1
+    test: Shards.RandomFaults
+    rule: 3b.2
     report: >-
-      We moved a slot several times over a slow network, and an acknowledged write has vanished. No server
-      crashed.
+      We rebooted a server that had given away its slots some time ago. Soon afterward, it was serving one of them
+      again, alongside the real owner.
     explanation: >-
-      The owner responded to a Pull from an earlier move, so the transfer carried an obsolete move number.
+      On startup, a server discarded the move numbers of the slots that it no longer held. A delayed duplicate of an
+      earlier transfer then looked like a new move.
 
   - mutant: 248_takes_only_what_is_its_own
     difficulty: hard

@@ -3,4 +3,4 @@ measures:
     test: Shards.TrafficIsBounded
     count: bytes
     per: run
-    heading: Costs and limits
+    heading: Your decisions

@@ -1,25 +1,22 @@
 #include "jump_hash.h"
 
-#include "runtime/check.h"
+#include "fraction.h"
 #include "runtime/contains.h"
+#include "runtime/random.h"
 
 namespace octet::placement {
 
 /// Imagine adding buckets one at a time, with the key occasionally jumping to the newest. After a
-/// jump to `bucket`, the next jump lands beyond bucket b with probability (bucket + 1) / (b + 1),
-/// which allows us to compute the destination from one random number instead of visiting every
-/// bucket. We use the paper's generator for compatibility with other implementations.
+/// jump to `bucket`, the key is still there at i buckets with probability (bucket + 1) / i, which
+/// allows us to compute the next jump from one random number instead of visiting every bucket.
 std::uint32_t jump_bucket(std::uint64_t hash, std::uint32_t buckets) {
-  std::uint64_t bucket = 0;
-  std::uint64_t next = 0;
-  while (next < buckets) {
-    bucket = next;
-    hash = hash * 2862933555777941757 + 1;
-    const double random = static_cast<double>((hash >> 33) + 1) * 0x1p-31;  // in (0, 1]
-    next = static_cast<std::uint64_t>(static_cast<double>(bucket + 1) / random);
-    OCTET_CHECK(next > bucket, "a key only ever jumps to a later bucket");
+  std::uint32_t bucket = 0;
+  for (;;) {
+    hash = mix(hash);
+    const double next = (bucket + 1.0) / between_0_and_1(hash);
+    if (next >= buckets) return bucket;
+    bucket = static_cast<std::uint32_t>(next);
   }
-  return static_cast<std::uint32_t>(bucket);
 }
 
 JumpPlacement::JumpPlacement(Hash hash) : hash_(hash) {}

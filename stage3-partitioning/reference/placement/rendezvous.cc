@@ -4,18 +4,10 @@
 #include <cmath>
 #include <string>
 
+#include "fraction.h"
 #include "runtime/check.h"
 
 namespace octet::placement {
-namespace {
-
-/// Maps a hash into (0, 1) using the upper 52 bits. With more bits, the largest hash would round to
-/// 1 and we would divide by ln(1) = 0.
-double between_0_and_1(std::uint64_t hash) {
-  return (static_cast<double>(hash >> 12) + 0.5) * 0x1p-52;
-}
-
-}  // namespace
 
 Rendezvous::Rendezvous(Hash hash) : hash_(hash) {}
 

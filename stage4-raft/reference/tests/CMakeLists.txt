@@ -4,8 +4,10 @@ add_unit_tests(stage4_reference_test batch_test.cc chunks_test.cc reads_test.cc
 
 # The plain reference has its own copies of these files, so that it can be read and released by itself.
 unit_labels(labels reference)
-register_test(units.PlainRaft.HasCurrentCopies LABELS ${labels} quick READS stage4-*/reference/*
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-copies)
+register_test(units.PlainRaft.HasCurrentCopies LABELS ${labels} quick READS stage4-*/reference/* */selftest/check-copies
+  COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/check-copies ${CMAKE_CURRENT_SOURCE_DIR}/..
+          replication/raft_log.cc replication/raft_log.h store/kv_client.cc store/kv_client.h store/kv_messages.h
+          store/store.cc store/store.h)
 
 find_program(PYTHON python3)
 set(skip)
