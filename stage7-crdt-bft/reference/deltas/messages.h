@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <variant>
 
-#include "sets/dot_kernel.h"
+#include "dot_kernel.h"
 #include "stage7-crdt-bft/api/deltas.h"
 
 /// Messages between neighbors. Each node assigns consecutive sequence numbers to the deltas it

@@ -22,11 +22,11 @@ void Replica::start(std::span<const Protocol::Record> recovered, ReplicaContext&
 }
 
 void Replica::on(const Add& addition, ReplicaContext& ctx) {
-  record_delta(state_.add({}, addition.element, ctx.id().value), ctx);
+  record_delta(state_.add(addition.element, ctx.id().value), ctx);
 }
 
 void Replica::on(const Remove& removal, ReplicaContext& ctx) {
-  record_delta(state_.remove({}, removal.element), ctx);
+  record_delta(state_.remove(removal.element), ctx);
 }
 
 /// Persists a delta that was just applied and buffers it for the neighbors.

@@ -9,7 +9,7 @@ void AddWinsMap::write(const std::string& key, const std::string& value) {
 
 std::map<std::string, std::set<std::string>> AddWinsMap::contents() const {
   std::map<std::string, std::set<std::string>> contents;
-  for (const Addition& addition : kernel_.present()) {
+  for (const Addition& addition : pairs_.present()) {
     contents[addition.key].insert(addition.value);
   }
   return contents;

@@ -4,7 +4,7 @@ namespace octet::crdt {
 
 std::set<std::string> AddWinsSet::elements() const {
   std::set<std::string> elements;
-  for (const Addition& addition : kernel_.present()) elements.insert(addition.value);
+  for (const Addition& addition : pairs_.present()) elements.insert(addition.value);
   return elements;
 }
 

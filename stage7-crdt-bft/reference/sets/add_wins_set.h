@@ -3,29 +3,28 @@
 #include <set>
 #include <string>
 
-#include "dot_kernel.h"
+#include "pair_set.h"
 
 namespace octet::crdt {
 
-/// Observed-remove set, in which an addition beats a concurrent removal, implemented as a map with
-/// a single key.
+/// Observed-remove set, in which an addition beats a concurrent removal, stored as pairs that all
+/// have the empty key.
 class AddWinsSet {
  public:
-  explicit AddWinsSet(ReplicaId replica) : replica_(replica) {}
+  explicit AddWinsSet(ReplicaId replica) : pairs_(replica) {}
 
-  void add(const std::string& element) { kernel_.add("", element, replica_); }
-  void remove(const std::string& element) { kernel_.remove("", element); }
+  void add(const std::string& element) { pairs_.add("", element); }
+  void remove(const std::string& element) { pairs_.remove("", element); }
   std::set<std::string> elements() const;
 
-  void merge(const AddWinsSet& other) { kernel_.merge(other.kernel_); }
+  void merge(const AddWinsSet& other) { pairs_.merge(other.pairs_); }
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(kernel_);
+    archive(pairs_);
   }
 
  private:
-  ReplicaId replica_;
-  DotKernel kernel_;
+  PairSet pairs_;
 };
 
 }  // namespace octet::crdt

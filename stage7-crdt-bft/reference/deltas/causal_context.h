@@ -1,23 +1,15 @@
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <map>
 #include <set>
 
-#include "stage7-crdt-bft/api/sets.h"
+#include "sets/pair_set.h"
 
 namespace octet::crdt {
 
-/// Uniquely identifies an addition by replica and per-replica sequence number, starting at 1.
-struct Dot {
-  ReplicaId replica = 0;
-  std::uint64_t number = 0;
-  auto operator<=>(const Dot&) const = default;
-};
-
 /// Set of dots, compressed by using a version vector for each replica's contiguous prefix and a
-/// "dot cloud" for any dots beyond a gap, which arise only with the deltas of part 7d.
+/// "dot cloud" for any dots beyond a gap, which a delta can contain.
 class CausalContext {
  public:
   bool contains(Dot dot) const;
