@@ -31,10 +31,10 @@ void require_disk_space(const std::filesystem::path& folder, std::uint64_t bytes
                   bytes >> 20, folder.string(), free >> 20));
 }
 
-/// Runs our word count, which requires that the folder `results` doesn't exist yet.
+/// Runs the word count with its tuned map function. The folder `results` must not exist yet.
 void run_job(const Stage6& options, const std::filesystem::path& text,
              const std::filesystem::path& results, unsigned workers) {
-  output_of({options.wordcount, "--input", text, "--output", results, "--workers",
+  output_of({options.wordcount, "--tuned", "--input", text, "--output", results, "--workers",
              std::to_string(workers)});
 }
 

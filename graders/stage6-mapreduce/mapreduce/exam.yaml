@@ -20,13 +20,13 @@ drills:
       The map task multiplied max_memory by the number of partitions, although the limit applies to all of them
       combined.
 
-  - mutant: 776_words_share_a_count
+  - mutant: 617_signed_bytes
     difficulty: medium
-    test: WordCount.ManyDistinctWords
+    test: WordCount.FindsWords
     rule: 6a.9
     report: >-
-      We compared our word count with another tool. The grand total matches, but some words are missing and others are
-      counted too often.
+      Our word count is right for English texts. In a French one, however, it finds words that don't exist and misses
+      some that do.
     explanation: >-
-      The map function's hash table didn't handle collisions, so different words that hashed to the same slot shared a
-      count.
+      The map function compared signed bytes. Every byte above 127 was therefore negative and counted as a separator,
+      which cut words apart at their accented letters.

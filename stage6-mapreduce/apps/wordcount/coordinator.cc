@@ -57,6 +57,7 @@ Launch launch_of(const Job& job, NodeId worker) {
                                       "--folder=" + job.folder,
                                       "--nodes"};
   command.insert(command.end(), job.endpoints.begin(), job.endpoints.end());
+  command.insert(command.end(), job.flags.begin(), job.flags.end());
   return {.command = std::move(command), .output = Launch::Output::pipe, .own_group = true};
 }
 

@@ -22,6 +22,7 @@ struct Job {
   std::uint32_t task_time_ms = 0;      // added to every task, to imitate a larger input
   std::string folder;                  // for intermediate files
   std::vector<std::string> endpoints;  // the port of each node, such as "3=40123"
+  std::vector<std::string> flags;      // the program's own flags, which its workers need too
 };
 
 struct Options {

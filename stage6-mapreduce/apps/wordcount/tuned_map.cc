@@ -1,4 +1,4 @@
-#include "count_words.h"
+#include "stage6-mapreduce/apps/wordcount/tuned_map.h"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +10,7 @@
 
 #include "runtime/check.h"
 
-namespace octet::mapreduce {
+namespace octet::wordcount {
 namespace {
 
 /// Up to eight bytes of a word, padded with zeros.
@@ -48,7 +48,7 @@ struct ShortWord {
 /// Open-addressing hash table that aggregates short words to avoid emitting every occurrence.
 class WordTable {
  public:
-  WordTable(std::size_t text_size, const Emit& emit)
+  WordTable(std::size_t text_size, const mapreduce::Emit& emit)
       : emit_(emit), slots_(std::clamp<std::size_t>(std::bit_ceil(text_size), 256, 1 << 19)) {}
 
   /// Since most slots aren't in the CPU cache, we hide memory latency by prefetching the slots for
@@ -105,7 +105,7 @@ class WordTable {
     used_ = 0;
   }
 
-  const Emit& emit_;
+  const mapreduce::Emit& emit_;
   std::vector<Slot> slots_;
   std::size_t used_ = 0;
   std::array<Waiting, 64> waiting_;
@@ -114,7 +114,7 @@ class WordTable {
 
 }  // namespace
 
-void count_words(std::string_view lines, const Emit& emit) {
+void tuned_map(std::string_view lines, const mapreduce::Emit& emit) {
   WordTable table(lines.size(), emit);
   while (!lines.empty()) {
     const Piece begin = first_piece(lines);
@@ -132,4 +132,4 @@ void count_words(std::string_view lines, const Emit& emit) {
   table.finish();
 }
 
-}  // namespace octet::mapreduce
+}  // namespace octet::wordcount
