@@ -1,7 +1,11 @@
 #include "graders/harness/world/simulate.h"
 
+#include <gtest/gtest-spi.h>
+
+#include <algorithm>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/results/violation.h"
@@ -42,35 +46,107 @@ struct Run {
   std::unique_ptr<sim::World> world;
   std::uint64_t earlier_handlers = 0;  // handler calls in this process before the run began
   bool has_timed_out = false;
+  bool does_harm = false;  // it shows a crash or a violation of a safety rule
 };
+
+struct LookAhead;
+LookAhead* look_ahead = nullptr;
+
+/// While in scope, we make a second pass through the test that skips the scenarios so far.
+struct LookAhead {
+  LookAhead() { look_ahead = this; }
+  ~LookAhead() {
+    look_ahead = nullptr;
+    current_scenario = skipped_scenarios;
+  }
+  LookAhead(const LookAhead&) = delete;
+  LookAhead& operator=(const LookAhead&) = delete;
+
+  std::uint64_t skipped_scenarios = std::exchange(current_scenario, 0);
+  std::uint64_t failed_events = 0;
+  bool has_found_harm = false;
+};
+
+/// Judges the run that this thread has just finished.
+bool does_harm(const sim::World& world, const sim::WorldOptions& options) {
+  if (world.failure().empty()) return false;
+
+  const FailureKind kind = kind_of_failure(world, options);
+  if (kind != FailureKind::wrong_result) return kind == FailureKind::crash;
+  return cites_safety_rule(world.failure() + world.property(), current_invocation().safety_rules);
+}
 
 Run run_once(const Experiment& experiment) {
   Run run{.experiment = experiment,
           .world = std::make_unique<sim::World>(experiment.seed, experiment.options),
           .earlier_handlers = handlers_so_far()};
 
-  sim::work_so_far() = {.runs = 1};
   experiment.play(*run.world);
-  if (report() != nullptr) report()->work += sim::work_so_far();
-
   run.has_timed_out = sim::has_timed_out;
+  run.does_harm = does_harm(*run.world, experiment.options);
   return run;
 }
 
-/// Whether the run that has just failed shows a crash or a violation of a safety rule.
-bool does_harm(const Run& run) {
-  const FailureKind kind = kind_of_failure(*run.world, run.experiment.options);
-  if (kind != FailureKind::wrong_result) return kind == FailureKind::crash;
-  return cites_safety_rule(run.world->failure() + run.world->property(),
-                           current_invocation().safety_rules);
+/// After a harmless failure, we go on to look for a harmful one. Otherwise, a missed deadline could
+/// hide a safety violation, and fixing the former would lower the score.
+bool looks_for_harm() {
+  return !current_invocation().verdict_only && !current_invocation().safety_rules.empty();
 }
 
-[[noreturn]] void report_failed_run(const Run& run) {
-  sim::has_timed_out = run.has_timed_out;
+/// Counts a scenario, and returns whether to run it.
+bool begin_scenario() {
+  ++current_scenario;
+  if (look_ahead == nullptr) return true;
+  if (look_ahead->failed_events >= max_failed_events) fail("no harm was found");
+  return current_scenario > look_ahead->skipped_scenarios;
+}
+
+/// Fails the test if one of its later scenarios does harm, and otherwise leaves no trace. We call
+/// the test's body again rather than return to it, because returning would destroy the variables
+/// that we need for shrinking the current scenario.
+void report_harm_in_later_scenarios() {
+  const auto test = std::ranges::find_if(graded_tests(), [](const GradedTest& each) {
+    return each.suite + "." + each.name == current_invocation().test;
+  });
+  LookAhead pass;
+
+  try {
+    // Whatever the test logs or expects between its scenarios may depend on those that we skip.
+    const LogRedirect ignored_steps([](const std::string&) {});
+    testing::TestPartResultArray expectations;
+    const testing::ScopedFakeTestPartResultReporter ignored_expectations(&expectations);
+    test->body();
+  } catch (const Failed&) {
+    if (pass.has_found_harm) throw;
+  }
+}
+
+/// Ends the test by calling `report_run` for this failed run, unless we find a worse one. Returns
+/// only if we are looking ahead and the run is harmless.
+void end_scenario(const Run& failed, std::uint64_t failed_events,
+                  void (*report_run)(const Run& failed)) {
+  if (look_ahead != nullptr) {
+    look_ahead->failed_events += failed_events;
+    look_ahead->has_found_harm = failed.does_harm;
+    if (!failed.does_harm) return;
+  }
+  if (!failed.does_harm && looks_for_harm()) report_harm_in_later_scenarios();
+
+  const LogRedirect to_report(nullptr);
+  sim::has_timed_out = failed.has_timed_out;
+  report_run(failed);
+}
+
+void report_smallest_run(const Run& run) {
   if (current_invocation().fatal_handler != 0) {
     report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, max_trace_events);
   }
   report_failure(run.experiment, *run.world);
+}
+
+void report_final_events(const Run& run) {
+  constexpr std::uint64_t traced_events = 60;
+  report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, traced_events);
 }
 
 }  // namespace
@@ -83,45 +159,41 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
     return experiment;
   };
 
-  ++current_scenario;
+  if (!begin_scenario()) return;
   if (const std::string& file = current_invocation().schedule; !file.empty()) {
     check_schedule(experiment_of(0), file);
     return;
   }
 
-  // After a harmless failure, we go on to look for a harmful one. Otherwise, a missed deadline
-  // could hide a safety violation, and fixing the former would lower the score.
-  const TestInvocation& invocation = current_invocation();
-  const bool looks_for_harm = !invocation.verdict_only && !invocation.safety_rules.empty();
-  std::optional<Run> first_failed;
+  std::optional<Run> worst;  // the first harmful run, or else the first that has failed
   std::uint64_t failed_events = 0;
 
   for (std::uint64_t i = 0; i < trial.runs && failed_events < max_failed_events; ++i) {
+    sim::work_so_far() = {.runs = 1};
     Run run = run_once(experiment_of(i));
-    const bool is_crash_replay = invocation.fatal_handler != 0;
+    if (report() != nullptr) report()->work += sim::work_so_far();
+
+    const bool is_crash_replay = current_invocation().fatal_handler != 0;
     if (i == 0 && !is_crash_replay) note_fingerprint(run.world->fingerprint());
     if (run.world->failure().empty()) continue;
-    if (!looks_for_harm || does_harm(run)) report_failed_run(run);
 
     failed_events += run.world->events();
-    if (!first_failed) first_failed = std::move(run);
+    if (!worst || run.does_harm) worst = std::move(run);
+    if (worst->does_harm || !looks_for_harm()) break;
   }
 
-  if (first_failed) report_failed_run(*first_failed);
-  keep_passing(experiment_of(0));
+  if (worst) end_scenario(*worst, failed_events, report_smallest_run);
+  if (look_ahead == nullptr) keep_passing(experiment_of(0));
 }
 
 void simulate_untraced(const sim::WorldOptions& options,
                        const std::function<void(sim::World&)>& play) {
-  constexpr std::uint64_t traced_events = 60;
+  if (!begin_scenario()) return;
   Experiment experiment{.seed = seed(), .options = options, .play = guarded(play)};
   if (report() != nullptr) experiment.options.progress = &report()->progress;
 
-  const std::uint64_t handlers = handlers_so_far();
-  sim::World world(experiment.seed, experiment.options);
-  experiment.play(world);
-  if (world.failure().empty()) return;
-  report_without_shrinking(experiment, world, handlers, traced_events);
+  const Run run = run_once(experiment);
+  if (!run.world->failure().empty()) end_scenario(run, run.world->events(), report_final_events);
 }
 
 }  // namespace octet::grading

@@ -2,6 +2,7 @@
 // of incidents, and end with opening night. All invariants are checked throughout.
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/test_process.h"
 #include "graders/stage8-capstone/box-office/dashboard.h"
 #include "graders/stage8-capstone/box-office/objectives.h"
 
@@ -10,8 +11,23 @@ namespace {
 
 using enum Incident;
 
+/// Checks only the invariants, on the days from `first` on.
+void play_remaining_days(const Schedule& schedule, int first) {
+  if (grading::current_invocation().verdict_only) return;
+  for (int day = first; day < schedule.days; ++day) simulate_day(schedule, day);
+}
+
 void play(const Schedule& schedule) {
-  for (int day = 0; day < schedule.days; ++day) expect_objectives(simulate_day(schedule, day));
+  for (int number = 0; number < schedule.days; ++number) {
+    const Day day = simulate_day(schedule, number);
+    try {
+      expect_objectives(day);
+    } catch (const grading::Failed&) {
+      // A missed objective must not hide a violation on a later day, which would cap the score.
+      play_remaining_days(schedule, number + 1);
+      throw;
+    }
+  }
 }
 
 GRADED_TEST(Incidents, CalmDay, 1,

@@ -53,6 +53,22 @@ TEST(Simulate, AMissedDeadlineNeitherCapsTheScoreNorHidesAViolation) {
   EXPECT_TRUE(contains(output("Harm.LateAndThenWrong"), "the reply is wrong"));
 }
 
+TEST(Simulate, AMissedDeadlineHidesNoHarmInALaterScenario) {
+  EXPECT_EQ(whole().tests.at("Harm.WrongInALaterScenario")["triggers_cap"], true);
+  EXPECT_TRUE(contains(trace_of("Harm.WrongInALaterScenario").violation, "the reply is wrong"));
+  EXPECT_FALSE(whole().tests.at("Harm.WrongInALaterScenario")["steps"].empty());
+
+  EXPECT_EQ(whole().tests.at("Harm.CrashesInALaterScenario")["triggers_cap"], true);
+  EXPECT_TRUE(contains(output("Harm.CrashesInALaterScenario"), "does not return from its handler"));
+}
+
+TEST(Simulate, WithoutHarmTheFirstFailedScenarioIsReported) {
+  const auto& result = whole().tests.at("Harm.LateInEveryScenario");
+  EXPECT_EQ(result["triggers_cap"], false);
+  ASSERT_EQ(result["messages"].size(), 1U);
+  EXPECT_TRUE(contains(result["messages"][0], "no reply has come"));
+}
+
 TEST(Simulate, OnlyAFailureOfLivenessFollowsTheNodeThatIsStuck) {
   for (const char* words :
        {"what node 2 was doing", "it has received nothing since", "never sent again",

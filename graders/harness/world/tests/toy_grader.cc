@@ -217,6 +217,34 @@ GRADED_TEST(Harm, LateAndThenWrong, 1, "the first run misses a deadline, and the
   });
 }
 
+GRADED_TEST(Harm, LateInEveryScenario, 1, "no scenario does harm (9d.1)") {
+  simulate({}, wait_in_vain);
+
+  bool has_run = false;
+  simulate({}, [&](sim::World& world) {
+    play_toys(world, {});
+    has_run = world.run_until([] { return false; }, 1s);
+    fail("the second scenario is late as well (9d.1)");
+  });
+  EXPECT_TRUE(has_run) << "this check depends on a failed scenario (9d.1)";
+}
+
+GRADED_TEST(Harm, WrongInALaterScenario, 1, "two scenarios are late, and the third is wrong") {
+  simulate({}, wait_in_vain);
+  simulate_untraced({}, wait_in_vain);
+  simulate({}, [](sim::World& world) {
+    play_toys(world, {});
+    fail("the reply is wrong (9d.1)");
+  });
+}
+
+GRADED_TEST(Harm, CrashesInALaterScenario, 1, "one scenario is late, and the next crashes") {
+  simulate({}, wait_in_vain);
+  simulate({}, [](sim::World& world) {
+    play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) { std::raise(SIGSEGV); }});
+  });
+}
+
 GRADED_TEST(Hangs, IsOnlySlow, 1, "handlers return, but use up the test's time") {
   const rlimit seconds{.rlim_cur = 1, .rlim_max = 5};
   setrlimit(RLIMIT_CPU, &seconds);
