@@ -2,7 +2,7 @@ add_part(3a placement "Placement" POINTS 24 HOURS 4 MAIN_PATH HEADLINE SUITES Mo
   SAFETY 1 2 5 7 9 10 11)
 add_part(3b rebalancing "Rebalancing" POINTS 12 HOURS 10 MAIN_PATH SUITES Plan Shards SAFETY 1 2 3 5)
 add_part(3c single-leader "Leader and followers" POINTS 16 HOURS 9 RECOMMENDED
-  SUITES Followers FailOver Sessions SAFETY 1 2 3 4 5 6 11 Sessions.*Writes)
+  SUITES Followers FailOver Sessions SAFETY 1 2 3 4 5 6 11)
 add_part(3d multi-leader "Several leaders" POINTS 8 HOURS 4 USES 2a SUITES MultiLeader SAFETY 2 3 4 5)
 add_part(3e quorums "Quorums" POINTS 20 HOURS 12 MAIN_PATH NEEDS 3b USES 3b 3f 3g
   SUITES Quorums Siblings SlotsMove StoreProcesses SAFETY 1 2 3 4 5 7 SlotsMove.TheOldOwnerRejects*)

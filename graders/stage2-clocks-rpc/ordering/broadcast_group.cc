@@ -84,7 +84,7 @@ Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) 
   const auto found = index_.find(delivery.text);
   if (found == index_.end()) {
     return describe("process {} delivers {}, but no member has sent that text ({})", at,
-                    quote(delivery.text), rule("2d.2", "2e.2"));
+                    quote(delivery.text), rule("2d.2", "2e.2, safety"));
   }
   if (const auto next = next_undelivered(at, delivery)) return check_order(at, *next);
 
@@ -92,10 +92,10 @@ Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) 
   if (!contains(found->second, delivery.from, sender)) {
     return describe("process {} delivers {} as from process {}, but process {} sent it ({})", at,
                     quote(delivery.text), delivery.from, sender(found->second[0]),
-                    rule("2d.2", "2e.2"));
+                    rule("2d.2", "2e.2, safety"));
   }
   return describe("each text must be delivered once, but process {} delivers {} a second time ({})",
-                  at, quote(delivery.text), rule("2d.2", "2e.2"));
+                  at, quote(delivery.text), rule("2d.2", "2e.2, safety"));
 }
 
 void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {

@@ -90,7 +90,8 @@ void Consumers::answer(std::uint64_t tag, std::optional<Delivery> delivery) {
   if (answered_.emplace(tag, std::move(delivery)).second) return;
   world_.fail(
       "a Receive has one answer",
-      fmt::format("a Receive must have one answer, but the one with tag {} has two (2h.2)", tag));
+      fmt::format("a Receive must have one answer, but the one with tag {} has two (2h.2, safety)",
+                  tag));
 }
 
 Delivery Consumers::expect_delivery(const std::string& body, const std::string& why) {
@@ -111,7 +112,7 @@ void Consumers::expect_nothing(const std::string& why) {
   if (!delivery) return;
   world_.fail("hidden and removed messages are not delivered",
               describe("a Receive must get nothing, since {}, but it gets {}{}", why,
-                       quoted(delivery->body), rule_unless_in(why, "2h.2")));
+                       quoted(delivery->body), rule_unless_in(why, "2h.2, safety")));
 }
 
 void Consumers::expect_dead(const std::vector<std::string>& bodies, const std::string& why) {

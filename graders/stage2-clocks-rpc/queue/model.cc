@@ -28,7 +28,7 @@ Description check_deliveries(const model_checker::Snapshot& at) {
       return describe("a receipt must be new and not 0, but the queue gives out {} (2h.3)",
                       delivery->receipt);
     if (++counts[delivery->body] > model_config.max_deliveries)
-      return describe("the queue delivers {} more than max_deliveries times (2h.5)",
+      return describe("the queue delivers {} more than max_deliveries times (2h.5, safety)",
                       quote(delivery->body));
   }
   return {};

@@ -60,7 +60,7 @@ GRADED_TEST(Queue, DeadLetters, 3,
 
     for (Duration passed{}; passed < max_redelivery_delay; passed += 500ms) {
       world.run_for(500ms);
-      queue.expect_nothing("\"once\" has had its only delivery (2h.5)");
+      queue.expect_nothing("\"once\" has had its only delivery (2h.5, safety)");
     }
     queue.expect_dead({"once"}, "max_deliveries is 1");
     queue.expect_nothing("one message is dead and the other was acknowledged");

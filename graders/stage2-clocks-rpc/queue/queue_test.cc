@@ -112,9 +112,10 @@ void consume_with_faults(World& world) {
 
     std::vector<Duration>& times = deliveries[workload.current_delivery->body];
     EXPECT_LT(times.size(), max_deliveries)
-        << "a message was delivered more than max_deliveries times (2h.5)";
+        << "a message was delivered more than max_deliveries times (2h.5, safety)";
     if (!times.empty() && world.now() - times.back() < visibility_timeout)
-      grading::fail("a message was redelivered before its visibility_timeout had passed (2h.2)");
+      grading::fail(
+          "a message was redelivered before its visibility_timeout had passed (2h.2, safety)");
     if (!times.empty()) grading::mark("a message is delivered again");
     times.push_back(world.now());
   };

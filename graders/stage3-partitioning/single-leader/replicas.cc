@@ -164,7 +164,8 @@ Description Replicas::check_answer(const Request& request, const Acknowledged& a
   const auto seen = std::span(*log).first(number(answer.token.index));
   if (!contains(seen, submit.write, &Entry::write)) {
     return describe(
-        "an acknowledgment's token must cover the write, but {} gets {}, which does not (3c.7)",
+        "an acknowledgment's token must cover the write, but {} gets {}, which does not "
+        "(3c.7, safety)",
         describe_request(request), to_string(answer.token));
   }
   return check_durable(request, answer.token);
@@ -200,7 +201,7 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
   if (answer.token.index < read.seen.index || !has(*log, read.seen)) {
     return describe(
         "a read's response must cover everything that its request's token covers, but {} gets {}, "
-        "which covers less (3c.7)",
+        "which covers less (3c.7, safety)",
         describe_request(request), to_string(answer.token));
   }
 
@@ -210,7 +211,7 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
     if (at == number(answer.token.index)) break;
     apply((*log)[at], values);
   }
-  return describe("{} must get {}, as its log says, but gets {} with {} (3c.7)",
+  return describe("{} must get {}, as its log says, but gets {} with {} (3c.7, safety)",
                   describe_request(request), to_string(value_of(values, read.key)),
                   to_string(answer.value), to_string(answer.token));
 }
@@ -225,7 +226,7 @@ Description Replicas::check_answer(const Request& request, const Lost&) {
   if (config_.min_replicas == 1 && checker_.is_lost(read.seen, heard_of)) return "";
   return describe(
       "Lost is allowed only if a failover has removed the entry of the token, but {} gets it "
-      "although none has (3c.7)",
+      "although none has (3c.7, safety)",
       describe_request(request));
 }
 

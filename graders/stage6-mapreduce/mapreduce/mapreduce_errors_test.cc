@@ -21,8 +21,11 @@ void expect_error(const std::string& what, const std::string& path,
                   const std::function<void()>& task, AttemptLimits limits = {}) {
   const Attempt attempt(task, limits);
   if (attempt.error().find(path) != std::string::npos) return;
-  const std::string error = attempt.error().empty() ? "it returns" : "it says: " + attempt.error();
-  fail(fmt::format("{} must throw an exception that names {}, but {} (6a.8)", what, path, error));
+
+  // Carrying on after an error gives wrong output, whereas a vague message does no harm.
+  const std::string error = attempt.error().empty() ? "it returns (6a.8, safety)"
+                                                    : "it says: " + attempt.error() + " (6a.8)";
+  fail(fmt::format("{} must throw an exception that names {}, but {}", what, path, error));
 }
 
 /// Checks that a failed reduce task left the output folder empty.

@@ -50,8 +50,10 @@ void expect_even_load(const std::string& prefix, const std::string& suffix,
   for (std::size_t i = first; i < first + keys; ++i) {
     const std::size_t partition = partition_of(prefix + std::to_string(i) + suffix, partitions);
     if (partition >= partitions) {
-      fail(fmt::format("partition_of() returned {}, but the result must be less than {} (6a.2)",
-                       partition, partitions));
+      fail(
+          fmt::format("partition_of() returned {}, but the result must be less than {} "
+                      "(6a.2, safety)",
+                      partition, partitions));
     }
     ++loads[partition];
   }

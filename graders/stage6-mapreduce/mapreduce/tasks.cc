@@ -33,8 +33,10 @@ std::size_t cached_partition_of(const std::string& key, std::size_t partitions) 
   const auto [cached, is_new] = cache.try_emplace(std::pair(key, partitions));
   if (is_new) cached->second = partition_of(key, partitions);
   if (cached->second < partitions) return cached->second;
-  fail(fmt::format("partition_of() returned {}, but the result must be less than {} (6a.2)",
-                   cached->second, partitions));
+  fail(
+      fmt::format("partition_of() returned {}, but the result must be less than {} "
+                  "(6a.2, safety)",
+                  cached->second, partitions));
 }
 
 Lines lines_of_partition(const JobRun& run, std::size_t partition) {

@@ -136,7 +136,7 @@ Description Cluster::check_execute(NodeId worker, const Execute& what) const {
   }
 
   if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) {
-    return describe("{} begins {}, although it has been released (6b.8)", to_string(worker),
+    return describe("{} begins {}, although it has been released (6b.8, safety)", to_string(worker),
                     to_string(task));
   }
   return task.phase == Phase::reduce ? check_sources(what) : "";

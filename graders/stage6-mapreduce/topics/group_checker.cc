@@ -136,8 +136,10 @@ void GroupChecker::check(const Assigned& assigned) {
 
   for (const std::uint32_t partition : partitions_of(name)) {
     if (!is_active(name) || assigned.partitions.contains(partition)) continue;
-    fail(fmt::format("{} loses partition {}, but has not rejoined since it was assigned (6d.10)",
-                     name, partition));
+    fail(
+        fmt::format("{} loses partition {}, but has not rejoined since it was assigned "
+                    "(6d.10, safety)",
+                    name, partition));
   }
 
   for (const auto& [partition, position] : assigned.partitions) {
@@ -157,7 +159,7 @@ void GroupChecker::check_owner(const Assigned& assigned, std::uint32_t partition
         !member.last.partitions.contains(partition)) {
       continue;
     }
-    fail(fmt::format("{} gets partition {}, but {} has not given it up yet (6d.10)",
+    fail(fmt::format("{} gets partition {}, but {} has not given it up yet (6d.10, safety)",
                      assigned.member, partition, name));
   }
 

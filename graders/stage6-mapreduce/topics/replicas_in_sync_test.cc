@@ -97,7 +97,7 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
 
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
-                   "the controller may still appoint a follower that lacks it (6d.6)");
+                   "the controller may still appoint a follower that lacks it (6d.6, safety)");
 
     partition.resume_controller();
     partition.wait_for_in_sync({first});
@@ -140,7 +140,7 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
-                   "the controller may have added the follower that lacks it (6d.6)");
+                   "the controller may have added the follower that lacks it (6d.6, safety)");
 
     // 4. The controller did accept the request, and fails over to the follower.
     world.crash(first);

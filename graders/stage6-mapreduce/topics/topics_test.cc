@@ -60,7 +60,7 @@ GRADED_TEST(Topics, EqualKeysShareAPartition, 1,
   }
 
   if (!grading::output_of_other_process().ends_with(here)) {
-    fail("two processes choose different partitions for the same key (6d.1)");
+    fail("two processes choose different partitions for the same key (6d.1, safety)");
   }
 
   const std::vector<std::uint32_t> partitions = partitions_of(sample_keys("user "), 7);

@@ -85,7 +85,7 @@ GRADED_TEST(Cache, ResponsesExpire, 2,
   fixture.expect({.target = "/top"}, drawn("old"), "50 of 60 s have passed (8f.2)");
 
   fixture.now += 11s;
-  fixture.expect({.target = "/top"}, "fetch", "61 s have passed, and max-age is 60 (8f.2)");
+  fixture.expect({.target = "/top"}, "fetch", "61 s have passed, and max-age is 60 (8f.2, safety)");
   fixture.complete_fetch(page("new"));
   fixture.expect({.target = "/top"}, "new", "there is a new response (8f.2)");
 
@@ -94,7 +94,7 @@ GRADED_TEST(Cache, ResponsesExpire, 2,
   const bool is_renewed = fixture.look_up({.target = "/top"}) == "fetch";
   fixture.now += 3s;
   fixture.expect({.target = "/top"}, is_renewed ? "wait" : "fetch",
-                 "61 s have passed, and max-age is 60 (8f.2)");
+                 "61 s have passed, and max-age is 60 (8f.2, safety)");
 
   for (const std::int64_t seconds : {0, 1, 5, 100'000, 31'536'000}) {
     for (const std::string others : {"public, ", "", "stale-if-error=77,must-revalidate,"}) {
@@ -110,7 +110,8 @@ GRADED_TEST(Cache, ResponsesExpire, 2,
       }
 
       fixture.now += seconds * 110ms + 1us;
-      fixture.expect(request, "fetch", "the response is too old for " + control + " (8f.2)");
+      fixture.expect(request, "fetch",
+                     "the response is too old for " + control + " (8f.2, safety)");
     }
   }
 }

@@ -41,9 +41,13 @@ struct RandomWorkload {
     const bool may_be_cached = fixture.now - completed_at[requester.page] <= max_age;
     const bool may_be_stale = fixture.now - began_at[requester.page] > earliest_refresh;
     const bool is_hit = got != "fetch" && got != "wait";
-    require(is_hit ? got == requester.page && may_be_cached : may_be_stale,
-            "look_up() must return the current page \"{}\" while it is cached and fresh, and must "
-            "miss otherwise, but the result was \"{}\" (8f.2 to 8f.4)",
+    require(!is_hit || (got == requester.page && may_be_cached),
+            "look_up() may return only the current page \"{}\", and only while it is fresh, but "
+            "the result was \"{}\" (8f.4, 8f.3, 8f.2)",
+            requester.page, got);
+    require(is_hit || may_be_stale,
+            "look_up() must return the page \"{}\" while it is cached and fresh, but the result "
+            "was \"{}\" (8f.2, 8f.3, 8f.4)",
             requester.page, got);
     require(got != "fetch" || !is_in_flight,
             "\"{}\" is fetched again while a fetch is in flight (8f.1)", requester.page);

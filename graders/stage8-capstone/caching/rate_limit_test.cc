@@ -63,7 +63,7 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
       const auto count = static_cast<double>(end - begin + 1);
       require(count <= config.burst + config.per_second * seconds + rounding_error,
               "within {:.3f} s, a client is allowed at most {:.1f} requests, but {} were admitted "
-              "(8f.6)",
+              "(8f.6, safety)",
               seconds, config.burst + config.per_second * seconds, count);
     }
   }
