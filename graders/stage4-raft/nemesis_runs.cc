@@ -193,9 +193,10 @@ void let_followers_catch_up(World& world, Cluster& cluster, const std::vector<No
                   time_for_the_backlog(cluster, leader));
 }
 
-void run_drawn(World& world, const NemesisRuns& options) {
+void run_drawn(World& world, const NemesisRuns& options, const grading::Magnitudes& limits,
+               int turns) {
   Random random(world.seed(), "nemesis");
-  grading::DrawnWorkload workload(world.seed(), {.age = 200, .burst = 30, .bytes = 2'000});
+  grading::DrawnWorkload workload(world.seed(), limits);
   Config config = draw_config(world, options, random);
   config.max_bytes = grading::log_uniform(random, 100'000);
   if (!options.crashes && grading::one_in(random, 8)) config.servers.resize(1);
@@ -207,7 +208,7 @@ void run_drawn(World& world, const NemesisRuns& options) {
 
   Reader reader(world, cluster);
   grading::Nemesis nemesis = nemesis_for(options, world, cluster, reader, random);
-  nemesis.turns = 20;
+  nemesis.turns = turns;
   if (options.proposals) {
     nemesis.workload = {
         [&](NodeId at, Random& draws) { propose_drawn(cluster, at, workload, draws); }};
@@ -235,7 +236,12 @@ void simulate_with_nemesis(const NemesisRuns& nemesis) {
 }
 
 void simulate_random_workloads(const NemesisRuns& nemesis) {
-  simulate({.runs = nemesis.runs}, run_drawn, nemesis);
+  constexpr grading::Magnitudes many_commands = {.age = 200, .burst = 30, .bytes = 2'000};
+  simulate({.runs = nemesis.runs}, run_drawn, nemesis, many_commands, /*turns=*/20);
+  if (!nemesis.proposals) return;
+
+  constexpr grading::Magnitudes long_commands = {.age = 15, .burst = 1, .bytes = 100'000};
+  simulate({.runs = nemesis.runs / 4}, run_drawn, nemesis, long_commands, /*turns=*/1);
 }
 
 NodeId elect_after_many_terms(World& world, Cluster& cluster) {

@@ -15,6 +15,9 @@ using namespace std::literals;
 
 constexpr Duration round_trip_time = 25ms;  // approximately
 
+/// Tests can afford only a few runs with values this large, so each of them has to reach the limit.
+constexpr std::size_t large_value_bytes = 100'000;
+
 /// Strings that careless code confuses with each other, or with a missing value.
 constexpr std::array awkward_words = {""sv,     "\0"sv,   "a"sv,  "a\0b"sv, "a\0c"sv,
                                       "\xff"sv, "\x01"sv, "ab"sv, "b"sv,    " \n"sv};
@@ -100,6 +103,7 @@ DrawnWorkload::DrawnWorkload(std::uint64_t seed, const Magnitudes& limits) {
   magnitudes_.burst = draw_magnitude(random, limits.burst);
   magnitudes_.keys = draw_magnitude(random, limits.keys);
   magnitudes_.bytes = draw_magnitude(random, limits.bytes);
+  if (limits.bytes >= large_value_bytes) magnitudes_.bytes = limits.bytes;
 
   repeat_percent_ = one_of<std::uint64_t>(random, {0, 25, 50, 90});
   first_word_ = random.below(awkward_words.size());

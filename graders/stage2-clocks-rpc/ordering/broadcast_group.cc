@@ -197,23 +197,36 @@ void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, D
   if (group.longest_chain() >= 5) mark("a chain of five answers");
 }
 
-void broadcast_drawn_texts(sim::World& world, const BroadcastGroup::Kind& kind) {
+namespace {
+
+void broadcast_texts(sim::World& world, const BroadcastGroup::Kind& kind, const Magnitudes& limits,
+                     int turns) {
   using enum FaultKind;
   Random draws(world.seed(), "configuration");
-  DrawnWorkload workload(world.seed(), {.age = 100, .burst = 30, .bytes = 2'000});
+  DrawnWorkload workload(world.seed(), limits);
   BroadcastGroup group(world, members_of_size(log_uniform(draws, 5)), kind);
   const auto say = [&](NodeId at, Random& random) { group.broadcast(at, workload.value(random)); };
 
   run_nemesis(world,
               {.nodes = group.members(),
                .timeout = one_of<Duration>(draws, {20ms, 300ms, 20s}),
-               .turns = 7,
+               .turns = turns,
                .faults = {delay, duplication},
                .workload = {say}},
               workload);
 
   world.run_for(1min);
   group.expect_all_delivered();
+}
+
+}  // namespace
+
+void broadcast_drawn_texts(sim::World& world, const BroadcastGroup::Kind& kind) {
+  broadcast_texts(world, kind, {.age = 100, .burst = 30, .bytes = 2'000}, /*turns=*/7);
+}
+
+void broadcast_long_texts(sim::World& world, const BroadcastGroup::Kind& kind) {
+  broadcast_texts(world, kind, {.age = 4, .burst = 2, .bytes = 100'000}, /*turns=*/2);
 }
 
 void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {

@@ -114,6 +114,9 @@ void converse_with_faults(sim::World& world, const BroadcastGroup::Kind& kind, D
 /// Draws the number, size and contents of the texts, while messages are delayed and duplicated.
 void broadcast_drawn_texts(sim::World& world, const BroadcastGroup::Kind& kind);
 
+/// Like broadcast_drawn_texts(), with few texts that can be very long.
+void broadcast_long_texts(sim::World& world, const BroadcastGroup::Kind& kind);
+
 /// Delays a member's first broadcast behind more than a thousand later ones and checks that all are
 /// delivered.
 void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind);

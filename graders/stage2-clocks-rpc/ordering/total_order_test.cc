@@ -183,6 +183,7 @@ GRADED_TEST(TotalOrder, RandomWorkloads, 1,
             "all members deliver everything in one order, whatever the number, size and contents "
             "of the texts (2d.1 to 2d.4)") {
   simulate({.runs = 30}, grading::broadcast_drawn_texts, kind);
+  simulate({.runs = 8}, grading::broadcast_long_texts, kind);
 }
 
 }  // namespace

@@ -200,7 +200,7 @@ GRADED_TEST(Rpc, RandomWorkloads, 1,
             "all rules and limits hold during random faults, whatever the number, size and "
             "contents of the calls (2c.1 to 2c.8)") {
   grading::simulate({.runs = 80}, call_with_drawn_workload, /*has_large_values=*/false);
-  grading::simulate({.runs = 40}, call_with_drawn_workload, /*has_large_values=*/true);
+  grading::simulate({.runs = 15}, call_with_drawn_workload, /*has_large_values=*/true);
 }
 
 }  // namespace

@@ -134,10 +134,12 @@ class SequentialClient {
   Duration deadline_{};  // for the current request
 };
 
-void request_drawn_data(World& world) {
+constexpr grading::Magnitudes many_requests = {.age = 15, .burst = 30, .keys = 15, .bytes = 1'000};
+constexpr grading::Magnitudes large_values = {.age = 1, .burst = 1, .keys = 7, .bytes = 100'000};
+
+void request_drawn_data(World& world, const grading::Magnitudes& limits) {
   Random random(world.seed(), "requests");
-  grading::DrawnWorkload workload(world.seed(),
-                                  {.age = 15, .burst = 30, .keys = 15, .bytes = 1'000});
+  grading::DrawnWorkload workload(world.seed(), limits);
 
   Setup setup = random_setup(world, /*sloppy=*/false);
   setup.reads = setup.replicas + 1 - setup.writes;
@@ -159,7 +161,8 @@ void request_drawn_data(World& world) {
 GRADED_TEST(Quorums, RandomWorkloads, 2,
             "reads return exactly the values that no write has replaced, with hot keys and with "
             "long, empty or repeated values (3e.1 to 3e.6, 3e.9)") {
-  simulate({.runs = 40}, request_drawn_data);
+  simulate({.runs = 40}, request_drawn_data, many_requests);
+  simulate({.runs = 6}, request_drawn_data, large_values);
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 
 #include <set>
+
+#include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 #include "runtime/describe.h"
@@ -71,12 +73,46 @@ void repair_after_faults(World& world) {
   }
 }
 
+/// Writes drawn keys and values while each node in turn is away. Requests run one at a time, so we
+/// know what every replica must hold in the end.
+void repair_drawn_data(World& world) {
+  Random random(world.seed(), "writes");
+  grading::DrawnWorkload workload(world.seed(), {.burst = 7, .keys = 31, .bytes = 100'000});
+  StoreCluster store(world, {.partitions = one_of<std::uint32_t>(random, {1, 3}),
+                             .max_batch_bytes = grading::log_uniform(random, 1'000'000)});
+
+  std::map<std::string, Values> expected;
+  for (const NodeId away : store.nodes()) {
+    world.isolate(away);
+    for (std::size_t i = 0; i < workload.magnitudes().burst; ++i) {
+      const std::string key = workload.key(random);
+      const auto value = one_in(random, 4) ? std::nullopt : std::optional(workload.value(random));
+      store.replace(one_of(random, without(store.nodes(), {away})), key, value);
+      expected[key] = value ? Values{*value} : Values{};
+    }
+
+    if (one_in(random, 2)) {
+      world.crash(away);
+      world.restart(away);
+    }
+    world.heal();
+    wait_until_equal(store);
+  }
+
+  for (const auto& [key, values] : expected) {
+    if (local_values(store, store.nodes().front(), key) == values) continue;
+    fail(describe("the replicas agree on key {}, but not on the result of its last write (3f.1)",
+                  in_quotes(key)));
+  }
+}
+
 GRADED_TEST(AntiEntropy, RandomFaults, 4,
             "after random faults, the replicas converge and hold every Stored value that has not "
             "been replaced (3f.1 to 3f.4)") {
   grading::expect_marks(
       {"replicas must become equal while nodes are away", "a node is down when slots move"});
   simulate({.runs = 100}, repair_after_faults);
+  simulate({.runs = 8}, repair_drawn_data);
 }
 
 /// With one of four nodes down for good, each remaining node misses a third of the writes and holds

@@ -87,7 +87,10 @@ Description PaxosCluster::check_step(const StepOf<View>& step) {
 }
 
 void PaxosCluster::propose(NodeId proposer) {
-  const std::string value = fmt::format("value {}", proposed_.size() + 1);
+  propose(proposer, fmt::format("value {}", proposed_.size() + 1));
+}
+
+void PaxosCluster::propose(NodeId proposer, const std::string& value) {
   proposed_.insert(value);
   world_.input(proposer, Input(Propose{value}));
 }

@@ -28,6 +28,8 @@ class PaxosCluster {
 
   /// Gives the proposer a value that has not been proposed before.
   void propose(NodeId proposer);
+  /// Gives the proposer this value, which must not be empty.
+  void propose(NodeId proposer, const std::string& value);
 
   /// Runs until this incarnation of each learner has reported a value.
   void wait_until_learned(Duration within);

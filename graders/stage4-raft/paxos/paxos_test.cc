@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "graders/harness/coverage.h"
+#include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/paxos/paxos_cluster.h"
 
@@ -280,12 +281,33 @@ GRADED_TEST(Paxos, AHighPromiseIsOvertaken, 1,
   });
 }
 
+/// Proposes values that can be long, binary or equal to an earlier one.
+void propose_drawn_values(World& world) {
+  grading::DrawnWorkload workload(world.seed(), {.age = 3, .burst = 3, .bytes = 100'000});
+  PaxosCluster cluster(world, /*acceptors=*/3);
+  const Config& config = cluster.config();
+
+  const auto propose = [&](NodeId, Random& random) {
+    const std::string value = workload.value(random);
+    if (!value.empty()) cluster.propose(one_of(random, config.proposers), value);
+  };
+  grading::run_nemesis(world,
+                       {.nodes = grading::joined(config.proposers, config.acceptors),
+                        .timeout = 60ms,
+                        .turns = 4,
+                        .clients = config.learners,
+                        .workload = {propose}},
+                       workload);
+  cluster.expect_a_choice(config.proposers.front());
+}
+
 GRADED_TEST(Paxos, RandomFaults, 2,
             "competing proposers choose exactly one value despite random faults (4i.1 to 4i.5)") {
   using enum FaultKind;
   grading::expect_marks({"an acceptor votes for another value"});
   simulate({.options = limited, .runs = 300}, compete, std::set{delay, duplication}, /*turns=*/6);
   simulate({.options = limited, .runs = 40}, compete, grading::all_faults_except(), /*turns=*/20);
+  simulate({.options = limited, .runs = 10}, propose_drawn_values);
 }
 
 }  // namespace

@@ -258,9 +258,10 @@ class DrawnCalls {
   std::map<std::string, std::vector<std::size_t>> calls_;  // by key
 };
 
-void run_drawn_store(World& world, const StoreRuns& options) {
+void run_drawn_store(World& world, const StoreRuns& options, const grading::Magnitudes& limits,
+                     int turns) {
   Random draws(world.seed(), "configuration");
-  grading::DrawnWorkload workload(world.seed(), {.age = 200, .burst = 8, .keys = 15, .bytes = 500});
+  grading::DrawnWorkload workload(world.seed(), limits);
   KvCluster cluster = draw_store(world, options.reads, draws);
 
   // The tight limit is near the size of a Cas with two long values, and no call reaches the other.
@@ -288,6 +289,7 @@ void run_drawn_store(World& world, const StoreRuns& options) {
                       [&](NodeId at, Random& random) { calls.compare_and_swap(at, random); },
                       restart_or_get};
 
+  nemesis.turns = turns;
   nemesis.expect_progress = [&](const auto&) { calls.expect_progress(); };
   run_nemesis(world, nemesis, workload);
   cluster.expect_agreement();
@@ -307,7 +309,12 @@ void simulate_random_calls(const StoreRuns& options) {
 }
 
 void simulate_drawn_calls(const StoreRuns& options) {
-  simulate({.runs = options.runs}, run_drawn_store, options);
+  constexpr grading::Magnitudes many_calls = {.age = 200, .burst = 8, .keys = 15, .bytes = 500};
+  simulate({.runs = options.runs}, run_drawn_store, options, many_calls, /*turns=*/20);
+  if (options.reads != raft::Reads::log) return;
+
+  constexpr grading::Magnitudes large_values = {.age = 7, .burst = 1, .keys = 3, .bytes = 100'000};
+  simulate({.runs = options.runs / 6}, run_drawn_store, options, large_values, /*turns=*/2);
 }
 
 }  // namespace octet::kv::grader

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
@@ -91,6 +92,52 @@ void expect_budget(std::uint32_t percent, std::uint32_t least) {
           budget, retries);
 }
 
+RetryConfig draw_config(Random& random) {
+  return {.max_attempts = grading::one_of<std::uint32_t>(random, {1, 2, 3, 40}),
+          .budget_percent = grading::one_of<std::uint32_t>(random, {0, 1, 20, 99, 100, 250}),
+          .min_budget = grading::one_of<std::uint32_t>(random, {0, 0, 1, 2, 10, 300}),
+          .first_delay = grading::one_of<Clock::duration>(random, {1ms, 25ms, 3s}),
+          .max_delay = grading::one_of<Clock::duration>(random, {1ms, 1s, 1h})};
+}
+
+/// Draws a configuration and a mix of requests, and checks each retry that the policy grants.
+void expect_drawn_retries_to_be_allowed(Random& random) {
+  const RetryConfig config = draw_config(random);
+  const auto policy = make_retry_policy(config, random.next());
+  const auto pause = grading::one_of<Clock::duration>(random, {0ms, 10ms, 1min});
+  const auto requests_per_failure = grading::one_of<std::uint64_t>(random, {1, 2, 30});
+
+  std::uint32_t retries = 0;
+  for (std::uint32_t requests = 1; requests <= 300; ++requests) {
+    const Clock::time_point at = now + requests * pause;
+    policy->begin(at);
+    if (!grading::one_in(random, requests_per_failure)) continue;
+
+    const auto left = grading::one_of<Clock::duration>(random, {0ms, 20ms, 2s, 100h});
+    FailedAttempt attempt{.is_idempotent = grading::one_in(random, 2), .deadline = at + left};
+    for (;; ++attempt.number) {
+      attempt.was_sent = grading::one_in(random, 2);
+      const std::optional<Clock::duration> delay = policy->retry(attempt, at);
+      if (!delay) break;
+
+      require(
+          attempt.is_idempotent || !attempt.was_sent,
+          "a host may have executed a request that is not idempotent, but it is retried (8c.1)");
+      require(attempt.number < config.max_attempts,
+              "a request has more than max_attempts = {} attempts (8c.1)", config.max_attempts);
+      require(*delay < left,
+              "a request has {} ms left, so it must not be sent again after {} ms (8c.4)",
+              left / 1ms, *delay / 1ms);
+
+      const std::uint32_t budget = config.min_budget + config.budget_percent * requests / 100;
+      require(++retries <= budget,
+              "with min_budget = {} and budget_percent = {}, {} requests earn {} retries, but {} "
+              "were granted (8c.2)",
+              config.min_budget, config.budget_percent, requests, budget, retries);
+    }
+  }
+}
+
 GRADED_TEST(Retries, RetriesHaveABudget, 4,
             "when every attempt fails, retries use up their budget but never exceed it (8c.2)") {
   for (const std::uint32_t percent : {20, 0, 1, 35, 150, 200}) {
@@ -106,6 +153,9 @@ GRADED_TEST(Retries, RetriesHaveABudget, 4,
             "{} is denied (8c.2)",
             1 + i % 2, 1 + i / 2);
   }
+
+  Random random(grading::seed(), "workloads");
+  for (int run = 0; run < 100; ++run) expect_drawn_retries_to_be_allowed(random);
 }
 
 GRADED_TEST(Retries, RareFailuresAreRetried, 2,
