@@ -199,8 +199,8 @@ void call_with_drawn_workload(sim::World& world, bool has_large_values) {
 GRADED_TEST(Rpc, RandomWorkloads, 1,
             "all rules and limits hold during random faults, whatever the number, size and "
             "contents of the calls (2c.1 to 2c.8)") {
-  grading::simulate({.runs = 80}, call_with_drawn_workload, /*has_large_values=*/false);
-  grading::simulate({.runs = 15}, call_with_drawn_workload, /*has_large_values=*/true);
+  grading::simulate({.runs = 80}, call_with_drawn_workload, /*has_large_values*/ false);
+  grading::simulate({.runs = 15}, call_with_drawn_workload, /*has_large_values*/ true);
 }
 
 }  // namespace

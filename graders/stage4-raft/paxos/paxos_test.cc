@@ -73,7 +73,7 @@ GRADED_TEST(Paxos, AProposerWaitsForAMajority, 1,
     for (const int messages : {0, 1})
       simulate({.options = limited}, wait_for_a_majority, size, messages, 2s);
   }
-  simulate({}, wait_for_a_majority, /*size=*/2U, /*messages=*/0, 4min);  // over a thousand ballots
+  simulate({}, wait_for_a_majority, /*size*/ 2U, /*messages=*/0, 4min);  // over a thousand ballots
 }
 
 /// In each of the first three ballots, phase 2 reaches a single, different acceptor. We also replay

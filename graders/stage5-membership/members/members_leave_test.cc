@@ -196,9 +196,9 @@ GRADED_TEST(Members, FailoverDuringAChange, 1,
             "the remaining servers complete a change after their leader is isolated in the middle "
             "of it (5d.1, 5d.3)") {
   for (const std::size_t missed : {1U, 3U}) {
-    simulate({.options = limited}, lose_the_leader, /*size=*/3U, /*changed=*/3U, missed);
+    simulate({.options = limited}, lose_the_leader, /*size*/ 3U, /*changed=*/3U, missed);
     for (const std::size_t changed : {0U, 3U})
-      simulate({.options = limited}, lose_the_leader, /*size=*/4U, changed, missed);
+      simulate({.options = limited}, lose_the_leader, /*size*/ 4U, changed, missed);
   }
 }
 
@@ -277,8 +277,8 @@ GRADED_TEST(Members, RandomFaults, 4,
             "message loss (5d.1 to 5d.6)") {
   grading::expect_marks(
       {"the members change", "a leader removes itself", "a snapshot arrives in several chunks"});
-  simulate({.options = limited, .runs = 300}, run_with_changes, /*draws_workload=*/false);
-  simulate({.runs = 30}, run_with_changes, /*draws_workload=*/true);
+  simulate({.options = limited, .runs = 300}, run_with_changes, /*draws_workload*/ false);
+  simulate({.runs = 30}, run_with_changes, /*draws_workload*/ true);
 }
 
 }  // namespace

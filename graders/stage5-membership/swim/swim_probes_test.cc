@@ -53,8 +53,8 @@ void leave_one_path(World& world, std::size_t size, std::size_t relays) {
 
 GRADED_TEST(Swim, EnoughRelaysAreAsked, 1,
             "a member asks `relays` others to probe, and one ack is enough (5b.2)") {
-  simulate({.options = limited}, leave_one_path, /*size=*/4U, /*relays=*/3U);
-  simulate({.options = limited}, leave_one_path, /*size=*/7U, /*relays=*/5U);
+  simulate({.options = limited}, leave_one_path, /*size*/ 4U, /*relays=*/3U);
+  simulate({.options = limited}, leave_one_path, /*size*/ 7U, /*relays=*/5U);
   expect_probing();
 }
 

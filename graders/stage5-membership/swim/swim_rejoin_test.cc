@@ -86,7 +86,7 @@ void split_without_the_seed(World& world, std::size_t size, std::size_t periods)
 GRADED_TEST(Swim, APartitionHealsWithoutTheSeed, 1,
             "the two sides of a partition reunite even if their only seed was down in the meantime "
             "(5b.8)") {
-  simulate({.options = limited}, split_without_the_seed, /*size=*/3U,
+  simulate({.options = limited}, split_without_the_seed, /*size*/ 3U,
            /*periods=*/std::size_t{grading::large_count});
   for (const std::size_t size : {3U, 7U}) {
     simulate({.options = limited, .runs = 3}, split_without_the_seed, size, /*periods=*/60U);

@@ -39,8 +39,8 @@ GRADED_TEST(TwoPhase, RandomFaults, 3,
             "transactions take effect at all participants or at none, despite crashes, partitions "
             "and message loss (5e.1 to 5e.6)") {
   grading::expect_marks({"a commit outlives its coordinator", "an abort outlives its coordinator"});
-  simulate({.options = limited, .runs = 260}, commit_with_faults, /*draws_workload=*/false);
-  simulate({.runs = 40}, commit_with_faults, /*draws_workload=*/true);
+  simulate({.options = limited, .runs = 260}, commit_with_faults, /*draws_workload*/ false);
+  simulate({.runs = 40}, commit_with_faults, /*draws_workload*/ true);
 }
 
 }  // namespace

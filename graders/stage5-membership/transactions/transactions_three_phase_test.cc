@@ -101,9 +101,9 @@ GRADED_TEST(
     ThreePhase, RandomCrashesWithoutTheCoordinator, 1,
     "participants that crash and restart at random agree while the coordinator stays down (5e.8)") {
   simulate({.options = slow_network(1ms), .runs = 200}, crash_at_random,
-           /*coordinator_restarts=*/false);
+           /*coordinator_restarts*/ false);
   simulate({.options = slow_network(90ms), .runs = 30}, crash_at_random,
-           /*coordinator_restarts=*/false);
+           /*coordinator_restarts*/ false);
 }
 
 GRADED_TEST(
@@ -245,7 +245,7 @@ GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
             "nodes that crash and restart at random all follow the same decision (5e.8)") {
   grading::expect_marks({"a commit outlives its coordinator", "an abort outlives its coordinator"});
   for (const sim::WorldOptions& options : {limited, slow_network(1ms)})
-    simulate({.options = options, .runs = 50}, crash_at_random, /*coordinator_restarts=*/true);
+    simulate({.options = options, .runs = 50}, crash_at_random, /*coordinator_restarts*/ true);
   simulate({.runs = 12}, [](World& world) {
     Transactions transactions(world, /*participants=*/3, /*three_phase=*/true);
     transactions.run_drawn_workload(crashing_nemesis(transactions));

@@ -83,7 +83,7 @@ void retry_at_each_leader(World& world, int more_producers) {
 GRADED_TEST(
     Replicas, RetriesAndGaps, 2,
     "every leader recognizes retries and rejects a batch if earlier records are missing (6d.8)") {
-  simulate({.options = limited, .runs = 2}, retry_at_each_leader, /*more_producers=*/0);
+  simulate({.options = limited, .runs = 2}, retry_at_each_leader, /*more_producers*/ 0);
   simulate({.options = limited}, retry_at_each_leader, grading::large_count);
 }
 
