@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "graders/harness/world/models.h"
 #include "graders/harness/world/node_wrapper.h"
+#include "graders/harness/world/sandbox_inputs.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
@@ -164,6 +166,37 @@ model_checker::Model calls_with_crashes() {
   };
   return model;
 }
+
+/// Like find_violation(), but for any number of calls.
+Description find_sandbox_violation(const model_checker::Snapshot& at) {
+  std::set<std::string> executed;
+  for (const ServerOutput& output : at.outputs<ServerOutput>(server)) {
+    const std::string& body = std::get<Execute>(output).body;
+    if (executed.insert(body).second) continue;
+    return describe("{} must be executed at most once, but it was executed twice (2c.2)",
+                    quote(body));
+  }
+
+  for (const ClientOutput& output : at.outputs<ClientOutput>(caller)) {
+    if (Description violation = find_violation(at, output); !violation.empty()) return violation;
+  }
+  return {};
+}
+
+model_checker::Model endless_calls() {
+  model_checker::Model model = calls_without_crashes();
+  model.inputs.clear();
+  for (std::uint64_t tag = 1; tag <= grading::sandbox_inputs; ++tag)
+    model.inputs.push_back({caller, encode(ClientInput(Call{tag, body_of(tag)}))});
+  model.invariants.front().broken = find_sandbox_violation;
+  return model;
+}
+
+const grading::NamedModel rpc_sandbox(
+    "2c", "sandbox",
+    "Make a call, and play the handler of server 40 by letting it return. Drop the reply, and "
+    "watch the server's count of executions when the retry arrives.",
+    endless_calls);
 
 const grading::NamedModel calls_model(
     "2c", "calls",

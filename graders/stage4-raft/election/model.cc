@@ -10,14 +10,18 @@ model_checker::Model electing_servers(std::size_t size) {
   return model.invariant("a majority elects", leader_without_quorum);
 }
 
+const grading::NamedModel five_electors(
+    "4a", "five",
+    "Isolate the leader until the others have replaced it, and then heal the network. For a split "
+    "vote, stop the clock and fire several election timers. Can you make one vote count twice by "
+    "duplicating it?",
+    [] { return electing_servers(5); });
+
 const grading::NamedModel three_electors(
     "4a", "three",
-    "Three servers elect a leader. Try causing a split vote, or bringing back a deposed leader.",
+    "Stop the clock and fire all three election timers to cause a split vote. Then start another "
+    "election, and deliver a message from the previous one.",
     [] { return electing_servers(3); });
-
-const grading::NamedModel five_electors(
-    "4a", "five", "Five servers elect a leader. Try to make one vote count twice.",
-    [] { return electing_servers(5); });
 
 }  // namespace
 }  // namespace octet::raft::grader

@@ -1,9 +1,20 @@
 #include "graders/harness/world/models.h"
 #include "graders/stage4-raft/raft_model.h"
+#include "graders/stage4-raft/raft_sandbox.h"
 #include "graders/stage4-raft/servers.h"
 
 namespace octet::raft::grader {
 namespace {
+
+const grading::NamedModel persistence_sandbox(
+    "4c", "sandbox",
+    "Commit a few commands, crash all five servers, and restart them. What does each one remember, "
+    "and when are the commands committed again?",
+    [] {
+      model_checker::Model model = raft_sandbox();
+      model.max_crashes = 1;
+      return model;
+    });
 
 const grading::NamedModel crashing_voters(
     "4c", "votes", "Three servers elect a leader, and may crash. See what each one remembers.", [] {

@@ -1,9 +1,17 @@
 #include "graders/harness/world/models.h"
 #include "graders/stage4-raft/raft_model.h"
+#include "graders/stage4-raft/raft_sandbox.h"
 #include "graders/stage4-raft/servers.h"
 
 namespace octet::raft::grader {
 namespace {
+
+const grading::NamedModel replication_sandbox(
+    "4b", "sandbox",
+    "Isolate the leader and have it propose a few commands. Once the others have elected a new "
+    "leader, propose a command there as well. Then heal the network, and watch the old leader's "
+    "log.",
+    raft_sandbox);
 
 const grading::NamedModel three_replicas(
     "4b", "three",

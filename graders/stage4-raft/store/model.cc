@@ -1,9 +1,13 @@
 #include "graders/stage4-raft/store/model.h"
 
 #include <algorithm>
+#include <set>
+#include <sstream>
 #include <string>
+#include <utility>
 
 #include "graders/harness/world/models.h"
+#include "graders/harness/world/sandbox_inputs.h"
 #include "graders/stage4-raft/servers.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
@@ -18,6 +22,12 @@ struct Appender {
 };
 constexpr Appender appenders[] = {{NodeId{70}, 'a'}, {NodeId{63}, 'b'}};
 
+std::vector<NodeId> servers_in(const model_checker::Snapshot& at) {
+  std::vector<NodeId> servers(at.nodes().begin(), at.nodes().end());
+  for (const Appender& appender : appenders) std::erase(servers, appender.client);
+  return servers;
+}
+
 /// Issues a Get once the Append has completed, which means that the Get has to observe it.
 std::vector<Bytes> get_after_append(const Bytes& bytes) {
   ClientOutput output;
@@ -28,7 +38,7 @@ std::vector<Bytes> get_after_append(const Bytes& bytes) {
 }
 
 Description append_executed_twice(const model_checker::Snapshot& at) {
-  for (const NodeId id : raft::grader::servers_of_size(3)) {
+  for (const NodeId id : servers_in(at)) {
     if (!at.is_up(id) || !at.view<View>(id)->values.contains("x")) continue;
     const std::string& value = at.view<View>(id)->values.at("x");
     for (const auto& [client, letter] : appenders) {
@@ -56,7 +66,7 @@ Description get_misses_append(const model_checker::Snapshot& at) {
 }
 
 Description replicas_differ(const model_checker::Snapshot& at) {
-  const std::vector<NodeId> servers = raft::grader::servers_of_size(3);
+  const std::vector<NodeId> servers = servers_in(at);
   for (const NodeId one : servers) {
     for (const NodeId other : servers) {
       const View* const first = at.view<View>(one);
@@ -70,6 +80,53 @@ Description replicas_differ(const model_checker::Snapshot& at) {
   }
   return "";
 }
+
+/// Checks the sandbox, in which each call appends its own number and a space.
+Description number_appended_twice(const model_checker::Snapshot& at) {
+  for (const NodeId id : servers_in(at)) {
+    if (!at.is_up(id) || !at.view<View>(id)->values.contains("x")) continue;
+    const std::string& value = at.view<View>(id)->values.at("x");
+
+    std::istringstream numbers(value);
+    std::set<std::string> seen;
+    for (std::string number; numbers >> number;) {
+      if (seen.insert(number).second) continue;
+      return describe("x is {} at {}, so an Append has taken effect twice (4d.2)",
+                      raft::grader::in_quotes(value), raft::grader::name(id));
+    }
+  }
+  return "";
+}
+
+/// Returns a model without clients, which will treat any node that is added to it as one.
+model_checker::Model store_servers(std::size_t size, raft::Config config) {
+  config.servers = raft::grader::servers_of_size(size);
+  model_checker::Model model{.nodes = config.servers, .max_crashes = 1, .max_duplicates = 1};
+  model.make = [config](NodeId id) -> std::unique_ptr<AnyNode> {
+    if (!raft::grader::contains(config.servers, id)) return make_kv_client({config.servers});
+    return make_kv_server(config, consensus::Algorithm::raft);
+  };
+  return model;
+}
+
+model_checker::Model endless_appends() {
+  model_checker::Model model = store_servers(/*size=*/5, {});
+  const NodeId client = appenders[0].client;
+  model.nodes.push_back(client);
+  for (std::uint64_t number = 1; number <= grading::sandbox_inputs; ++number) {
+    const Call call{number, Append{"x", std::to_string(number) + " "}};
+    model.inputs.push_back({client, encode(ClientInput(call))});
+  }
+
+  model.invariant("a call takes effect once", number_appended_twice);
+  return model.invariant("replicas agree", replicas_differ);
+}
+
+const grading::NamedModel store_sandbox(
+    "4d", "sandbox",
+    "Have the client append to x, and drop the leader's reply. The client will retry, but x must "
+    "grow only once. Then do it again, and crash the leader before the retry arrives.",
+    endless_appends);
 
 const grading::NamedModel store_with_one_client(
     "4d", "one",
@@ -86,13 +143,7 @@ const grading::NamedModel store_with_two_clients(
 }  // namespace
 
 model_checker::Model store_model(std::size_t client_count, raft::Config config) {
-  config.servers = raft::grader::servers_of_size(3);
-  model_checker::Model model{.nodes = config.servers, .max_crashes = 1, .max_duplicates = 1};
-  model.make = [config](NodeId id) -> std::unique_ptr<AnyNode> {
-    if (!raft::grader::contains(config.servers, id)) return make_kv_client({config.servers});
-    return make_kv_server(config, consensus::Algorithm::raft);
-  };
-
+  model_checker::Model model = store_servers(/*size=*/3, std::move(config));
   for (const auto& [client, letter] : std::span(appenders).first(client_count)) {
     model.nodes.push_back(client);
     model.inputs.push_back({client, encode(ClientInput(Call{1, Append{"x", {letter}}}))});

@@ -54,6 +54,17 @@ bool is_revived(const Snapshot& at) {
   return has_revived_it(3) && has_revived_it(77);
 }
 
+const grading::NamedModel swim_sandbox(
+    "5b", "sandbox",
+    "Four members join through the seed, member 3. Drop a ping so that the relays have to help. "
+    "Then isolate a member until another one suspects it, and heal the network so that it can "
+    "refute the suspicion.",
+    [] {
+      model_checker::Model model = swim_members({3, 13, 40, 58, 77});
+      model.inputs = {{77, encode(SwimInput(Leave{}))}};
+      return model;
+    });
+
 const grading::NamedModel three_members(
     "5b", "three",
     "Members 40 and 77 join through the seed, member 3. Lose a ping so that a relay has to help, "
