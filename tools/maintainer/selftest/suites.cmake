@@ -4,7 +4,8 @@ add_suite(docs docs READS * LABELS quick)
 add_suite(digests digests READS */starter/* *.digests stage*/CMakeLists.txt LABELS quick)
 register_test(build COMMAND true BUILDS all LABELS build PROPERTIES COST 2000)
 add_suite(view view BUILDS lab view_example PROPERTIES COST 400 RUN_SERIAL ON
-          READS whole-lab docs/pictures/* */lessons/*.js */lessons/*.json */lessons/*.yaml)
+          READS whole-lab docs/pictures/* */lessons/*.js */lessons/*.json */lessons/*.yaml
+                */raft_sandbox.h graders/stage4-raft/replication/model.cc)
 register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READS * LABELS book PROPERTIES COST 200 TIMEOUT 1200)
 # Plain prose can break a release only by quoting a solution, which release_test checks.
 set(stages 1 2 3 4 5 6 7 8)

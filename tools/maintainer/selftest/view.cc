@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <fstream>
+#include <optional>
 #include <sstream>
 
+#include "runtime/process/child_process.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/project/build.h"
@@ -74,6 +76,20 @@ class Browser {
     std::ofstream(file("tours.html")) << index_of(parts);
   }
 
+  /// Starts ./lab play on our solution to `part`, and writes its address to the page "sandbox".
+  void serve_sandbox(const std::string& part) {
+    game_.emplace(Launch{.command = {root_ / "lab", "play", part, "--reference", "--port", "0"},
+                         .output = Launch::Output::pipe});
+    while (const std::optional<std::string> line = game_->read_line()) {
+      const std::size_t begin = line->find("http://");
+      if (begin == std::string::npos) continue;
+      std::ofstream(file("sandbox.html"))
+          << index_of({line->substr(begin, line->find(' ', begin) - begin)});
+      return;
+    }
+    throw lab::Failure("./lab play " + part + " --reference has ended without printing an address");
+  }
+
   fs::path file(const std::string& name) const { return folder_ / name; }
 
   /// Checks that the picture in VIEW.md matches a fresh export.
@@ -97,10 +113,13 @@ class Browser {
     const fs::path tested = file("all.html");
     std::ofstream(tested) << index_of(tests_) << test_script("all.js");
     // Without --kiosk, even a headless browser spends CPU time animating the tab's loading icon.
+    // The options about web security, proxies and game.test let sandbox.js talk to ./lab play.
     const lab::Captured shown = lab::capture(
         {program_, "--headless", "--no-sandbox", "--disable-gpu", "--allow-file-access-from-files",
-         "--kiosk", "--window-size=1400,900", "--user-data-dir=" + (folder_ / "profile").string(),
-         "--dump-dom", "file://" + tested.string()});
+         "--disable-web-security", "--no-proxy-server",
+         "--host-resolver-rules=MAP game.test 127.0.0.1", "--kiosk", "--window-size=1400,900",
+         "--user-data-dir=" + (folder_ / "profile").string(), "--dump-dom",
+         "file://" + tested.string()});
 
     Checks checks;
     for (const std::string& name : tests_) {
@@ -148,6 +167,7 @@ class Browser {
   fs::path folder_;
   std::string program_;
   std::vector<std::string> tests_;
+  std::optional<ChildProcess> game_;
 };
 
 }  // namespace
@@ -185,6 +205,10 @@ Checks check_view(const Request& request) {
   for (const lab::StageFolder& stage : request.stages) {
     for (const auto& [part, runs] : request.runs_of(stage)) {
       if (runs.tour) tours.push_back(part.id);
+      if (part.id == "4b") {
+        browser.serve_sandbox(part.id);
+        browser.add_test("sandbox", "sandbox.js");
+      }
       for (const auto& [name, puzzle] : runs.puzzles) {
         browser.recorded_page(part.id + '-' + name);
         browser.add_test(part.id + '-' + name, "puzzle.js");

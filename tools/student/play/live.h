@@ -10,6 +10,7 @@
 
 #include "tools/student/play/child.h"
 #include "tools/student/play/game.h"
+#include "tools/student/play/table.h"
 
 namespace octet::play {
 
@@ -37,16 +38,19 @@ class LiveGame {
   /// Makes a move, or returns false if the game is over or the move is impossible.
   bool play(const std::string& move);
 
+  /// Takes back all moves from the first that differs from `moves`, and returns how many remain.
+  std::size_t rewind_to(const std::vector<std::string>& moves);
+
   /// The moves that the model allows now, without waits and suffixes.
   std::vector<std::string> moves() const;
 
   /// Returns the violated invariant or handler failure that ended the game, or "".
-  const std::string& verdict() const { return verdict_; }
+  const std::string& verdict() const { return state_.verdict; }
 
   /// Returns a table (table.h) of the moves so far, extended with "moves", their "times",
   /// "verdict", "pruned_by", "waits" and each host's "timers". We add a new host entry after every
   /// step, even for a state seen before, because the same state can behave differently at a later
-  /// time.
+  /// time. Later calls leave out the hosts, entries and rows that an earlier one has returned.
   nlohmann::json table();
 
  private:
@@ -58,13 +62,31 @@ class LiveGame {
     Move move;
     std::string suffix;
     Step step;
-    std::map<Id, Countdown> timers;  // of the node, after the step
+    std::map<Id, Countdown> timers;              // of the node, after the step
+    std::optional<std::size_t> row_target = {};  // the new host's index, once it is in the table
+  };
+
+  /// Everything that taking back a move has to restore.
+  struct State {
+    Position position;
+    std::size_t turn_count = 0;
+    std::uint32_t now = 0;                              // in milliseconds, like all times here
+    std::vector<std::uint32_t> arrivals = {};           // parallel to the messages in flight
+    std::map<Id, std::map<Id, Countdown>> timers = {};  // by node and timer
+    std::set<NodeId> isolated = {};
+    std::set<NodeId> paused = {};
+    /// Messages that the player has dropped although the model assumes a lossless network. When
+    /// checking the invariants, we pretend that these messages are still in flight.
+    std::vector<Id> unlost = {};
+    std::string pruned_by = {};  // the pruning condition met, if any; it stops invariant checks
+    std::string verdict = {};
   };
 
   void run_until(std::uint32_t end);
   std::optional<std::pair<std::uint32_t, std::string>> next_due();
   bool switch_fault(const std::string& text);
   nlohmann::json timers_after(const Turn& turn);
+  void add_new_rows();
   void check_invariants();
   bool wait(const std::string& text);
   bool make(const std::string& text, bool is_timed = false);
@@ -75,22 +97,13 @@ class LiveGame {
   Id timer_of(const Move& move) { return game_.catalog().bytes.id_of(move.event.bytes); }
 
   Game game_;
-  Position position_;
+  Table table_;
+  State state_;
   Death death_;
   std::vector<std::string> starts_;
   std::vector<std::string> made_;
-  std::vector<Turn> turns_;                       // the moves that changed a host
-  std::uint32_t now_ = 0;                         // in milliseconds, like all times here
-  std::vector<std::uint32_t> times_;              // parallel to made_
-  std::vector<std::uint32_t> arrivals_;           // parallel to the messages in flight
-  std::map<Id, std::map<Id, Countdown>> timers_;  // by node and timer
-  std::set<NodeId> isolated_;
-  std::set<NodeId> paused_;
-  /// Messages that the player has dropped although the model assumes a lossless network. When
-  /// checking the invariants, we pretend that these messages are still in flight.
-  std::vector<Id> unlost_;
-  std::string pruned_by_;  // the pruning condition met, if any; it stops invariant checks
-  std::string verdict_;
+  std::vector<State> history_;  // the state after the starts, and after each move in made_
+  std::vector<Turn> turns_;     // the moves that changed a host
 };
 
 /// Moves that replay a trace from the model checker.

@@ -3,13 +3,20 @@
 //
 //     OCTET_SECRET=SECRET PROGRAM PART PORT [TEST]
 //
-// OCTET_DRAWINGS optionally holds the contents of the part's drawings.json.
+// OCTET_DRAWINGS optionally holds the contents of the part's drawings.json, and OCTET_TITLE the
+// page's heading.
+//
+// The page posts all of its moves to /SECRET/MODEL?VERSION. If VERSION identifies our last
+// response, we play only the moves that have changed, and respond with a supplement to the page's
+// table.
 
 #include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <iterator>
+#include <memory>
+#include <random>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/report.h"
@@ -34,34 +41,65 @@ constexpr int seconds_of_server = 1'000'000;
 struct Site {
   std::uint16_t port;
   std::string secret;  // every URL path must start with it, to keep out other sites and users
+  std::string title = {};
   std::vector<const NamedModel*> models = {};
   Opening opening = {};
   view::Drawings drawings = {};
 };
 
-std::string table_after(const Site& site, const NamedModel& named, const std::string& body) {
-  return in_child(seconds_of_move, [&](const Death& death) {
-    model_checker::Model model = named.make();
-    model.progress = &grading::report()->progress;
-    LiveGame game(model, death, site.opening.starts);
-    for (const std::string& move : split_at_spaces(body)) {
+/// The game that the child process keeps between requests.
+class Session {
+ public:
+  explicit Session(const Site& site) : site_(site) {}
+
+  /// `request` consists of "MODEL?VERSION", a newline and the moves.
+  std::string table_after(const std::string& request, const Death& death) {
+    const std::string address = request.substr(0, request.find('\n'));
+    const std::vector<std::string> moves = split_at_spaces(request.substr(address.size() + 1));
+    const std::string name = address.substr(0, address.find('?'));
+    const bool is_supplement = game_ != nullptr && address == name + "?" + version_;
+    if (!is_supplement) start(name, death);
+
+    for (std::size_t next = game_->rewind_to(moves); next < moves.size(); ++next) {
       renew_cpu_limit(seconds_of_move);
-      if (!game.play(move)) break;
+      if (!game_->play(moves[next])) break;
     }
 
     renew_cpu_limit(seconds_of_test);  // a long game has a large table
-    nlohmann::json table = game.table();
-    table["title"] = fmt::format("{} with your own nodes: {}", named.part, named.name);
-    table["story"] = named.story;
-    table["opening"] = site.opening.moves;
-    for (const NamedModel* const other : site.models) table["models"].push_back(other->name);
+    nlohmann::json table = game_->table();
+    version_ = std::to_string(std::random_device()());
+    table.update({{"version", version_},
+                  {"is_supplement", is_supplement},
+                  {"title", site_.title},
+                  {"model", named_->name},
+                  {"story", named_->story},
+                  {"opening", site_.opening.moves}});
+    for (const NamedModel* const other : site_.models) table["models"].push_back(other->name);
     return to_text(table);
-  });
-}
+  }
 
-/// We fall back to the first model for an unknown name, so that a counterexample's page still works
-/// after the bug is fixed. Exceptions become 500 responses containing the error message.
-http::Response answer(const Site& site, const http::Request& request) {
+ private:
+  /// We fall back to the first model for an unknown name, so that a counterexample's page still
+  /// works after the bug is fixed.
+  void start(const std::string& name, const Death& death) {
+    const auto found = std::ranges::find(site_.models, name, &NamedModel::name);
+    named_ = found == site_.models.end() ? site_.models.front() : *found;
+
+    game_.reset();
+    model_ = named_->make();
+    model_.progress = &grading::report()->progress;
+    game_ = std::make_unique<LiveGame>(model_, death, site_.opening.starts);
+  }
+
+  const Site& site_;
+  const NamedModel* named_ = nullptr;
+  model_checker::Model model_;
+  std::unique_ptr<LiveGame> game_;
+  std::string version_;
+};
+
+/// Exceptions become 500 responses containing the error message.
+http::Response answer(const Site& site, Child& child, const http::Request& request) {
   const std::string folder = "/" + site.secret + "/";
   if (!request.target.starts_with(folder)) {
     return {.status = 404, .body = "Open the address that ./lab play has printed.\n"};
@@ -71,16 +109,16 @@ http::Response answer(const Site& site, const http::Request& request) {
             .body = view::page_with(view::script_of_game({}), site.drawings)};
   }
 
-  const auto named =
-      std::ranges::find(site.models, request.target.substr(folder.size()), &NamedModel::name);
-  return {.body = table_after(site, named == site.models.end() ? *site.models[0] : **named,
-                              request.body)};
+  return {.body = child.ask(request.target.substr(folder.size()) + '\n' + request.body)};
 }
 
 [[noreturn]] void serve(const Site& site) {
+  Session session(site);
+  Child child(seconds_of_move, std::bind_front(&Session::table_after, &session));
+
   asio::io_context io;
   const auto handle = [&](const http::Request& request) -> asio::awaitable<http::Response> {
-    co_return answer(site, request);
+    co_return answer(site, child, request);
   };
 
   std::optional<http::Server> server;
@@ -148,6 +186,7 @@ int main(int argc, char** argv) try {
   if (secret == nullptr) throw std::runtime_error("start this program with ./lab play");
   Site site{.port = static_cast<std::uint16_t>(std::stoul(words.at(2))), .secret = secret};
   if (const char* const drawings = std::getenv("OCTET_DRAWINGS")) site.drawings.json = drawings;
+  if (const char* const title = std::getenv("OCTET_TITLE")) site.title = title;
 
   if (words.size() > 3)
     fmt::print(stderr, "{}\nHere is a new game.\n", try_test(site, part, words[3]));

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "runtime/model_checker/counterexample.h"
 #include "runtime/model_checker/handler.h"
 #include "runtime/trace/text.h"
@@ -73,7 +75,11 @@ std::size_t Table::add_host(Id id) {
     card["moves"].push_back({move.name, to_string(entry_of(move.event, decoder))});
   }
   json_["hosts"].push_back(std::move(card));
-  return json_["hosts"].size() - 1;
+  return host_count_++;
+}
+
+Json Table::take() {
+  return std::exchange(json_, Json::object());
 }
 
 void Table::add_message(Id id) {
@@ -106,7 +112,7 @@ std::size_t Table::add_entry(trace::Event entry, Id message) {
                  {"label", view::label_in_page(entry)}};
 
   if (message != none) fields["message"] = message;
-  const auto [known, is_new] = entries_.try_emplace(fields, entries_.size());
+  const auto [known, is_new] = entries_.try_emplace(to_text(fields), entries_.size());
   if (is_new) json_["entries"].push_back(std::move(fields));
   return known->second;
 }

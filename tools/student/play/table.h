@@ -44,6 +44,10 @@ class Table {
   /// Allows the caller to add fields that describe the whole game.
   nlohmann::json& json() { return json_; }
 
+  /// Removes and returns all fields. Later hosts and entries continue the numbering, so the next
+  /// call returns a supplement to this table.
+  nlohmann::json take();
+
  private:
   void add_message(Id message);
   std::string shown(const std::string& json, const std::string& type = {}) const;
@@ -52,7 +56,8 @@ class Table {
   Game& game_;
   std::vector<std::string> hidden_fields_;
   nlohmann::json json_;
-  std::map<nlohmann::json, std::size_t> entries_;
+  std::size_t host_count_ = 0;
+  std::map<std::string, std::size_t> entries_;  // by their JSON text
 };
 
 /// Serializes the table on one line, replacing invalid UTF-8.

@@ -60,6 +60,13 @@ void check_has_model(const Project& project, const StageFolder& stage, const Par
                              part.id));
 }
 
+std::string title_of(const Part& part, SolutionKind kind) {
+  const char* whose = "your own nodes";
+  if (kind == SolutionKind::reference) whose = "our solution";
+  if (kind == SolutionKind::drill) whose = "the drill's code";
+  return fmt::format("{} {}, with {}", part.id, part.title, whose);
+}
+
 int play(const Project& project, const Options& options) {
   const bool is_part = options.part.size() == 2 && std::isdigit(options.part[0] & 0xff) != 0;
   if (!is_part)
@@ -82,6 +89,7 @@ int play(const Project& project, const Options& options) {
 
   setenv("OCTET_SECRET", secret_of(project).c_str(), 1);
   setenv("OCTET_DRAWINGS", view::read_drawings(stage.folder / part.lesson()).json.c_str(), 1);
+  setenv("OCTET_TITLE", title_of(part, options.kind).c_str(), 1);
   if (!options.test.empty()) command.push_back(options.test);
   exec(command);
 }

@@ -7,12 +7,12 @@ async function unpacked(text) {
 }
 
 class Run {
-  constructor({exports, words, labels, clocks, outages, roles, timers = [], internal, marks}) {
-    const [head, ...lines] = exports.jsonl.text.split('\n').slice(0, -2);  // drop the trailer
+  constructor({exports, words, labels, clocks, outages, roles, timers = [], internal, marks, events: trace = exports.jsonl.text, simplifications = []}) {
+    const [head, ...lines] = trace.split('\n').slice(0, -2);  // drop the trailer
     const events = lines.map(line => JSON.parse(line));
     const column = (name, none) => events.map(event => event[name] ?? none);
     Object.assign(this, {title: '', world: '', violation: '', replay: '', clients: [], groups: []}, JSON.parse(head), {
-      exports, words, labels, clocks, lines, count: events.length, kind: column('kind'), at: column('at'),
+      exports, simplifications, words, labels, clocks, lines, count: events.length, kind: column('kind'), at: column('at'),
       node: column('node', 0), peer: column('peer', 0), id: column('id', 0), name: column('name', ''),
       printed: column('printed', ''),
       content: column('content'), text: column('text', ''), cause: column('cause', 0).map(number => number - 1),

@@ -38,10 +38,23 @@ const numberIn = (value, name, otherwise) => Number(findField(value, name)?.text
 const isSameData = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 const shape = (classes, ...children) => element('span', {class: classes.filter(Boolean).join(' ')}, ...children);
 
-// Abbreviates text to fit a box: "command 12" becomes "c12".
+// Abbreviates text to fit a box: "command 12" becomes "c12", with or without padding.
 function abbreviated(text) {
-  const short = text.replace(/^(\w)\w+ (\d+)$/, '$1$2');
+  const short = text.replace(/^(\w)\w+ (\d+)(?: x+)?$/, '$1$2').replace(/^(\D)\1+(\d+)$/, '$1$2');
   return short.length > 5 ? short.slice(0, 4) + '…' : short;
+}
+
+const boxLabels = new Map();  // text -> label
+
+// Like abbreviated(), but two texts on a page never get the same label.
+function boxLabel(text) {
+  if (!boxLabels.has(text)) {
+    const taken = new Set(boxLabels.values());
+    let label = abbreviated(text);
+    for (let number = 2; taken.has(label); ++number) label = text.slice(0, 2) + '…' + number;
+    boxLabels.set(text, label);
+  }
+  return boxLabels.get(text);
 }
 
 const logDrawing = {
@@ -96,7 +109,7 @@ const logDrawing = {
       if (!entry) return shape(['slot', changed]);
       const {term = '', text = '', isGone, isCommitted} = entry;
       const box = shape(['slot box', isGone ? 'gone' : 'entry', isCommitted && 'committed', changed, isCited(`"${text}"`) && 'cited'],
-        element('b', {}, term), element('small', {}, abbreviated(text)));
+        element('b', {}, term), element('small', {}, boxLabel(text)));
       box.style.setProperty('--hue', hues.get(term) ?? termHues[1]);
       box.title = ['index ' + (index - 1 + (how.base ?? 1)), term && how.term + ' ' + term, text,
         isGone ? 'compacted' : isCommitted && 'committed'].filter(Boolean).join(', ');

@@ -11,6 +11,10 @@ function showHead(panes, jump) {
     if (!isAlone) pane.caption.append(nameOfOne(pane.run, panes));
     (isAlone ? head : pane.caption).append(run.tour.length ? '' : verdict(pane, jump));
   }
+  if (run.simplifications.length) {
+    head.append(element('p', {class: 'quiet simplified'}, `On this page, ${run.simplifications.join(', and ')}. `,
+      element('a', {href: exactQuery}, 'Show the exact run')));
+  }
   if (run.plan.length) {
     head.append(element('p', {class: 'plan'}, element('b', {}, 'The fault schedule: '), run.plan.join('; ')));
   }

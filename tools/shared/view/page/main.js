@@ -2,7 +2,7 @@
 
 // Takes one run or two, as page.cc packs them.
 async function start(texts) {
-  const runs = (await Promise.all(texts.map(unpacked))).map(data => new Run(data));
+  const runs = (await Promise.all(texts.map(unpacked))).map(data => new Run(texts.length === 1 ? simplified(data) : data));
   if (location.search === '?embedded') return embedPlayer(runs[0]);
   const filter = new Filter(runs);
   if (runs[0].tour.length) filter.simplify(isAboutDisks(runs[0]));

@@ -29,7 +29,7 @@ function moveText(run, at) {
 
 // Formats an id as "7" or "0x1dbc7a41", matching runtime/codec/id_text.cc.
 function idText(id) {
-  return id >= 1 << 16 ? '0x' + id.toString(16).padStart(8, '0') : String(id);
+  return id >= 1 << 16 ? '0x' + Number(id).toString(16).padStart(8, '0') : String(id);
 }
 
 function actorOf(run, i) {

@@ -39,6 +39,20 @@ check('a long log keeps the index and the value that a violation cites', () => {
   const {words} = draw({...log, text: 'text'}, {x: Array.from({length: 99}, (unused, k) => ({term: 1, text: 'c' + (k + 1)}))}).rows[0];
   return ['index 7,', 'index 24,'].find(text => !words.includes(text));
 });
+check('different commands get different labels', () => {
+  const texts = ['command 3 xxxxxxx', 'command 9 xxx', 'command 9', 'xxxxxxx12', 'a long text', 'a long test'];
+  return differs(String(texts.map(boxLabel)), 'c3,c9,co…2,x12,a lo…,a …2');
+});
+check('a failed run gets simple ids and values, unless it may depend on the padding', () => {
+  declare({topic: 'replication'});
+  const simple = (violation, other) => {
+    const text = [{nodes: [1, 2 ** 32 - 1, 4], violation}, {node: 2 ** 32 - 1, content: {leader: '0xffffffff', term: 2 ** 32 - 1, commands: ['c 1 xx', other]}}];
+    return simplified({exports: {jsonl: {text: text.map(line => JSON.stringify(line)).join('\n')}}, words: [], labels: []}).events;
+  };
+  return differs(simple('server 0xffffffff has "c 1 xx"', 'c 2 x'),
+    '{"nodes":[1,5,4],"violation":"server 5 has \\"c 1\\""}\n{"node":5,"content":{"leader":5,"term":4294967295,"commands":["c 1","c 2"]}}') ||
+    differs([['lost', 'c 1 x'], ['lost', 'c 1'], ['too many bytes', 'c 2']].every(each => simple(...each).includes('c 1 xx')), true);
+});
 check('only ids become tags', () => {
   declare({names: {'*': 'server'}});
   nameNodes([[2], [4]]);

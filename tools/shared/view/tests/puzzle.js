@@ -80,21 +80,11 @@ check('every button that a player can reach has its row', () => {
   }
   return '';
 });
-if (part.id === '4a') {
-  // Stands in for the server of a live game, whose plan is the solution at 10 ms per move.
-  const plan = {...app.game.table, moves: solution, times: solution.map((name, k) => 10 * (k + 1)), now_ms: 1e6, latency_ms: 20};
-  let asked;
-  await app.go([]);
-  Object.assign(app, {clock: new GameClock(app), ask: async names => { asked = names; return plan; }});
-  await app.clock.run([]);
-  check('a running game reveals the moves that are due', () => {
-    app.clock.advance(25.5 - app.clock.now);
-    return differs(String(app.names), String(solution.slice(0, 2)));
-  });
-  check('a move in a running game discards the rest of the plan', () => {
-    app.play('isolate.4');
-    return differs(String(asked.slice(0, -1)), String([...solution.slice(0, 2), '25:isolate.4']));
-  });
-  app.clock.halt();
-}
+check('the cards are those of the tour', () => {
+  if (!topic().fitsAnyRun) return '';
+  app.go(solution);
+  const text = app.scene.cards.map(card => card.textContent).join(' ');
+  const expected = {'A candidate that counts votes': /2 of 5 votes/, 'A call that runs twice': /executions of "call \d" ?2/}[app.game.table.title];
+  return app.scene.box.querySelector('.chip') && !/undefined|NaN|\[object/.test(text) && (expected?.test(text) ?? true) ? '' : 'they say ' + text;
+});
 finishReport();

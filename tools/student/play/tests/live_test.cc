@@ -39,6 +39,22 @@ TEST(Live, ARunConsistsOfMovesThatCanBeReplayed) {
   EXPECT_EQ(after(table["moves"].get<std::vector<std::string>>()), table);
 }
 
+TEST(Live, ARewoundGameContinuesLikeANewOne) {
+  const model_checker::Model model = greeters();
+  LiveGame game(model);
+  for (const char* const move : {"fire.1.Tick", "isolate.2", "run.200"}) game.play(move);
+  game.table();
+
+  EXPECT_EQ(game.rewind_to({"fire.1.Tick", "run.1000"}), 1);
+  game.play("run.1000");
+
+  const Json supplement = game.table();
+  const Json fresh = after({"fire.1.Tick", "run.1000"});
+  for (const char* const field : {"moves", "times", "verdict"})
+    EXPECT_EQ(supplement[field], fresh[field]);
+  EXPECT_EQ(supplement["hosts"].size(), supplement["moves"].size() - 1);
+}
+
 TEST(Live, AnIsolatedNodeLosesMessagesUntilItIsReconnected) {
   const Json moves = after({"isolate.2", "run.100", "reconnect.2", "run.120"})["moves"];
   EXPECT_TRUE(has(moves, "70:lose.1.2.Hello"));

@@ -46,6 +46,27 @@ TEST(PlayServer, AnswersOnlyItsOwnPage) {
   EXPECT_EQ(server.table("/secret/two", "fire.1.Tick \xff!")["moves"].size(), 1);
 }
 
+TEST(PlayServer, SupplementsOnlyItsLatestTable) {
+  const ToyServer server({"env", "OCTET_SECRET=secret", PLAY_TOY, "9a", "0"});
+  const auto after = [](const nlohmann::json& table) {
+    return "/secret/two?" + table["version"].get<std::string>();
+  };
+  const nlohmann::json first = server.table("/secret/two", "fire.1.Tick");
+
+  const nlohmann::json second = server.table(after(first), "fire.1.Tick fire.2.Tick");
+  EXPECT_EQ(second["is_supplement"], true);
+  EXPECT_EQ(second["hosts"].size(), 1);
+
+  const nlohmann::json third = server.table(after(first), "fire.1.Tick");
+  EXPECT_EQ(third["is_supplement"], false);
+  EXPECT_EQ(third["hosts"], first["hosts"]);
+
+  // This process has run other handlers before the one that kills it.
+  const nlohmann::json aborted = server.table(after(third), "fire.2.Tick input.1.Abort");
+  EXPECT_NE(aborted["verdict"].dump().find("SIGABRT"), std::string::npos);
+  EXPECT_EQ(server.table(after(aborted), "fire.2.Tick")["verdict"], "");
+}
+
 TEST(PlayServer, OpensAtTheCounterexample) {
   for (const auto& [test, verdict] :
        {std::pair("Toy.ModelCheck", "three greetings"), std::pair("Toy.Aborts", "SIGABRT")}) {

@@ -16,29 +16,42 @@ function faultsAfter(game, turns) {
   return {isolated: between('isolate', 'reconnect'), paused: between('pause', 'resume')};
 }
 
-// Builds the argument for Scene.show(). `before` is the previous position.
-function subjectsIn(game, position, before, {isolated, paused}) {
+// Builds the argument for Scene.show(). `before` is the previous position, and `log` the game's GameLog.
+function subjectsIn(game, log, position, before, {isolated, paused}) {
   return game.ids.map((id, index) => {
     const [host, old] = [position, before].map(({hosts}) => game.table.hosts[hosts[index]]);
-    const [, role, color] = host.role ?? [];
-    return {id, role, color, view: viewIn(game, position, index), before: viewIn(game, before, index), isWhole: true,
+    const [, role, color] = host.role ?? [], told = host.told.slice(-mostBoxes);
+    const subject = {id, role, color, view: viewIn(game, position, index), before: viewIn(game, before, index), isWhole: true,
       fault: !host.is_up ? 'down' : paused.includes(id) ? 'paused' : isolated.includes(id) ? 'isolated' : '',
-      outputs: host.told.map(text => shortLabel(text, host.told)), newOutputs: host.told.length - old.told.length};
+      outputs: told.map(text => shortLabel(text, told)), newOutputs: host.told.length - old.told.length};
+    return illustrated(log, subject, ...log.ends);
   });
 }
 
-// Returns a node's buttons, each made by `button(move, content, name)`, where `name` is for screen readers and must
-// contain the visible text. A game that is running by itself takes care of the timers and messages.
-function buttonsOf(game, position, index, {isolated, paused, isRunning}, button) {
+// Builds the notes for Network.draw(), which put the inputs and outputs of these turns into the topic's plain words.
+function notesOf(game, turns) {
+  return game.ids.map((id, node) => {
+    const entries = turns.flatMap(turn => turn.entries).filter(entry => entry.node === id && ['input', 'emit'].includes(entry.kind));
+    return {node, lines: entries.map(({name, content}) => plainWords(name + ' ' + (content || '{}'))).filter(Boolean).slice(-1)};
+  });
+}
+
+// Returns a node's buttons: the `actions` for its faults and inputs, and the `steps` for its timers and messages, which
+// a running game takes by itself. Each is made by `button(move, content, name)`, where `name` is for screen readers and
+// must contain the visible text.
+function buttonsOf(game, position, index, {isolated, paused, isLive, isRunning}, button) {
   const id = game.ids[index], moves = visibleMoves(game, position);
   const of = (...verbs) => moves.filter(move => move.index === index && verbs.includes(move.verb));
   const named = (move, content, name = textIn(content)) => button(move, content, nodeName(id) + ': ' + name);
+  const described = move => {
+    const exact = move.verb + ' ' + shortLabel(move.text, of('input', 'fire').map(({text}) => text));
+    return named(move, isLive && move.verb === 'input' ? plainWords(move.text) ?? exact : withPlainWords(move.text, exact));
+  };
+
   const switches = [isolated.includes(id) ? 'reconnect' : 'isolate', !game.hasCrashes && (paused.includes(id) ? 'resume' : 'pause')];
-  const faults = [...of('crash', 'restart'), ...isRunning ? moves.filter(({name}) => switches.some(verb => name === `${verb}.${id}`)) : []];
-  const own = isRunning ? of('input') : of('input', 'fire');
-  return [...faults.map(move => named(move, move.verb)),
-    ...own.map(move => named(move, withPlainWords(move.text, move.verb + ' ' + shortLabel(move.text, own.map(({text}) => text))))),
-    ...isRunning ? [] : inboxOf(game, of('deliver', 'duplicate', 'lose'), named)];
+  const faults = [...moves.filter(({name}) => switches.some(verb => name === `${verb}.${id}`)), ...of('crash', 'restart')];
+  return {actions: [...faults.map(move => named(move, move.verb)), ...of('input').map(described)],
+    steps: isRunning ? [] : [...of('fire').map(described), ...inboxOf(game, of('deliver', 'duplicate', 'lose'), named)]};
 }
 
 // Puts the plain words for `label`, if there are any, above its exact description.
@@ -52,10 +65,9 @@ const packetText = text => plainWords(text) ?? gistOf(text, 36);
 
 // Builds the packets for Network.draw() at `progress` (0 to 1) through the last move's animation,
 // in which the delivered message arrives before new ones leave. Messages queue up along their link,
-// and `actionOf(move)` returns the click handler.
+// and `actionOf(packet)` returns the click handler.
 function packetsIn(game, position, before, lastMove, progress, actionOf) {
   const messageOf = packet => game.table.messages[packet.message];
-  const deliveries = visibleMoves(game, position).filter(({verb}) => verb === 'deliver');
   const shareIn = ({flight}, packet) => {
     const line = flight.filter(other => ['from', 'to'].every(end => messageOf(other)[end] === messageOf(packet)[end]) && !game.isHidden(other));
     return line.includes(packet) ? 0.7 * (1 - line.indexOf(packet) / line.length) : null;
@@ -65,7 +77,7 @@ function packetsIn(game, position, before, lastMove, progress, actionOf) {
     const isLost = now === null && lastMove.verb === 'lose';
     const share = isLost ? old : now === null ? old + (1 - old) * progress / 0.4 : old + (now - old) * Math.max(0, progress - 0.4) / 0.6;
     return {key, from: game.ids.indexOf(from), to, share, text: packetText(text), look: isLost ? 'lost' : packet.copyOf && 'copy',
-      onclick: actionOf(deliveries.find(move => move.packet === packet))};
+      onclick: actionOf(packet)};
   });
 }
 
@@ -78,11 +90,11 @@ function inboxOf(game, moves, button) {
     const rivals = messages.filter(({from}) => from === message.from).map(({text}) => text);
     const words = `from ${tagOf(message.from)}: ${shortLabel(message.text, rivals)}${copies > 1 ? ' × ' + copies : ''}`;
     const description = withPlainWords(message.text, words);
-    const first = (verb, text) => own.filter(move => move.verb === verb).slice(0, 1).map(move => button(move, text, `${verb} the message ${textIn(description)}`));
+    const first = (verb, text) => own.filter(move => move.verb === verb).slice(0, 1).map(move => button(move, text, `${verb === 'lose' ? text : verb} the message ${textIn(description)}`));
     const {name, content} = splitLabel(message.text);
     return element('div', {class: 'packet'},
       first('deliver', description)[0] ?? element('button', {disabled: true, title: 'the node is down'}, words),
-      ...first('duplicate', 'duplicate'), ...first('lose', 'lose'),
+      ...first('duplicate', 'duplicate'), ...first('lose', 'drop'),
       name === message.text ? '' : element('details', {},
         element('summary', {'aria-label': 'fields of the message ' + words}, 'fields'), jsonBlock(content ?? {text: message.text})));
   });

@@ -13,6 +13,8 @@ async function startGame(texts) {
   return page;
 }
 
+const mostListedMoves = 100;
+
 const gameKeys = [
   ['j ↓', 'next button'], ['k ↑', 'previous button'], ['Enter', 'make that move'], ['u', 'undo'],
   ['h', 'a hint, in a puzzle'], ['Esc', 'back to the cards; close this'], ['?', 'this help'],
@@ -26,41 +28,41 @@ class GamePage {
     this.filter = new Filter([]);
     this.board = element('div', {id: 'board'});
     part.isPuzzle = games.length > 0;
-    this.clock = part.isPuzzle ? null : new GameClock(this);
+    if (!part.isPuzzle) Object.assign(this, {clock: new GameClock(this), server: new GameServer()});
+    document.body.classList.toggle('live', !part.isPuzzle);
     document.body.classList.add('game', 'watching');
     document.querySelector('main').prepend(this.board);
     onNewWidth(this.board, () => this.fit());
     listenTo({
       j: () => this.moveFocus(1), ArrowDown: () => this.moveFocus(1), k: () => this.moveFocus(-1), ArrowUp: () => this.moveFocus(-1),
       u: () => this.undo(), h: () => this.hint(), Escape: () => this.inspect(-1), '?': () => showGameHelp()});
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { readColors(); this.pane.redraw(); });
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => { readColors(); this.builtPane?.redraw(); });
   }
 
   // Shows the game after the named moves, or after the opening if `names` is null. Impossible moves
-  // are dropped, but remain in the URL until the next move. Input is disabled while we wait for the
-  // server. The clock of a live game stops at `now`, or at the time of the last move.
+  // are dropped, but remain in the URL until the next move. The clock of a live game stops at `now`, or at the time of the last move.
   async go(names, now = 0) {
     const focused = document.activeElement;
     const [moveBefore, countBefore] = [this.turns?.at(-1)?.move, this.names.length];
     if (names) history.replaceState(null, '', '#moves/' + names.join('/'));
-    if (!this.games.length) {
+    let {game} = this, turns;
+    if (this.server) {
       this.clock.halt();
-      this.board.inert = true;
-      const answer = await (this.latest = this.ask(this.names = names ?? []));
-      if (answer !== await this.latest) return;
-      this.board.inert = false;
+      const request = this.clock.request = this.server.ask(this.names = names ?? []), answer = await request;
+      if (request !== this.clock.request) return;
+      this.clock.halt();
       this.clock.showControls();
       document.body.classList.remove('running');
       if (answer.problem) return this.remark ? this.say(answer.problem) : showError(new Error(answer.problem));
-      this.game = new Game(answer);
-      this.clock.now = Math.max(now, answer.now_ms);
-      if (!names && answer.opening.length) return this.go(answer.opening);
+      ({game, turns} = answer);
+      this.clock.now = Math.max(now, game.table.now_ms);
+      if (!names && game.table.opening.length) return this.go(game.table.opening);
     }
-    const {game} = this;
     nameNodes(game.table.nodes);
     if (!this.turns) this.filter.simplify(game.hasCrashes);
-    this.setTurns(game, game.follow(game.start, game.table.moves ?? names ?? []));
+    this.setTurns(game, turns ?? game.follow(game.start, names ?? []));
     this.verdict = game.table.verdict ?? game.verdict(this.position);
+    cite(this.verdict);
     this.show(this.names.length === countBefore + 1);
     const isUndone = this.names.length < countBefore;
     announce([isUndone ? `Back at move ${this.names.length}.` : this.storyOfMove(this.turns.length - 1), this.remark.innerText].join(' '));
@@ -72,17 +74,38 @@ class GamePage {
   setTurns(game, turns) {
     Object.assign(this, {game, turns, names: turns.map(({move}) => move.name), position: turns.at(-1)?.position ?? game.start,
       before: turns.at(-2)?.position ?? game.start, faults: faultsAfter(game, turns)});
+    if (this.log?.game !== game) this.log = new GameLog(game);
+    this.log.follow(turns);
   }
 
-  play(name) {
-    const names = [...this.names, this.clock?.timed(name) ?? name];
+  play(...moves) {
+    const names = [...this.names, ...moves.map(name => this.clock?.timed(name) ?? name)];
     return this.clock?.isRunning ? this.clock.run(names) : this.go(names);
+  }
+
+  // Returns the move that does `verb` to a packet, if the player may make it.
+  moveFor(verb, packet) {
+    const {game, position} = this;
+    return visibleMoves(game, position).find(move => move.verb === verb && move.packet === packet && game.isAllowed(position, move));
+  }
+
+  // Names are relative to the position on the screen, so we ignore a click while an earlier move is pending.
+  drop(packet) {
+    const move = this.moveFor('lose', packet);
+    if (move && this.names.length === this.turns.length) return this.play(move.name);
+  }
+
+  async startAgain() {
+    const wasRunning = this.clock?.isRunning;
+    await this.go([]);
+    if (wasRunning) await this.clock.run([]);
   }
 
   // Hides whatever describes a single position, since it would go stale.
   prepareToRun(names) {
     history.replaceState(null, '', '#moves/' + (this.names = names).join('/'));
     document.body.classList.add('running', 'watching');
+    this.showCards();
   }
 
   // Since every move recreates the buttons, we refocus the same toolbar button or else the moves of
@@ -90,27 +113,34 @@ class GamePage {
   restoreFocus(old, move) {
     if (this.verdict) return this.remark.focus({preventScroll: true});
     const tool = [...document.querySelectorAll('#tools button:enabled')].find(button => button.textContent === old.textContent);
-    (tool ?? this.trays[move?.index ?? 0]).focus({preventScroll: true});
+    (tool ?? this.board.querySelector(`.actions [data-move="${CSS.escape(old.dataset.move)}"]`) ?? this.trays[move?.index ?? 0]).focus({preventScroll: true});
   }
 
   storyOfMove(k) {
     return k < 0 ? '' : `Move ${k + 1}: ` + storyOf(this.game, this.turns[k], this.turns[k - 1]?.position ?? this.game.start);
   }
 
-  // Text alternative to the diagram.
+  // Text alternative to the diagram. A live game can be long, so we describe its moves only on request.
   listOfMoves() {
-    return fold('List of moves', ...this.turns.map((turn, k) => {
+    const list = fold('List of moves'), first = Math.max(0, this.turns.length - mostListedMoves);
+    const describe = k => {
       const inspect = () => this.inspect(this.pane.run.at.indexOf(this.pane.run.firstMove + k));
       return element('p', {}, this.storyOfMove(k), ' ', element('button', {class: 'link', onclick: inspect}, 'inspect move ' + (k + 1)));
-    }));
+    };
+    const fill = () => list.open && list.children.length === 1 &&
+      list.append(first ? element('p', {}, `Only the last ${mostListedMoves} moves are listed.`) : '', ...[...this.turns.keys()].slice(first).map(describe));
+    list.addEventListener('toggle', fill);
+    fill();
+    return list;
   }
 
-  // Fetches the table after these moves from the server, returning {problem} on failure.
-  async ask(names) {
-    const response = await fetch(location.pathname, {method: 'POST', body: names.join(' ')}).catch(() => null);
-    if (!response) return {problem: './lab play is not running. Restart it; this page keeps your moves.'};
-    if (response.ok) return response.json();
-    return {problem: (response.status === 500 ? 'Your code has failed outside of a handler: ' : '') + await response.text()};
+  // The space-time diagram, which we also build only when it is needed.
+  get pane() {
+    if (!this.builtPane) {
+      this.builtPane = new Pane(runOfGame(this.game, this.turns), document.getElementById('panes'),
+        {filter: this.filter, clicked: (pane, i) => this.inspect(i), pointed: showHint, scrolled: () => {}});
+    }
+    return this.builtPane;
   }
 
   undo() {
@@ -123,40 +153,42 @@ class GamePage {
     if (String(this.scene?.ids) !== String(game.ids)) {
       this.scene = new Scene(game.ids);
       this.trays = game.ids.map(id => element('div', {class: 'tray', role: 'group', 'aria-label': nodeName(id), tabindex: '-1'}));
+      if (this.clock) for (const card of this.scene.cards) card.append(element('div', {class: 'actions'}));
     }
     document.title = table.title;
     document.getElementById('head').replaceChildren(
-      element('h1', {}, table.title, ' ', backLink(), ...table.models?.length > 1 ? table.models.map(name => element('small', {}, element('a', {href: name}, name))) : []),
+      element('h1', {}, table.title, ' ', backLink()),
       ...game === this.games[1] ? [element('p', {class: 'verdict'}, 'Now the nodes run the correct protocol. No sequence of moves can achieve this goal: ' + withTags(table.task))]
         : [element('p', {}, withTags(table.story), canCrashInside ? ' A node can also crash within a handler: make the move first, and the page offers that.' : ''),
-          element('p', {class: 'verdict'}, withTags(table.task ?? ''))]);
+          element('p', {class: 'verdict'}, withTags(table.task ?? ''))],
+      ...this.clock ? liveAdvice(table) : []);
     document.getElementById('tools').replaceChildren(...this.tools());
     this.remark = element('div', {class: 'remark', tabindex: '-1'}, ...this.outcome(), ...this.otherWays());
     const moves = this.verdict ? '' : element('div', {class: 'moves'}, element('h2', {}, 'Your move'), ...this.scene.leftToRight.map(index => this.trays[index]));
     this.clock?.showControls();
-    this.board.replaceChildren(this.clock?.box ?? '', this.scene.box, moves, this.remark, turns.length ? this.listOfMoves() : '');
+    // The controls and the scene stay in the document, so that they keep the focus and don't swallow a click.
+    if (!this.scene.box.isConnected) this.board.replaceChildren(this.clock?.box ?? '', this.scene.box);
+    while (this.scene.box.nextSibling) this.scene.box.nextSibling.remove();
+    this.board.append(moves, this.remark, turns.length ? this.listOfMoves() : '');
     if (!turns.length) this.scene.releaseHeights();
     this.showScene(isAnimated);
     document.getElementById('panes').replaceChildren();
-    this.pane = new Pane(runOfGame(game, turns), document.getElementById('panes'),
-      {filter: this.filter, clicked: (pane, i) => this.inspect(i), pointed: showHint, scrolled: () => {}});
+    this.builtPane = null;
     this.inspect(-1);
-    this.pane.scroller.scrollTop = this.pane.layout.height;
+    if (!isWatching()) this.pane.scroller.scrollTop = this.pane.layout.height;
     if (this.verdict) for (const box of [this.remark, this.scene.box]) box.scrollIntoView({block: 'nearest'});  // the evidence takes priority
   }
 
   showCards() {
-    const {game, position, faults, scene} = this, isRunning = this.clock?.isRunning;
+    const {game, position, faults, scene} = this, isLive = Boolean(this.clock), isRunning = this.clock?.isRunning;
     this.rings = new Rings(position.hosts.flatMap((host, lane) =>
       (game.table.hosts[host].timers ?? []).map(([move, set, due]) => ({lane, name: move.split('.')[2], set, due, end: Infinity}))));
-    scene.show(subjectsIn(game, position, this.before, faults), {legend: this.rings.legend});
+    scene.show(subjectsIn(game, this.log, position, this.before, faults), {legend: this.rings.legend, board: topicRows(this.log, 'board', ...this.log.ends) ?? []});
     this.trays.forEach((tray, index) => {
-      const fresh = element('div', {}, element('b', {}, tagOf(game.ids[index])),
-        ...buttonsOf(game, position, index, {...faults, isRunning}, (...details) => this.button(...details)));
+      const {actions, steps} = buttonsOf(game, position, index, {...faults, isLive, isRunning}, (...details) => this.button(...details));
       tray.style.cssText = scene.cards[index].style.cssText;
-      if (isRunning && fresh.innerHTML === tray.innerHTML) return;  // replacing a button would swallow a click on it
-      if (isRunning && tray.contains(document.activeElement)) tray.focus({preventScroll: true});
-      tray.replaceChildren(...fresh.children);
+      tray.replaceChildren(element('b', {}, tagOf(game.ids[index])), ...isLive ? [] : actions, ...steps);
+      if (isLive) updateButtons(scene.cards[index].lastChild, this.verdict ? [] : actions);
     });
   }
 
@@ -169,8 +201,11 @@ class GamePage {
 
   showScene(isAnimated) {
     const {game, turns, position, before, verdict} = this, last = turns.at(-1)?.move;
-    const actionOf = move => move && !verdict && game.isAllowed(position, move) ? () => this.play(move.name) : null;
-    const notes = [{node: last?.index, lines: [], isFocus: Boolean(last?.row)}];
+    const actionOf = packet => {
+      const move = !verdict && this.moveFor(this.clock ? 'lose' : 'deliver', packet);
+      return move ? () => this.clock ? this.drop(packet) : this.play(move.name) : null;
+    };
+    const notes = notesOf(game, this.clock ? turns.slice(-1) : []).map(note => ({...note, isFocus: note.node === last?.index && Boolean(last.row)}));
     const skipped = last?.packet ? 0 : 0.4;  // skip the arrival phase if there is no message
     this.showCards();
     if (this.clock?.isRunning) return;
@@ -210,12 +245,12 @@ class GamePage {
     const waits = game.moves(this.position).filter(({verb}) => verb === 'wait' && !this.verdict);
     return [
       element('button', {disabled: !names.length, onclick: () => this.undo()}, 'undo ( u )'),
-      element('button', {disabled: !names.length, onclick: () => this.go([])}, 'start again'),
+      element('button', {class: 'again', disabled: !names.length && !this.clock, onclick: () => this.startAgain()}, 'start again'),
       ...table.solution ? [element('button', {onclick: () => this.hint()}, 'hint ( h )')] : [],
       ...game === this.games[1] ? [element('button', {onclick: () => this.switchTo(0, this.winning)}, 'back to the puzzle')] : [],
       ...waits.map(move => this.button(move, 'wait ' + move.text)),
       element('button', {'aria-pressed': String(!isWatching()), onclick: event => this.toggleDiagram(event.target)}, 'space-time diagram'),
-      this.filter.controls(() => this.pane.arrange()).at(-1),
+      this.filter.controls(() => this.builtPane?.arrange()).at(-1),
       copyButton(location.href, 'copy a link to these moves'), element('button', {onclick: showGameHelp}, 'help ( ? )'),
       element('span', {class: 'quiet'}, withTags(facts.filter(Boolean).join(' · ')))];
   }
@@ -285,7 +320,7 @@ class GamePage {
   inspect(i) {
     const panel = document.getElementById('panel');
     const wasOpen = this.board.hidden;
-    this.pane.choose(i);
+    (i < 0 ? this.builtPane : this.pane)?.choose(i);
     panel.hidden = i < 0;
     this.board.hidden = i >= 0;
     if (i < 0 && wasOpen) this.fit();
@@ -296,14 +331,33 @@ class GamePage {
   }
 
   moveFocus(by) {
-    const stops = [...this.board.querySelectorAll(':is(.remark, .moves) button:enabled, :focus')];
+    const stops = [...this.board.querySelectorAll(':is(.actions, .remark, .moves) button:enabled, :focus')];
     stops.at((Math.max(stops.indexOf(document.activeElement), -by) + by) % stops.length)?.focus();
   }
+}
+
+// Explains the controls of a live game, and links to the part's other games.
+function liveAdvice({models, model}) {
+  const others = models.filter(name => name !== model).flatMap(name => [', ', element('a', {href: name}, name)]).slice(1);
+  return [element('p', {}, element('b', {}, 'Click a message to drop it.'), ' If it is too fast, use Step. While the clock is stopped, ',
+    'you can also fire timers, and deliver messages in any order.'),
+  others.length ? element('p', {class: 'quiet'}, 'Other games: ', ...others) : ''];
+}
+
+// Replaces only the buttons that have changed, since replacing one would swallow a click on it. The focus stays in place.
+function updateButtons(box, buttons) {
+  buttons.forEach((button, k) => {
+    const old = box.children[k], hadFocus = old === document.activeElement;
+    if (!old) box.append(button);
+    else if (!old.isEqualNode(button)) old.replaceWith(button);
+    if (hadFocus) box.children[k].focus({preventScroll: true});
+  });
+  while (box.children.length > buttons.length) box.lastChild.remove();
 }
 
 function showGameHelp() {
   showHelp(gameKeys,
     'You are the network and the clock. Unless the game is running by itself, nothing happens until you choose it: a timer fires when you like, and a message may stay in flight forever.',
-    'Each node has a card with its state. To deliver a message, click its arrow, or the button that begins with “from” among the receiver’s moves.',
+    `Each node has a card with its state. A click on a message ${part.isPuzzle ? 'delivers' : 'drops'} it. The button that begins with “from”, among the receiver’s moves, always delivers it.`,
     'The space-time diagram has a line for each node, and time goes down. Click an event to see its details.');
 }

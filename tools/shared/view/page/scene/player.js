@@ -79,12 +79,19 @@ class Player {
     const {run} = this, step = run.tour.indexOf(goal.caption) + 1, kind = witnessKind(run, goal.focus);
     this.caption.replaceChildren(step ? shape(['step'], goal.focus < 0 ? 'End' : `${step} of ${run.tour.length}`) : '',
       kind && shape(['step', kind === 'Violation' && 'violation'], kind),
-      ' ', withTags(goal.caption ?? `Event ${goal.focus + 1}: ${this.sentenceOf(goal.focus)}.`));
+      ' ', withTags(goal.caption ?? `Event ${goal.focus + 1}: ${this.sentenceOf(goal.focus)}.${this.causeOf(goal.focus)}`));
     keepHeight(this.caption);
   }
 
   sentenceOf(i) {
     return i < 0 ? 'the start' : clipped(briefSentence(this.run.words[i], this.run.labels[i]), 200);
+  }
+
+  // A witness that is the effect of a handler can't be understood without the event that ran the handler.
+  causeOf(i) {
+    const {run} = this, cause = run.cause[i];
+    if (!run.witnesses.includes(i) || cause < 0 || run.lane[cause] !== run.lane[i]) return '';
+    return ` The cause is event ${cause + 1}: ${clipped(withNames(run.words[cause]).replace(/{.*}/, () => ' ' + briefJson(partOf(run.lines[cause], 'content'))), 200)}.`;
   }
 
   draw(beat, isPlaying) {
@@ -101,7 +108,7 @@ class Player {
     const {run, timeline} = this, cuts = timeline.cutsAt(i), label = cutLabel(run, cuts, tagOf);
     const since = this.stops.findLast(({last}) => last < i)?.last ?? i;
     if (!this.scene.box.hidden) {
-      this.scene.show(timeline.subjectsAt(i, since), {hiddenFields: this.hiddenFields, board: timeline.rowsAt('board', i, since), legend: timeline.rings.legend});
+      this.scene.show(timeline.subjectsAt(i, since), {hiddenFields: this.hiddenFields, board: timeline.boardAt(i, since), legend: timeline.rings.legend});
     }
     this.facts.replaceChildren('time: ' + spanText(run.at[i] ?? 0), cuts.length ? shape(['fault'], (label.includes('|') ? ' · partition: ' : ' · cut links: ') + label) : '');
     keepHeight(this.facts);

@@ -9,7 +9,8 @@ class Scene {
     const kinds = everyone.map(id => outsiders[id] ? id : groups.find(({nodes}) => nodes.includes(id))?.name ?? nouns.get(idText(id)));
     this.ids = ids;
     this.kinds = new Set(kinds).size > 1 ? ids.map((id, index) => nouns.get(idText(id)) ?? kinds[index]) : [];
-    this.cards = everyone.map(id => element('div', {class: 'card', role: 'group', 'aria-label': outsiders[id] ? id : nodeName(id)}));
+    this.cards = everyone.map(id => element('div', {class: 'card', role: 'group', 'aria-label': outsiders[id] ? id : nodeName(id)},
+      element('p', {class: 'heading'}), element('ul', {class: 'state'})));
     const tiers = rows?.map(row => row.map(id => everyone.indexOf(id))) ?? tiersOf(kinds);
     const across = index => tiers.filter(tier => tier.includes(index)).map(tier => (tier.indexOf(index) + 0.5) / tier.length)[0];
     this.leftToRight = [...everyone.keys()].sort((one, other) => across(one) - across(other));
@@ -23,21 +24,22 @@ class Scene {
   }
 
   // Takes one subject (drawings.js) per node, extended with `role`, `color`, a `fault` such as
-  // "down", `outputs` (of which the last `newOutputs` are highlighted) and optional `rows`, which
-  // replace the fields. With `isWhole`, long values aren't shortened.
+  // "down", `outputs` (of which the last `newOutputs` are highlighted) and the topic's `rows`
+  // (illustration.js). With `isWhole`, long values aren't shortened.
   show(subjects, {hiddenFields = [], board = [], legend} = {}) {
-    const drawn = drawFields(subjects.filter(({rows}) => !rows || topic().keepsLog), this.ids);
+    const drawn = drawFields(subjects.filter(({hidesFields}) => !hidesFields || topic().keepsLog), this.ids);
     subjects.forEach((subject, index) => {
-      const {id, role = '', color = 'line', fault = '', outputs = [], newOutputs, rows} = subject;
+      const {id, role = '', color = 'line', fault = '', outputs = [], newOutputs, rows = [], hidesFields} = subject;
       for (const each of [this.cards[index], this.network.discs[index]]) {
         each.style.setProperty('--role', `var(--${fault === 'down' ? 'red' : color === 'line' ? 'faint' : color})`);
         each.classList.toggle('down', fault === 'down');
         each.classList.toggle('notable', color !== 'line');
       }
-      this.cards[index].replaceChildren(
-        element('p', {class: 'heading'}, element('b', {}, tagOf(id)), ...[this.kinds[index], ...role.split(', ')].filter(Boolean).map(text => shape(['role'], text)),
-          fault && shape(['fault'], fault)),
-        element('ul', {class: 'state'}, ...rows ?? fieldRows(subject, drawn, hiddenFields), ...drawingRows(subject, drawn), ...outputRows(outputs, newOutputs)));
+      const [heading, state] = this.cards[index].children;  // a game may have added buttons
+      heading.replaceChildren(element('b', {}, tagOf(id)), ...[this.kinds[index], ...role.split(', ')].filter(Boolean).map(text => shape(['role'], text)),
+        fault && shape(['fault'], fault));
+      state.replaceChildren(...rows, ...hidesFields ? [] : fieldRows(subject, drawn, hiddenFields), ...drawingRows(subject, drawn),
+        ...outputRows(outputs, newOutputs));
     });
     this.board.replaceChildren(...board);
     this.legend.textContent = [...drawn.map(each => each.legend && `${each.title}: ${each.legend}`), legend].filter(Boolean).join(' · ');

@@ -90,15 +90,13 @@ class Timeline {
         fault: outage?.isDown ? 'down' : outage ? 'paused' : isIsolated ? 'isolated' : '',
         outputs: outputs.map(k => this.gist(k, run.nodes.length > 2 ? 40 : 72)), newOutputs: outputs.filter(k => k > since).length};
     });
-    if (!this.illustration) return nodes;
-    return [...nodes, ...this.outsiders.map(id => ({id}))].map(subject => ({...subject, role: topic().hidesRoles ? '' : subject.role,
-      rows: [...subject.fault === 'down' ? [] : this.rowsAt('card', i, since, subject.id), ...this.rowsAt('disk', i, since, subject.id)]}));
+    const everyone = [...nodes, ...this.outsiders.map(id => ({id}))];
+    if (i < this.stops[0].last) return everyone.map(subject => ({...subject, hidesFields: Boolean(this.illustration)}));  // some have no state yet
+    return everyone.map(subject => illustrated(run, subject, i, since));
   }
 
-  // Draws the illustration's card, disk or board.
-  rowsAt(key, i, since, id) {
-    if (i < this.stops[0].last) return [];  // some nodes have no state yet
-    return chipRows(...[i, since].map(last => this.illustration?.[key]?.(new Moment(this.run, last, id)) ?? []));
+  boardAt(i, since) {
+    return i >= this.stops[0].last && topicRows(this.run, 'board', i, since) || [];
   }
 
   // Time passes evenly between two events, but stands still until a stop has been reached. The timer in `focus` is drawn

@@ -6,6 +6,15 @@ function gossipWords(updates) {
     .map(({member, state}) => `\nnews: ${tagOf(member)} is ${state.status} (#${state.incarnation})`).join('');
 }
 
+const beliefChip = (text, {status, incarnation}) => chip(text, status !== 'alive' ? 'bad' : incarnation ? 'good' : '');
+
+// What a member believes about each of the others. Most are alive with incarnation number 0, which we leave unsaid.
+function beliefRows({view: {members}}) {
+  const chips = Object.entries(members).map(([id, state]) =>
+    beliefChip(tagOf(id) + (state.status !== 'alive' || state.incarnation ? ` ${state.status} #${state.incarnation}` : ''), state));
+  return chips.length <= mostBoxes ? [['knows', ...chips]] : null;
+}
+
 topics.swim = {
   timer: {name: 'PeriodTimeout', legend: 'time until the next probe'},
   words: {
@@ -15,9 +24,12 @@ topics.swim = {
     Changed: ({node, status}) => `marks ${tagOf(node)} as ${status}`,
   },
   hidesRoles: true,
+  fitsAnyRun: true,
+  covers: ['members', 'outputs'],
   card(at) {
-    const suspect = at.run.content[at.run.name.indexOf('Changed')].node, {status, incarnation} = at.view.members[suspect];
-    return [[suspect === at.id ? 'I am' : tagOf(suspect) + ' is', chip(`${status} #${incarnation}`, status !== 'alive' ? 'bad' : incarnation ? 'good' : '')]];
+    if (!at.isTour) return beliefRows(at);
+    const suspect = at.run.content[at.run.name.indexOf('Changed')].node, state = at.view.members[suspect];
+    return [[suspect === at.id ? 'I am' : tagOf(suspect) + ' is', beliefChip(`${state.status} #${state.incarnation}`, state)]];
   },
   board: () => [['#0 and #1 are incarnation numbers']],
 };

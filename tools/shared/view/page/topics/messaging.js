@@ -1,5 +1,31 @@
 // The topics (topics.js) of stage 2.
 
+// A client's latest calls, each with its outcome and the number of requests that it took.
+function callRows(at) {
+  const outcomes = at.own('emit Returned', 'emit NotExecuted', 'emit Unknown', 'crash '), requests = at.own('send Request');
+  return latest(at.own('input Call'), 2, ({content}) => content.body).flatMap(({i, content: {tag, body}}) => {
+    const end = outcomes.find(each => each.i > i && (each.kind === 'crash' || each.content.tag === tag));
+    const state = !end ? chip('waiting', 'busy') : end.name === 'Returned' ? chip('returned ' + quoted(end.content.result), 'good')
+      : chip({NotExecuted: 'not executed', Unknown: 'outcome unknown'}[end.name] ?? 'lost in a crash', 'bad');
+    const attempts = ifFieldsMatch(() => requests.filter(each => each.i > i && !(each.i > end?.i) && each.content.body === body).length);
+    const counted = attempts > mostBoxes ? [chip(attempts)] : Array.from({length: attempts}, (unused, k) => chip(k + 1));
+    return [[quoted(body), state], attempts && ['attempts', ...counted]];
+  });
+}
+
+// How often a server's handler has started on each of the latest calls. Different calls can have the same body.
+function executionRows(at) {
+  const started = at.own('emit Execute'), calls = at.all('input Call'), ends = at.own('input Executed', 'crash ');
+  const isRunning = ({i, content}) => !ends.some(end => end.i > i && (end.kind === 'crash' || end.content.ticket === content.ticket));
+  const bodies = latest([...new Set(started.map(({content}) => content.body).reverse())].reverse(), 2, body => body);
+  if (!bodies.length) return [['executions', chip(0, 'large')]];
+  return bodies.map(body => {
+    const [executions, made] = [started, calls].map(events => events.filter(({content}) => content.body === body));
+    return ['executions of ' + quoted(body), chip(executions.length, made.length && executions.length > made.length ? 'large bad' : 'large'),
+      executions.some(isRunning) && chip('running', 'busy')];
+  });
+}
+
 topics.rpc = {
   timer: {name: 'RetryTimeout', legend: 'time until the client retries'},
   words: {
@@ -12,14 +38,15 @@ topics.rpc = {
     Returned: ({result}) => `call returns ${quoted(result)}`,
   },
   hidesRoles: true,
+  fitsAnyRun: true,
+  covers: ['outputs', 'open', 'executing'],
   card(at) {
-    const requests = at.own('send Request', 'deliver Request'), result = at.own('emit Returned', 'input Executed')[0]?.content.result;
-    if (at.noun === 'client') {
-      return requests.length ? [['call #1', result ? chip('returned ' + quoted(result), 'good') : chip('waiting', 'busy')],
-        ['attempts', ...requests.map((request, k) => chip(k + 1))]] : [];
-    }
-    const executions = at.own('emit Execute').length, lost = at.own('lose Reply');
-    return [['executions', chip(executions, 'large'), at.view.executing && chip('running', 'busy')],
+    if (at.noun === 'client' || at.own('input Call').length) return callRows(at);
+    if (at.noun !== 'server' && !at.own('emit Execute').length) return null;
+    if (!at.isTour) return executionRows(at);
+
+    const requests = at.own('deliver Request'), result = at.own('input Executed')[0]?.content.result, lost = at.own('lose Reply');
+    return [...executionRows(at),
       ['duplicates recognized', chip(requests.length - new Set(requests.map(({content}) => content.sequence)).size)],
       result && ['saved result', chip(quoted(result), 'good')],
       lost.length && ['replies lost', ...lost.map(() => chip('✕', 'bad'))]];

@@ -14,16 +14,19 @@ topics.shards = {
   hidesRoles: true,
   outsiders: {clients: 'app'},
   peerOf: ({name}) => name !== 'NewMap' && 'clients',
+  fitsAnyRun: true,
+  covers: ['held', 'epoch'],
   card(at) {
     if (!at.view) return at.all('input Request').slice(-1).map(({content}) => ['last request', chip(operationWords(content.operation))]);
     const slots = Object.entries(at.view.held).map(([slot, {serves, keys}]) =>
       chip(`slot ${slot}: ${countOf(keys, 'key') || 'empty'}\n${serves ? 'owner' : 'frozen copy'}`, serves ? 'large good' : 'large busy'));
     const owners = at.own('input NewMap').at(-1)?.content.map.owners ?? [];
+    if (Math.max(slots.length, owners.length) > 4) return null;
     return [['', ...slots.length ? slots : [chip('no slot', 'large vacant')]],
       ['map ' + at.view.epoch, ...owners.map((owner, slot) => chip(`slot ${slot} → ${tagOf(owner)}`))]];
   },
   disk(at) {
-    if (!at.view) return [];
+    if (!at.view || !at.isTour) return [];
     const write = at.own('persist KeyStored', 'persist SlotInstalled', 'persist SlotDropped').at(-1);
     if (!write || write.name === 'SlotDropped') return [['disk', chip(write?.fate === 'in flight' ? 'deleting…' : 'no data', 'vacant')]];
     return [['disk', {'in flight': chip('still writing…', 'busy'), durable: chip('slot ' + write.content.slot, 'good'), lost: chip('write lost', 'bad')}[write.fate]]];
@@ -31,6 +34,15 @@ topics.shards = {
 };
 
 const siblingWords = ([, versions]) => versions.map(({value}) => quoted(value)).join(' and ') || 'nothing';
+
+// A replica's keys, each with its values.
+function copyRows({view: {slots}}) {
+  return Object.values(slots).flatMap(Object.entries).flatMap(([key, values]) =>
+    [[key + ' =', ...values.map(value => chip(value, 'large'))], values.length > 1 && ['siblings']]);
+}
+
+// Whether a card has room for every copy.
+const hasFewCopies = ({view: {slots}}) => JSON.stringify(Object.values(slots).flatMap(Object.entries)).length < 50;
 
 topics.quorums = {
   words: {
@@ -45,12 +57,12 @@ topics.quorums = {
   },
   hidesRoles: true,
   rows: [[9], [4, 21, 37]],
+  fitsAnyRun: true,
+  covers: ['slots'],
   card(at) {
+    if (!at.isTour) return hasFewCopies(at) ? copyRows(at) : null;
     const request = at.own('input Get', 'input Put').at(-1);
-    if (!request) {
-      return Object.values(at.view.slots).flatMap(Object.entries).flatMap(([key, values]) =>
-        [[key + ' =', ...values.map(value => chip(value, 'large'))], values.length > 1 && ['siblings']]);
-    }
+    if (!request) return copyRows(at);
     const since = (...patterns) => at.own(...patterns).filter(({i}) => i > request.i);
     const asked = since('send ReadReplica', 'send WriteReplica').filter(({cause}) => cause === request.i);
     const replies = since('deliver ReadReplicaReply', 'deliver WriteReplicaReply'), isDone = since('emit GetResult', 'emit Stored').length;

@@ -16,15 +16,50 @@ function entriesWords({term, prev_log_index: previous, entries: {length}}) {
   return length ? `store ${length > 1 ? `entries ${previous + 1}–` : 'entry '}${previous + length}` : 'heartbeat, term ' + term;
 }
 
-// The votes that a candidate or leader has received, if the tour includes its election.
+// The votes that a candidate or leader has received, if the run includes its election and uses our messages for it.
 function tallyRows(at) {
-  if (at.view.role === 'follower' || !at.own('fire ElectionTimeout').length) return null;
-  const granted = at.own('deliver VoteReply').filter(({content}) => content.granted && content.term === at.view.term);
-  const voters = [...new Set([at.id, ...granted.map(({peer}) => peer)])];
-  return [[`${voters.length} of ${at.nodes.length} votes`], ['', ...tally(voters, at.nodes.length)]];
+  const {role, term} = at.view;
+  return ifFieldsMatch(() => {
+    if (role === 'follower' || !at.own('send RequestVote').some(({content}) => content.term === term)) return null;
+    if (role === 'leader' && !at.own('deliver VoteReply').length) return null;
+    const granted = at.own('deliver VoteReply').filter(({content}) => content.granted && content.term === term);
+    const voters = [...new Set([at.id, ...granted.map(({peer}) => peer)])];
+    return [[`${voters.length} of ${at.nodes.length} votes`], ['', ...tally(voters, at.nodes.length)]];
+  });
 }
 
 const voteChip = (id, look) => id ? chip('voted for ' + tagOf(id), look) : chip('no vote', 'vacant');
+const voteRow = ({view}) => 'voted_for' in view && ['', voteChip(view.voted_for)];  // a puzzle may hide the field
+const voteRows = at => at.view.voted_for === at.id && tallyRows(at) || [voteRow(at)];
+const hasCommand = (view, command) => Boolean(view?.log.some(entry => entry.command === command));
+
+// The latest commands that a server has appended as leader, and that are no longer in its log.
+function overwrittenRow(at) {
+  const refused = new Set(at.own('emit NotLeader').map(({cause}) => cause));
+  const gone = at.own('input Propose').filter(({i, content}) => !refused.has(i) && !hasCommand(at.view, content.command))
+    .slice(-mostBoxes).filter(({i, content}) => hasCommand(at.viewOf(at.id, i), content.command));
+  return gone.length && ['overwritten', ...gone.map(({content}) => chip(boxLabel(content.command), 'bad'))];
+}
+
+// Shows how far some commands have come: those that a violation quotes, or else the leaders' latest.
+function replicationRows(at) {
+  const views = at.nodes.map(id => at.viewOf(id)), isAnyDown = !views.every(Boolean);
+  const firstOf = view => view.first ?? 1;
+  const commandsOf = view => view.log.map((entry, k) => ({entry, index: firstOf(view) + k, term: view.term})).filter(({entry}) => entry.command);
+  const leaders = views.filter(view => view?.role === 'leader');
+  const quotedOnes = views.filter(Boolean).flatMap(commandsOf).filter(({entry}) => isCited(`"${entry.command}"`));
+  const wanted = quotedOnes.length ? quotedOnes : leaders.flatMap(view => commandsOf(view).slice(leaders.length > 1 ? -1 : -2));
+
+  return [...new Map(wanted.map(each => [JSON.stringify([each.index, each.entry]), each])).values()].map(({entry, index, term}) => {
+    const holds = view => view && isSameData(view.log[index - firstOf(view)], entry);
+    const holders = at.nodes.filter((id, k) => holds(views[k])), hasMajority = 2 * holders.length > at.nodes.length;
+    const committers = at.nodes.filter((id, k) => holds(views[k]) && views[k].commit_index >= index);
+    const obstacle = !hasMajority && !isAnyDown ? 'no majority' : at.isTour && entry.term === term ? 'awaiting replies' : 'not committed';
+    return [boxLabel(entry.command) + ' is on', ...tally(holders, at.nodes.length),
+      !committers.length ? chip(obstacle, 'vacant') : hasMajority || isAnyDown ? chip('committed', 'good')
+        : chip(`no majority, yet ${tagOf(committers[0])} has committed it`, 'bad')];
+  });
+}
 
 topics.raft = {
   timer: {name: 'ElectionTimeout', legend: 'election timer'},
@@ -35,6 +70,7 @@ topics.raft = {
     AppendEntries: entriesWords,
     AppendReply: ({term, success}) => success ? 'accepted' : `rejected; my term is ${term}`,
     Propose: ({command}) => `propose ${quoted(command)}`,
+    NotLeader: () => 'not the leader',
     Committed: ({index}) => `entry ${index} is committed`,
   },
 };
@@ -42,7 +78,9 @@ topics.raft = {
 topics.election = {
   ...topics.raft,
   words: {...topics.raft.words, AppendEntries: ({term}) => 'heartbeat, term ' + term},
-  card: at => tallyRows(at) ?? [['', voteChip(at.view.voted_for)]],
+  fitsAnyRun: true,
+  covers: ['voted_for', 'log', 'first', 'commit_index'],
+  card: voteRows,
 };
 
 topics.replication = {
@@ -53,27 +91,43 @@ topics.replication = {
     Committed: ({command}) => 'applies ' + abbreviated(command),
   },
   keepsLog: true,
-  card: () => [],
-  board(at) {
-    const {log, commit_index: committed} = at.nodes.map(id => at.viewOf(id)).find(({role}) => role === 'leader');
-    return log.map((entry, k) => {
-      const holders = at.nodes.filter(id => isSameData(at.viewOf(id).log[k], entry));
-      const obstacle = 2 * holders.length > at.nodes.length ? 'awaiting replies' : 'no majority';
-      return entry.command && [abbreviated(entry.command) + ' is on', ...tally(holders, at.nodes.length),
-        k < committed ? chip('committed', 'good') : chip(obstacle, 'vacant')];
-    }).slice(-2);
-  },
+  fitsAnyRun: true,
+  covers: ['voted_for', 'outputs'],
+  card: at => at.isTour ? [] : [...at.view.role === 'candidate' ? voteRows(at) : [voteRow(at)], overwrittenRow(at)],
+  board: replicationRows,
 };
 
 topics.persistence = {
   ...topics.raft,
+  fitsAnyRun: true,
+  covers: ['voted_for', 'outputs'],
   card: at => [...tallyRows(at) ?? [], ['memory', voteChip(at.view.voted_for)]],
   disk(at) {
     const writes = at.own('persist TermAndVote');
+    if (!at.isTour && (!writes.length || at.own('disk ').length)) return null;
     return [['disk', writes.at(-1)?.fate === 'in flight' ? chip('still writing…', 'busy')
       : voteChip(writes.findLast(({fate}) => fate === 'durable')?.content.voted_for, 'good')]];
   },
 };
+
+// A client's latest calls, each with its outcome, and the servers that it has asked since making the last one.
+function storeCallRows(at) {
+  const calls = at.own('input Call').slice(-2), outcomes = at.own('emit Done', 'emit Failed', 'emit Unknown', 'crash ');
+  const asked = at.own('send Request').filter(({i}) => i > calls.at(-1)?.i).map(({peer}) => chip(tagOf(peer)));
+  return [...calls.map(({i, content: {number}}) => {
+    const end = outcomes.find(each => each.i > i && (each.kind === 'crash' || each.content.number === number));
+    const state = !end ? chip('waiting', 'busy') : end.name === 'Done' ? chip(resultWords(end.content.result).replace('stored', 'done'), 'good')
+      : chip(end.name?.toLowerCase() || 'lost in a crash', 'bad');
+    return ['call #' + number, state];
+  }), asked.length && ['sent to', ...asked.length > 5 ? [chip('…'), ...asked.slice(-4)] : asked]];
+}
+
+// Returns null if there is more to a server's values than a short x, or at least the end of a long one in a game.
+function valueRow({isTour, view: {values: {x = '', ...others}}}) {
+  const room = 20;
+  if (!isTour && (Object.keys(others).length || (x.length > room && cited.values.length))) return null;
+  return ['x =', x ? chip(quoted(x.length > room ? '…' + x.slice(-room) : x), 'good') : chip('unset', 'vacant')];
+}
 
 topics.store = {
   timer: {name: 'RetryTimeout', legend: 'time until the client retries'},
@@ -86,15 +140,15 @@ topics.store = {
     Done: ({result}) => 'the call returns: ' + resultWords(result),
   },
   rows: [[2, 70, 4], [21, 9, 37]],
+  fitsAnyRun: true,
+  covers: ['values', 'outputs'],
   card(at) {
-    if (at.noun === 'client') {
-      const requests = at.own('send Request'), isDone = at.own('emit Done').length;
-      return requests.length ? [['call #' + requests[0].content.id.sequence, isDone ? chip('done', 'good') : chip('waiting', 'busy')],
-        ['sent to', ...requests.map(({peer}) => chip(tagOf(peer)))]] : [];
-    }
-    const {values: {x}, log} = at.view, repeated = at.own('send Reply').find(({cause}) => at.eventAt(cause).name === 'Request');
+    if (!at.view?.values) return storeCallRows(at);
+    if (!at.isTour) return valueRow(at) && [valueRow(at)];
+
+    const {log} = at.view, repeated = at.own('send Reply').find(({cause}) => at.eventAt(cause).name === 'Request');
     const isLogged = [...at.own('send AppendEntries'), ...at.own('deliver AppendEntries')].some(({content}) => content.entries.length);
-    return [['x =', x ? chip(quoted(x), 'good') : chip('unset', 'vacant')],
+    return [valueRow(at),
       isLogged && log.last_index > log.commit_index && ['', chip(`logged entry ${log.last_index}`, 'busy')],
       repeated && ['', chip(`#${repeated.content.id.sequence} is a repeat`, 'busy')]];
   },

@@ -4,12 +4,17 @@
 //   words      for each type of message, timer, input or output, a function from its content to plain words
 //   timer      {name, legend} of the timer to draw as a ring
 //
-// The others illustrate only its tour, because they rely on our solution's messages:
+// The next ones illustrate the tour. With `fitsAnyRun`, they also illustrate games and failed runs:
 //
-//   tourWords  like `words`, for phrases that would be wrong in other runs
-//   card       a function from a Moment to the rows that replace the fields on a running node's card
+//   card       a function from a Moment to the rows on a running node's card, or to null for the plain fields
 //   disk       likewise, for rows that remain while the node is down
 //   board      likewise, for rows about the whole system
+//   fitsAnyRun whether these rows are true in any run, even of a solution that has a bug or other messages than ours
+//   covers     the fields of a view, and possibly 'outputs', that the card makes redundant outside the tour
+//
+// The others apply only to the tour:
+//
+//   tourWords  like `words`, for phrases that would be wrong in other runs
 //   keepsLog   whether the cards also draw the declared log
 //   hidesRoles whether the headings omit the role and the term
 //   outsiders  parties that aren't nodes, such as a customer, each with the text of its disc
@@ -36,44 +41,65 @@ function strictly(value) {
   }});
 }
 
-// Translates a label such as 'VoteReply {granted: true}'. Returns undefined if the topic has no words for it, which
-// includes a student's type that has our name but other fields.
-function plainWords(label, words = topic().words ?? {}) {
-  const {name, content = {fields: []}} = splitLabel(label);
+// Returns what `read` returns, or undefined if it needs a field that the solution's types don't have.
+function ifFieldsMatch(read) {
   try {
-    return Object.hasOwn(words, name) ? words[name](strictly(plainOf(content))) : undefined;
+    return read();
   } catch {
     return undefined;
   }
 }
 
-// A tour up to and including event `last`, from the point of view of one node or outsider.
+// Translates a label such as 'VoteReply {granted: true}'. Returns undefined if the topic has no words for it, which
+// includes a student's type that has our name but other fields.
+function plainWords(label, words = topic().words ?? {}) {
+  const {name, content = {fields: []}} = splitLabel(label);
+  return Object.hasOwn(words, name) ? ifFieldsMatch(() => words[name](strictly(plainOf(content)))) : undefined;
+}
+
+// Returns the last `count` items, but prefers those whose `textOf` a violation quotes.
+function latest(items, count, textOf) {
+  const wanted = [...items.filter(item => !isCited(`"${textOf(item)}"`)), ...items.filter(item => isCited(`"${textOf(item)}"`))].slice(-count);
+  return items.filter(item => wanted.includes(item));
+}
+
+// A run up to and including event `last`, from the point of view of one node or outsider.
 class Moment {
   constructor(run, last, id) {
-    Object.assign(this, {run, last, id, nodes: run.nodes, noun: nouns.get(idText(id)) ?? id});
+    Object.assign(this, {run, last, id, nodes: run.nodes, noun: nouns.get(idText(id)) ?? id, isTour: run.tour.length > 0});
     this.view = this.viewOf(id);
   }
 
-  viewOf(id) {
-    const state = this.run.laneOf.has(id) && this.run.statesAt(this.run.laneOf.get(id), this.last).now;
+  // Outside a tour, a node that is down has no view.
+  viewOf(id, last = this.last) {
+    const lane = this.run.laneOf.get(id);
+    const state = lane !== undefined && (this.isTour || !isDown(this.run, lane, last)) && this.run.statesAt(lane, last).now;
     return state && plainOf(state);
   }
 
   // The `fate` of a write is "in flight", "durable" or "lost".
   eventAt(i) {
     const {kind, name, node, peer, content, cause, writeOf: {[i]: write}} = this.run;
-    return {i, kind: kind[i], name: name[i], node: node[i], peer: peer[i], content: content[i], cause: cause[i],
+    return {i, kind: kind[i], name: name[i], node: node[i], peer: peer[i], content: this.isTour ? content[i] : strictly(content[i] ?? {}), cause: cause[i],
       fate: write && (write.to <= this.last ? write.end : 'in flight')};
   }
 
   // Returns the events so far that match any of the patterns, such as "send Reply".
   all(...patterns) {
-    const {kind, name} = this.run;
-    return [...kind.keys()].filter(i => i <= this.last && patterns.includes(kind[i] + ' ' + name[i])).map(i => this.eventAt(i));
+    return this.indexesOf(patterns).map(i => this.eventAt(i));
   }
 
   own(...patterns) {
-    return this.all(...patterns).filter(({node}) => node === this.id);
+    const {run} = this;
+    return this.indexesOf(patterns).filter(i => run.node[i] === this.id).map(i => this.eventAt(i));
+  }
+
+  indexesOf(patterns) {
+    const {kind, name} = this.run, pairs = patterns.map(pattern => pattern.split(' ')), found = [];
+    for (let i = 0; i <= this.last; ++i) {
+      if (pairs.some(pair => pair[1] === (name[i] ?? '') && pair[0] === kind[i])) found.push(i);
+    }
+    return found;
   }
 }
 
