@@ -60,10 +60,13 @@ scene.box.querySelector('.dart.clickable').click();
 await settle();
 check('a click drops a message', () => differs(page.turns[made].move.verb, 'lose') || differs(page.turns[made].position.flight.length, inFlight - 1));
 
-await click(clock.box, 'Stop');
+await click(clock.box, 'Step');
 const stopped = clock.now;
 await click(clock.box, 'Step');
 check('a step advances the clock and stops it again', () => differs(clock.now > stopped && !clock.isRunning, true));
+await click(clock.box, 'Run');
+check('the page can follow every move of a plan that was made twice', () => differs(clock.plan.turns.length, clock.plan.times.length));
+await click(clock.box, 'Stop');
 check('nothing is hidden on a phone', () => hiddenIn(scene) || differs(inner.document.documentElement.scrollWidth <= 390, true));
 
 const cards = () => scene.cards.map(card => card.textContent).join(), supplemented = cards();

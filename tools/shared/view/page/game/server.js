@@ -10,14 +10,14 @@ class GameServer {
       if (names !== this.wanted) return {};
       const address = location.pathname + '?' + (this.game?.table.version ?? '');
       const response = await fetch(address, {method: 'POST', body: names.join(' ')});
-      if (response.ok) return this.merge(await response.json());
+      if (response.ok) return this.merge(await response.json(), names);
       return {problem: (response.status === 500 ? 'Your code has failed outside of a handler: ' : '') + await response.text()};
     };
     return this.latest = Promise.resolve(this.latest).then(request)
       .catch(() => ({problem: './lab play is not running. Restart it; this page keeps your moves.'}));
   }
 
-  merge(news) {
+  merge(news, names) {
     if (news.is_supplement) {
       const {table} = this.game, {hosts = [], entries = [], messages, rows, ...rest} = news;
       for (const host of hosts) table.hosts.push(host);
@@ -28,7 +28,8 @@ class GameServer {
     }
 
     const {game, game: {table: {moves}}} = this;
-    const differing = this.turns.findIndex(({move}, k) => move.name !== moves[k]);
+    // The server has kept the moves that we named. It has given new hosts to the rest, even if it made the same ones again.
+    const differing = this.turns.findIndex(({move}, k) => move.name !== names[k]);
     const kept = this.turns.slice(0, differing < 0 ? undefined : differing);
     this.turns = [...kept, ...game.follow(kept.at(-1)?.position ?? game.start, moves.slice(kept.length))];
     this.annotateFrom(kept.length);
