@@ -2,4 +2,4 @@
 add_library(octet_hosted_nodes STATIC node_process.cc processes.cc)
 target_link_libraries(octet_hosted_nodes
   PUBLIC octet_grading octet_runner
-  PRIVATE octet_strict fmt::fmt)
+  PRIVATE octet_narration octet_strict fmt::fmt)

@@ -51,7 +51,7 @@ class HostedNode {
       : runner_(io, options_of(spec), spec.make(), std::make_unique<SlowDisk>(spec)),
         acceptor_(io, {asio::ip::address_v4::loopback(), 0}),
         control_(io) {
-    runner_.on_output = [this](const Bytes& output) { send_output(output); };
+    runner_.on_output = [this](const Bytes& output) { reply(EmittedOutput{output}); };
     runner_.start();
     asio::co_spawn(io, [this] { return serve(); }, octet::tcp::rethrow);
   }
@@ -74,11 +74,12 @@ class HostedNode {
     runner_.heal();
     for (const NodeId peer : what.from) runner_.cut(peer);
   }
+  void handle(const RequestView&) { reply(CurrentView{runner_.node().view_json()}); }
 
-  /// Blocking is safe here, since the test reads all outputs.
-  void send_output(const Bytes& output) {
+  /// Blocking is safe here, since the test reads all replies.
+  void reply(const ControlReply& what) {
     std::string frame;
-    octet::tcp::append_frame(frame, output);
+    octet::tcp::append_frame(frame, encode(what));
     asio::error_code gone;
     asio::write(control_, asio::buffer(frame), gone);
   }

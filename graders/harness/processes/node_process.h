@@ -23,17 +23,28 @@ struct NodeSpec {
   std::filesystem::path data;                       // directory for durable records
 };
 
-/// Control messages, with which the test delivers an input or partitions the node from some peers.
+/// Control messages, with which the test delivers an input, partitions the node from some peers, or
+/// asks for its view.
 struct InjectInput {
   Bytes input;
 };
 struct BlockPeers {
   std::vector<NodeId> from;  // all other links are restored
 };
-using ControlMessage = std::variant<InjectInput, BlockPeers>;
+struct RequestView {};
+using ControlMessage = std::variant<InjectInput, BlockPeers, RequestView>;
+
+/// What the node's process sends back.
+struct EmittedOutput {
+  Bytes output;
+};
+struct CurrentView {
+  std::string json;
+};
+using ControlReply = std::variant<EmittedOutput, CurrentView>;
 
 /// Returns a function that runs the node in a ServerProcess. The server's port accepts a single
-/// connection, on which the test sends framed ControlMessages and reads the node's outputs.
+/// connection, on which the test sends framed ControlMessages and reads ControlReplies.
 StartServer start_node(NodeSpec spec);
 
 }  // namespace octet::grading

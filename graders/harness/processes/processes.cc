@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include <array>
 #include <asio/buffer.hpp>
 #include <asio/co_spawn.hpp>
 #include <asio/write.hpp>
@@ -14,6 +15,7 @@
 #include "graders/harness/sandbox/machine/machine.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
+#include "runtime/trace/fields.h"
 
 namespace octet::grading {
 namespace {
@@ -126,12 +128,19 @@ void Processes::send(NodeId id, const ControlMessage& what) {
 }
 
 asio::awaitable<void> Processes::listen(NodeId id, ControlSocket control) {
-  octet::tcp::FrameReader outputs(*control);
-  while (const auto frame = co_await outputs.next()) {
+  octet::tcp::FrameReader replies(*control);
+  while (const auto frame = co_await replies.next()) {
     const auto open = controls_.find(id);
     if (open == controls_.end() || open->second != control)
       co_return;  // output of an earlier incarnation
-    options_.on_output(id, *frame);
+
+    ControlReply reply;
+    decode(*frame, reply);
+    if (const auto* view = std::get_if<CurrentView>(&reply)) {
+      views_[id] = view->json;
+    } else {
+      options_.on_output(id, std::get<EmittedOutput>(reply).output);
+    }
   }
 }
 
@@ -153,17 +162,40 @@ void Processes::run_for(std::chrono::milliseconds time) {
 bool Processes::run_until(const std::function<bool()>& condition,
                           const std::function<void()>& slow_down) {
   // These add up to the 30 seconds that Workload::wait_until() allows.
-  for (const auto time : {8s, 10s, 12s}) {
+  constexpr std::array attempts = {8s, 10s, 12s};
+  for (const auto time : attempts) {
+    if (time != attempts.front()) slow_down();
+
     const auto end = steady_clock::now() + time;
     while (steady_clock::now() < end) {
       run_once();
       if (condition()) return true;
     }
-    slow_down();
   }
 
   depend_on(Need::speed);
   return false;
+}
+
+void Processes::log_final_views() {
+  constexpr auto patience = 2s;
+  constexpr std::size_t room = 130;  // two rows of a report
+
+  // The verdict is settled, so we no longer look at outputs or at processes that exit.
+  options_.on_output = [](NodeId, const Bytes&) {};
+  for (const auto& [id, control] : controls_) send(id, RequestView{});
+  const auto end = steady_clock::now() + patience;
+  while (views_.size() < controls_.size() && steady_clock::now() < end && !io_.stopped()) {
+    io_.run_one_for(10ms);
+  }
+
+  for (const auto& [id, control] : controls_) {
+    if (!views_.contains(id)) {
+      log_step(options_.name(id) + " does not respond when asked for its view");
+    } else if (const std::string fields = trace::fields_of(views_[id], room); !fields.empty()) {
+      log_step(options_.name(id) + " ends with " + fields);
+    }
+  }
 }
 
 std::vector<NodeId> sample_nodes(std::vector<NodeId> of, std::size_t count, Random& random) {

@@ -62,6 +62,10 @@ class Processes {
   /// an overloaded machine, it has no result.
   bool run_until(const std::function<bool()>& condition, const std::function<void()>& slow_down);
 
+  /// Logs the view of each running node, to explain a failure. Later outputs are discarded, so the
+  /// test must end after this call.
+  void log_final_views();
+
  private:
   using ControlSocket = std::shared_ptr<asio::ip::tcp::socket>;
 
@@ -79,6 +83,7 @@ class Processes {
   std::map<NodeId, std::uint64_t> incarnations_;
   std::map<NodeId, std::unique_ptr<ServerProcess>> processes_;  // running nodes
   std::map<NodeId, ControlSocket> controls_;
+  std::map<NodeId, std::string> views_;  // in JSON
 };
 
 /// Returns `count` random elements.

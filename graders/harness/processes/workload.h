@@ -68,6 +68,9 @@ class Workload {
   /// this.
   void wait_until(const std::function<bool()>& condition, const std::string& what) {
     if (processes_.run_until(condition, [this] { slow_down(); })) return;
+
+    for (const NodeId id : clients_) log_calls(id);
+    processes_.log_final_views();
     fail_as(FailureKind::missed_limit,
             fmt::format(
                 "expected that {} within 30 s, because all processes run and are connected ({})",
@@ -84,13 +87,17 @@ class Workload {
       fail(fmt::format("{} reported a result for call {}, which is not in flight", name(id),
                        number));
 
-    if (on_end(id, *call, output) && *call >= first_counted_) ++completed_[id];
+    const bool has_succeeded = on_end(id, *call, output);
+    if (*call < first_counted_) return;
+    auto& counts = has_succeeded ? completed_ : unsuccessful_;
+    ++counts[id];
   }
 
   void recover(std::size_t calls) {
     processes_.heal_all();
     first_counted_ = calls_.size();
     completed_.clear();
+    unsuccessful_.clear();
 
     const auto is_done = [&](NodeId id) { return completed_[id] >= calls; };
     wait_until([&] { return std::ranges::all_of(clients_, is_done); },
@@ -98,9 +105,17 @@ class Workload {
     check_after_round();
   }
 
+  /// Logs what has become of the client's calls since the faults were healed.
+  void log_calls(NodeId client) {
+    const auto is_own = [&](std::size_t call) { return calls_[call].node == client; };
+    log_step(fmt::format("{}'s calls after the faults: {} succeeded, {} did not, {} are open",
+                         name(client), completed_[client], unsuccessful_[client],
+                         std::ranges::count_if(calls_.open(), is_own)));
+  }
+
   /// Restarts the servers with longer timeouts, because replies may be late on a busy machine.
   void slow_down() {
-    log_step("no progress on this busy machine: timeouts are four times as long now");
+    log_step("too little progress; in case the machine is busy, we quadruple the timeouts");
     is_slow_ = true;
     scale_timeouts(4);
     processes_.kill(servers_);
@@ -113,8 +128,9 @@ class Workload {
   Processes processes_;
   Calls<Processes, Request, Output> calls_{processes_};
   bool is_slow_ = false;
-  std::size_t first_counted_ = 0;            // the first call after the last fault
-  std::map<NodeId, std::size_t> completed_;  // successful calls since then, by client
+  std::size_t first_counted_ = 0;               // the first call after the last fault
+  std::map<NodeId, std::size_t> completed_;     // successful calls since then, by client
+  std::map<NodeId, std::size_t> unsuccessful_;  // calls that ended in any other way
 };
 
 }  // namespace octet::grading

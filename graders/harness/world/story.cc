@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "graders/harness/world/leads.h"
 #include "graders/harness/world/narrator.h"
 #include "runtime/contains.h"
 #include "runtime/trace/changes.h"
@@ -67,12 +68,19 @@ class Story {
       nominate_culprit();
     }
 
+    std::map<std::uint64_t, std::string> remarks;
+    for (const Lead& lead : leads(is_timeout)) {
+      // A shrunk run has few steps, and those that we have already chosen matter more.
+      nominate(lead.event, is_shrunk() ? fault : origin);
+      remarks[lead.event] = lead.remark;
+    }
+    if (!trace_.witnesses.empty()) remarks[witness_] = " (the violation)";
+
     for (const auto& [number, reason] : reasons_) {
       if (is_implied(number)) continue;
-      const bool is_certain = number == witness_ && !trace_.witnesses.empty();
       add(number, reason,
           narrator_.narrate(number, {.quoted = clues[number],
-                                     .remark = is_certain ? " (the violation)" : "",
+                                     .remark = remarks[number],
                                      .is_detailed = number == culprit_}));
     }
   }
@@ -203,6 +211,12 @@ class Story {
     return at(number).kind == EventKind::lose ||
            (changes_nothing(at(number), narrator_.state_before(number)) &&
             !narrator_.has_effect(number, EventKind::persist));
+  }
+
+  std::vector<Lead> leads(bool is_timeout) const {
+    if (is_timeout) return leads_for_deadline(trace_);
+    if (culprit_ == 0) return {};
+    return is_shrunk() ? abandoned_request(trace_, culprit_) : history_of_subject(trace_, witness_);
   }
 
   /// Makes the event a candidate, keeping the best of its reasons.
@@ -350,7 +364,7 @@ class Story {
   }
 
   void add(std::uint64_t number, Reason reason, const std::string& text) {
-    // In a long run, the inputs with the failure's values are our only reliable lead.
+    // In a long run, the events that share a value with the failure are our only reliable guide.
     const bool is_essential = reason == decisive || (reason == origin && !is_shrunk());
     const int rank = reason + (is_essential ? 0 : rank_step * counts_[reason]++);
     lines_.emplace(number, StoryLine{rank, when(at(number).at), text});

@@ -65,5 +65,73 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
             "node 2 ends with n 0\n");
 }
 
+/// Returns the lines that a report includes even on a small screen.
+std::string essential_lines(const trace::Trace& run, bool is_timeout) {
+  constexpr int max_rank = 2;
+  std::string text;
+  for (const StoryLine& line : story_of(run, {}, is_timeout)) {
+    if (line.rank <= max_rank) text += line.text + '\n';
+  }
+  return text;
+}
+
+TEST(Story, OfATimeoutShowsWhatNoLongerHappens) {
+  trace::Trace run{.violation = mention(2), .nodes = {1, 2}};
+  trace::Events& events = run.events;
+  events.push_back({.kind = send, .node = 1, .peer = 2, .name = "Assign"});
+  events.push_back({.kind = fire, .node = 1, .name = "Silence", .state = "{}"});
+  events.push_back({.kind = fire, .node = 1, .name = "Silence", .state = "{}"});
+  for (int second = 1; second <= 50; ++second) {
+    const Duration at = std::chrono::seconds(second);
+    events.push_back({.kind = set_timer, .at = at, .node = 2, .name = "Tick"});
+    events.push_back({.kind = fire, .at = at, .node = 2, .name = "Tick", .state = "{}"});
+    events.push_back({.kind = send, .at = at, .node = 2, .peer = 1, .name = "Heartbeat"});
+    events.push_back({.kind = set_timer, .at = at, .node = 1, .name = "Silence"});
+  }
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                      "node 1 sends Assign to 2 (no node sends another)\n"
+                      "node 1's Silence fires (the last of 2)\n",
+                      essential_lines(run, /*is_timeout=*/true));
+}
+
+TEST(Story, OfAShrunkRunShowsARequestThatTimedOut) {
+  const trace::Trace run{.world = "playback",
+                         .violation = mention(1),
+                         .witnesses = {4},
+                         .events = {{.kind = fire, .node = 1, .name = "Deadline", .state = "{}"},
+                                    {.kind = emit, .node = 1, .cause = 1, .name = "Unknown"},
+                                    {.kind = input, .node = 1, .name = "Get", .state = "{}"},
+                                    {.kind = emit, .node = 1, .cause = 3, .name = "Got"}}};
+
+  EXPECT_EQ(essential_lines(run, /*is_timeout=*/false),
+            "node 1's Deadline fires (outputs Unknown)\n"
+            "node 1 gets input Get\n"
+            "node 1 outputs Got (the violation)\n");
+}
+
+TEST(Story, OfALongRunFollowsTheNumberInTheFailure) {
+  const std::string ours = R"({"number":7})";
+  trace::Trace run{.world = "simulator", .violation = mention(2) + " aborts transaction 7 (5e.1)"};
+  trace::Events& events = run.events;
+  events.push_back({.kind = start, .node = 1, .state = R"({"open":1})"});
+  events.push_back({.kind = emit, .node = 1, .cause = 1, .name = "Committed", .json = ours});
+  events.push_back(
+      {.kind = fire, .node = 1, .name = "Retry", .json = ours, .state = R"({"open":0})"});
+  for (int i = 0; i < 30; ++i) {
+    events.push_back({.kind = emit, .node = 1, .name = "Committed", .json = R"({"number":70})"});
+  }
+  events.push_back({.kind = input, .node = 2, .name = "Abort", .state = "{}"});
+  events.push_back(
+      {.kind = emit, .node = 2, .cause = events.size(), .name = "Aborted", .json = ours});
+  run.witnesses = {events.size()};
+
+  EXPECT_EQ(essential_lines(run, /*is_timeout=*/false),
+            "node 1 outputs Committed: number 7\n"
+            "node 1's Retry fires: number 7\n  open 1 -> 0\n"
+            "node 2 gets input Abort\n"
+            "node 2 outputs Aborted (the violation): number 7\n");
+}
+
 }  // namespace
 }  // namespace octet::grading

@@ -1,0 +1,147 @@
+#include "graders/harness/world/leads.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <regex>
+#include <set>
+#include <string_view>
+
+#include "runtime/trace/clues.h"
+
+namespace octet::grading {
+namespace {
+
+using EventKind = trace::Event::Kind;
+
+struct Tally {
+  std::size_t count = 0;
+  std::uint64_t last = 0;
+};
+
+/// Counts the events of one kind by the name of their type.
+std::map<std::string_view, Tally> tally_types(const trace::Trace& trace, EventKind kind) {
+  std::map<std::string_view, Tally> types;
+  for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
+    const trace::Event& event = trace.events[number - 1];
+    if (event.kind != kind) continue;
+
+    Tally& type = types[event.name];
+    ++type.count;
+    type.last = number;
+  }
+  return types;
+}
+
+/// Of the message types that no node sends in the second half of the trace, finds the last to stop.
+Tally last_silenced_message(const trace::Trace& trace) {
+  const Duration middle = (trace.events.front().at + trace.events.back().at) / 2;
+
+  Tally latest;
+  for (const auto& [name, sent] : tally_types(trace, EventKind::send)) {
+    const bool has_stopped = trace.events[sent.last - 1].at < middle;
+    if (has_stopped && sent.last > latest.last) latest = sent;
+  }
+  return latest;
+}
+
+/// Of the timer types that expire less than half of the times they are set, finds the last to fire.
+/// This leaves out periodic timers.
+Tally last_expired_timeout(const trace::Trace& trace) {
+  std::map<std::string_view, Tally> set = tally_types(trace, EventKind::set_timer);
+
+  Tally latest;
+  for (const auto& [name, fired] : tally_types(trace, EventKind::fire)) {
+    const bool is_exceptional = 2 * fired.count < set[name].count;
+    if (is_exceptional && fired.last > latest.last) latest = fired;
+  }
+  return latest;
+}
+
+/// Whether `json` contains a `field` such as "index":7, as opposed to "index":70.
+bool has_field(const std::string& json, const std::string& field) {
+  return json.find(field + ',') != json.npos || json.find(field + '}') != json.npos;
+}
+
+/// Returns the numbers in the failure's sentence, which ends where the rules are cited.
+std::set<std::string> numbers_in_failure(const trace::Trace& trace) {
+  constexpr std::size_t max_length = 500;  // std::regex uses stack space for every character
+  static const std::regex number(R"(\b\d+\b)");
+
+  const std::size_t end = std::min(trace.violation.find_first_of("(\n"), max_length);
+  const std::string sentence = trace.violation.substr(0, end);
+  std::set<std::string> numbers(
+      std::sregex_token_iterator(sentence.begin(), sentence.end(), number),
+      std::sregex_token_iterator());
+
+  for (const NodeId node : trace.violation.mentions.nodes) numbers.erase(mention(node));
+  return numbers;
+}
+
+/// Returns the first of the witness's fields whose number is also in the failure, as in "index":7.
+std::optional<std::string> subject_of(const trace::Trace& trace, std::uint64_t witness) {
+  constexpr std::size_t max_length = 500;
+  static const std::regex field(R"("\w+":(\d+))");
+
+  const std::set<std::string> numbers = numbers_in_failure(trace);
+  const std::string json = trace.events[witness - 1].json.substr(0, max_length);
+  for (std::sregex_iterator each(json.begin(), json.end(), field), end; each != end; ++each) {
+    if (numbers.contains(each->str(1))) return each->str();
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::vector<Lead> leads_for_deadline(const trace::Trace& trace) {
+  if (trace.events.empty()) return {};
+
+  std::vector<Lead> leads;
+  if (const Tally sent = last_silenced_message(trace); sent.count > 0) {
+    leads.push_back({sent.last, " (no node sends another)"});
+  }
+  if (const Tally fired = last_expired_timeout(trace); fired.count > 0) {
+    const std::string remark = fmt::format(" (the last of {})", fired.count);
+    leads.push_back({fired.last, fired.count > 1 ? remark : ""});
+  }
+  return leads;
+}
+
+std::vector<Lead> abandoned_request(const trace::Trace& trace, std::uint64_t culprit) {
+  for (std::uint64_t number = culprit; number > 0; --number) {
+    const trace::Event& output = trace.events[number - 1];
+    if (output.kind != EventKind::emit || output.cause == 0) continue;
+
+    const bool is_on_timeout = trace.events[output.cause - 1].kind == EventKind::fire;
+    if (is_on_timeout) return {{output.cause, " (outputs " + output.name + ")"}};
+  }
+  return {};
+}
+
+std::vector<Lead> history_of_subject(const trace::Trace& trace, std::uint64_t witness) {
+  const std::optional<std::string> subject = subject_of(trace, witness);
+  if (!subject) return {};
+
+  const trace::Event& seen = trace.events[witness - 1];
+  const std::vector<const std::string*> before = trace::states_before(trace);
+  std::uint64_t output = 0;
+  std::uint64_t change = 0;
+  for (std::uint64_t number = 1; number < witness; ++number) {
+    const trace::Event& event = trace.events[number - 1];
+    if (!has_field(event.json, *subject)) continue;
+
+    const std::string* const old = before[number - 1];
+    const bool changes_state = !event.state.empty() && old != nullptr && *old != event.state;
+    if (event.kind == EventKind::emit) output = number;
+    if (changes_state && event.node != seen.node) change = number;
+  }
+
+  std::vector<Lead> leads;
+  if (output > 0) leads.push_back({output});
+  if (change > 0) leads.push_back({change});
+  return leads;
+}
+
+}  // namespace octet::grading

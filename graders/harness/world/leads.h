@@ -1,0 +1,30 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "runtime/trace/trace.h"
+
+/// Finds the events that are easily lost in a run's ordinary traffic, although they often explain
+/// its failure. Events are numbered from 1.
+namespace octet::grading {
+
+struct Lead {
+  std::uint64_t event = 0;
+  std::string remark = {};  // follows the event's name, and states only what the trace shows
+};
+
+/// For a missed deadline, returns what no longer happens: the last message of a type that has died
+/// out, and the last expiry of a timer that is normally reset or canceled in time.
+std::vector<Lead> leads_for_deadline(const trace::Trace& trace);
+
+/// Returns the last timeout before `culprit` that produced an output, which is how a node gives up
+/// on a request. Its cleanup is rarely exercised, and often leaves a wrong state behind.
+std::vector<Lead> abandoned_request(const trace::Trace& trace, std::uint64_t culprit);
+
+/// Follows the number that the failure shares with its `witness`, such as a transaction's. Returns
+/// the last earlier output about it, and the last step about it that changed another node's state.
+std::vector<Lead> history_of_subject(const trace::Trace& trace, std::uint64_t witness);
+
+}  // namespace octet::grading
