@@ -38,20 +38,42 @@ Rows rows_of(const std::string& text, std::string label, std::size_t columns,
   return all;
 }
 
+/// Removes template arguments and parameters from a function's signature.
+std::string without_arguments(const std::string& signature) {
+  std::string function;
+  int depth = 0;
+  for (const char c : signature) {
+    if (c == '<' || c == '(') ++depth;
+    if (depth == 0) function += c;
+    if (depth > 0 && (c == '>' || c == ')')) --depth;
+  }
+  return function;
+}
+
 /// Strips scopes, template arguments and parameters from a solution's stack frame, or returns ""
 /// for one of ours.
 std::string own_frame(const std::string& frame) {
   const std::size_t at = frame.rfind(" at stage");
   if (at == frame.npos || frame.find("/api/", at) != frame.npos) return {};
 
-  std::string function;
-  int depth = 0;
-  for (const char c : frame.substr(0, at)) {
-    if (c == '<' || c == '(') ++depth;
-    if (depth == 0) function += c;
-    if (depth > 0 && (c == '>' || c == ')')) --depth;
-  }
+  const std::string function = without_arguments(frame.substr(0, at));
   return function.substr(function.rfind(':') + 1) + frame.substr(at);
+}
+
+/// The standard library begins a failed assertion with a path and a signature that can fill the
+/// screen. We replace both with the function's name, so that the condition is not cut off.
+std::string short_assertion(const std::string& message) {
+  const std::size_t path = message.find(" /");
+  const std::size_t condition = message.find(": Assertion '");
+  if (condition == message.npos || path > condition) return message;
+
+  std::string function = without_arguments(message.substr(path, condition - path));
+  function = function.substr(0, function.find(" ["));  // the values of the template parameters
+  const std::size_t name = function.rfind("std::");
+  if (function.find("/c++/") == function.npos || name == function.npos) return message;
+
+  return message.substr(0, path + 1) + function.substr(name, function.find(' ', name) - name) +
+         message.substr(condition);
 }
 
 std::string found_and_expected(const std::string& found, const std::string& expected) {
@@ -109,7 +131,7 @@ std::string explanation_of(const Outcome& outcome) {
       message.erase(at, outcome.retold.size());
     const std::size_t location = message.find(location_marker);
     if (location != message.npos && std::exchange(has_expectation, true)) continue;
-    text += short_comparison(message.substr(0, location));
+    text += short_comparison(short_assertion(message.substr(0, location)));
     if (!text.ends_with('\n')) text += '\n';
   }
 

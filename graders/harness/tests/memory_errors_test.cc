@@ -44,5 +44,15 @@ previously allocated by thread T0 here:
             "  freed at stage1-sockets/starter/echo/frame_codec.cc:66");
 }
 
+TEST(SanitizerSummary, LeadsFromUndefinedBehaviorInTheLibraryToTheSolution) {
+  const std::string text = R"(/usr/include/deque:431:34: runtime error: load of misaligned address
+    #0 0x1 in std::deque<int>::erase() /usr/include/deque:431:34
+    #1 0x2 in dispatch() /octet/stage8-capstone/starter/overload/queue.cc:40:12
+)";
+  EXPECT_EQ(summarize_sanitizer_report(text),
+            "runtime error: load of misaligned address\n"
+            "  used at stage8-capstone/starter/overload/queue.cc:40");
+}
+
 }  // namespace
 }  // namespace octet::grading

@@ -61,5 +61,15 @@ TEST(ShortReport, ACrashShowsOnlyTheFramesOfTheSolution) {
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "world.cc", text);
 }
 
+TEST(ShortReport, AnAssertionOfTheStandardLibraryKeepsItsCondition) {
+  const std::string message =
+      "aborted: /usr/include/c++/12/bits/stl_vector.h:1142: const_reference "
+      "std::vector<int>::operator[](size_type) const [_Tp = int, _Alloc = std::allocator<int>]: "
+      "Assertion '__n < this->size()' failed.";
+  EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                      "aborted: std::vector::operator[]: Assertion '__n < this->size()' failed.",
+                      on_screen({.messages = {message}}));
+}
+
 }  // namespace
 }  // namespace octet::grading

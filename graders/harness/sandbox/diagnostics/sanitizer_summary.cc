@@ -21,11 +21,14 @@ std::string_view role_of_stack(const std::string& line) {
 
 std::string summarize_sanitizer_report(const std::string& text) {
   static const std::regex headline(R"(ERROR: AddressSanitizer: (?:attempting )?([\w-]{1,60}))");
+  static const std::regex undefined_behavior(R"((runtime error: [^\n]{1,200})\n?)");
   static const std::regex own_line(
       R"(stage\d-[\w-]{1,40}/(?:starter|reference|drill)/[\w./-]{1,200}:\d{1,6})");
 
   std::smatch found;
-  if (!std::regex_search(text, found, headline)) return {};
+  const bool is_known = std::regex_search(text, found, headline) ||
+                        std::regex_search(text, found, undefined_behavior);
+  if (!is_known) return {};
   const std::string kind = found[1];
 
   // Each stack contributes its innermost frame in the solution.
