@@ -145,8 +145,11 @@ std::optional<std::filesystem::file_time_type> SavedGrades::saved_at(int stage) 
 }
 
 void SavedGrades::save(const Grade& grade) const {
+  nlohmann::json json = grade;
+  json["first_failure"] = grade.first_failure;  // so that a hint is about the failure on the screen
+
   const std::filesystem::path fresh = file(grade.stage).string() + ".new";
-  write_with_folders(fresh, nlohmann::json(grade).dump(1) + '\n');
+  write_with_folders(fresh, json.dump(1) + '\n');
   std::filesystem::rename(fresh, file(grade.stage));
 }
 
