@@ -26,13 +26,13 @@ void expect_no_success(StoreCluster& store, NodeId node) {
   const Output read = store.wait(store.get(node, "x", Level::strong));
   EXPECT_TRUE(std::holds_alternative<Failed>(read))
       << "a strong read at node " << mention(node)
-      << " must fail, since a majority of the replicas is unreachable (3g.4)";
+      << " must fail, since a majority of the replicas is unreachable (3g.4, safety)";
 
   for (const std::size_t write : {store.put(node, "x", "by a few", {}, Level::strong),
                                   store.del(node, "x", {}, Level::strong)}) {
     EXPECT_FALSE(std::holds_alternative<Stored>(store.wait(write)))
         << "a strong write at node " << mention(node)
-        << " must not be Stored, since a majority of the replicas is unreachable (3g.4)";
+        << " must not be Stored, since a majority of the replicas is unreachable (3g.4, safety)";
   }
 }
 

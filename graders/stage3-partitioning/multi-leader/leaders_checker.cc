@@ -83,8 +83,8 @@ Description InvariantChecker::check_no_lost_writes(NodeId id, const Leader& lead
              ? describe(
                    "after a restart leader {} must still show {}, which was on its disk (3d.5)", id,
                    missing)
-             : describe("a leader must not lose a write, but leader {} has lost {} (3d.1)", id,
-                        missing);
+             : describe("a leader must not lose a write, but leader {} has lost {} (3d.1, safety)",
+                        id, missing);
 }
 
 Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& shown) const {

@@ -223,7 +223,7 @@ Description SnapshotCluster::check_output(NodeId id, const MembersChanged& chang
   if (!is_new || --pending_changes_[change.members] >= 0) return "";
   return describe(
       "{} reports a change to {} at index {}, but the application has not asked for it, or the "
-      "request was already rejected or committed (5d.2)",
+      "request was already rejected or committed (5d.2, safety)",
       name(id), names(change.members), number(change.index));
 }
 

@@ -237,7 +237,8 @@ Description Group::check_transition(NodeId at, const SwimView& view) {
     }
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
       return describe(
-          "{} left with incarnation number {}, but later {} {}, with incarnation number {} (5b.9)",
+          "{} left with incarnation number {}, but later {} {}, with incarnation number {} "
+          "(5b.9, safety)",
           name(id), left_.at(id), name(at), describe_status(status, id), number);
     }
 

@@ -133,7 +133,7 @@ GRADED_TEST(Swim, GracefulLeave, 2,
         world.run_for(group.detection_time());
         if (const auto failed = group.first_report({leaver, Status::failed})) {
           grading::fail(name(leaver) + " has left, but " + name(failed->by) +
-                        " reports that it has failed (5b.9)");
+                        " reports that it has failed (5b.9, safety)");
         }
 
         // 2. It can rejoin.
