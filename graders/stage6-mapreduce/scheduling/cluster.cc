@@ -380,7 +380,7 @@ Cluster::Obstacle Cluster::obstacle_of(const Task& task) const {
     }
     const Duration time = world_.now() - attempt.since;
     return {describe("{} has been executing {} for {}", to_string(worker), to_string(task),
-                     codec::duration_text(std::chrono::round<std::chrono::seconds>(time))),
+                     codec::duration_text(std::chrono::round<std::chrono::milliseconds>(time))),
             time > 2 * load_.task_time ? "6b.6" : "6b.3"};
   }
 

@@ -163,6 +163,41 @@ TEST(Simulator, AHandlerThatThrowsEndsItsNodeAlone) {
   EXPECT_EQ(rang(world, 3).size(), 1U);
 }
 
+struct Letter {
+  std::string text;
+};
+
+struct ShredderProtocol : ProtocolDefaults {
+  using Input = std::variant<Letter>;
+};
+
+/// Throws on every input.
+struct Shredder {
+  using Protocol = ShredderProtocol;
+  using Context = octet::Context<Protocol>;
+  struct View {};
+
+  void start(std::span<const Protocol::Record>, Context&) {}
+  void on(const Letter&, Context&) { throw std::runtime_error("jammed"); }
+  View view() const { return {}; }
+  bool operator==(const Shredder&) const = default;
+  template <class Archive>
+  void serialize(Archive&) {}
+};
+
+TEST(Simulator, ALongInputDoesNotBuryTheException) {
+  constexpr std::size_t three_rows = 240;
+  World world(1);
+  world.add(1, [] { return make_node(Shredder()); });
+
+  world.input(1, ShredderProtocol::Input(Letter{std::string(10'000, 'x')}));
+  world.run_for(1s);
+
+  const std::string failure = world.failure();
+  EXPECT_TRUE(failure.ends_with("xxx...: jammed")) << failure;
+  EXPECT_LE(failure.size(), three_rows);
+}
+
 TEST(Simulator, ANodeThatCannotReadItsDiskIsDead) {
   World world(1);
   const auto writes = [](toy::Toy&, int, toy::Context& ctx) { ctx.persist(toy::Note{1}); };
