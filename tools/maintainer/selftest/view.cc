@@ -37,7 +37,7 @@ class Browser {
         build_(lab::build_folder(request.project, "dev")),
         folder_(build_ / "view-pages"),
         program_(find_browser()) {
-    lab::build(request.project, {.target = "view_example", .folder = "", .owner = "the tree"});
+    lab::build(request.project, {.target = "view_example", .files = {"lab"}, .owner = "the tree"});
     fs::remove_all(folder_);
     fs::create_directories(folder_);
 
