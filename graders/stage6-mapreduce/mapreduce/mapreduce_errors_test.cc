@@ -22,7 +22,7 @@ void expect_error(const std::string& what, const std::string& path,
   const Attempt attempt(task, limits);
   if (attempt.error().find(path) != std::string::npos) return;
 
-  // Carrying on after an error gives wrong output, whereas a vague message does no harm.
+  // Ignoring the error violates safety, since the output is wrong. A vague message does not.
   const std::string error = attempt.error().empty() ? "it returns (6a.8, safety)"
                                                     : "it says: " + attempt.error() + " (6a.8)";
   fail(fmt::format("{} must throw an exception that names {}, but {}", what, path, error));

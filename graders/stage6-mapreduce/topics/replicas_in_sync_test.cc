@@ -161,7 +161,7 @@ GRADED_TEST(Replicas, AnUnansweredRequestStillCounts, 1,
     partition.append_committed(partition.batch());
     partition.wait_for_in_sync({first});
 
-    // 2. The leader requests to add `second`, but receives no response.
+    // 2. The leader asks the controller to count `second` as in sync, but gets no response.
     partition.pause_controller();
     world.heal();
     world.isolate(third);

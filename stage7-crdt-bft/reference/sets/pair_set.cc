@@ -36,7 +36,7 @@ void PairSet::merge(const PairSet& other) {
     if (!has_seen(addition.dot)) present_.insert(addition);
   }
 
-  // The contexts come last, or else every new addition would look like one that we had removed.
+  // Merge the contexts last. Otherwise, each new pair would seem to be one that we had removed.
   for (const auto& [replica, count] : other.context_) {
     context_[replica] = std::max(context_[replica], count);
   }

@@ -11,7 +11,7 @@
 namespace octet::compare {
 namespace {
 
-constexpr std::size_t name_width = 51;  // what two numbers and a remark leave of 80 columns
+constexpr std::size_t name_width = 51;  // keeps a whole row within 80 columns
 
 std::string line(const std::string& name, const std::string& yours, const std::string& ours,
                  const char* remark = "") {
