@@ -178,13 +178,13 @@ bool Processes::run_until(const std::function<bool()>& condition,
 }
 
 void Processes::log_final_views() {
-  constexpr auto patience = 2s;
+  constexpr auto view_timeout = 2s;
   constexpr std::size_t room = 130;  // two rows of a report
 
   // The verdict is settled, so we no longer look at outputs or at processes that exit.
   options_.on_output = [](NodeId, const Bytes&) {};
   for (const auto& [id, control] : controls_) send(id, RequestView{});
-  const auto end = steady_clock::now() + patience;
+  const auto end = steady_clock::now() + view_timeout;
   while (views_.size() < controls_.size() && steady_clock::now() < end && !io_.stopped()) {
     io_.run_one_for(10ms);
   }
