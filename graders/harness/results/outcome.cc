@@ -298,7 +298,10 @@ void look_for_memory_errors(const Report& report, Outcome& outcome) {
   outcome.suspects_memory = !sanitized() && (!freed.empty() || report.runs_differ || has_crashed);
 
   if (!freed.empty()) outcome.messages.push_back(freed + " comes from freed memory");
-  if (!unset.empty()) outcome.messages.push_back(unset + " comes from an uninitialized variable");
+  if (!unset.empty()) {
+    outcome.messages.push_back(
+        unset + " comes from an uninitialized variable, or from unused space in a container");
+  }
 }
 
 /// Puts a summary of the sanitizer's finding first, since the other failures follow from it.

@@ -103,7 +103,7 @@ std::string Narrator::effects_of(std::uint64_t step) const {
   const trace::Event* last = nullptr;
   for (const std::uint64_t number : effects_[step]) {
     const trace::Event& event = at(number);
-    if (event.kind == EventKind::lose) text += " (lost)";
+    if (event.kind == EventKind::lose && last != nullptr && last->id == event.id) text += " (lost)";
     if (!verbs.contains(event.kind) || contains(trace_.witnesses, number)) continue;
 
     const bool is_new = last == nullptr || last->kind != event.kind || last->name != event.name;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "graders/harness/world/leads.h"
@@ -147,7 +148,7 @@ class Story {
       const bool is_involved = contains(trace_.violation.mentions.nodes, node);
       if (!fields.empty() && fields.find("...}, ...}") == fields.npos)  // or nothing is left of it
         lines_.emplace(at_end, StoryLine{is_involved ? nearby : traffic - 1, "",
-                                         "node " + mention(node) + " ends with " + fields});
+                                         introduce_state(*latest[node]) + fields});
     }
   }
 
@@ -177,6 +178,19 @@ class Story {
     if (stall.sent.empty()) text += ", sends nothing";
     if (stall.timers && stall.timers->empty()) text += ", and has no timer";
     return text;
+  }
+
+  /// A handler that throws or crashes leaves no state in the trace, so a node's last known state
+  /// isn't always the one in which it ends.
+  std::string introduce_state(const trace::Event& known) const {
+    const std::string node = "node " + mention(known.node);
+    for (const trace::Event& event : trace_.events | std::views::reverse) {
+      if (&event == &known) break;
+      if (event.node != known.node) continue;
+      if (event.kind <= EventKind::input) return "before its last step, " + node + " had ";
+      if (event.kind == EventKind::crash) return "before it crashed, " + node + " had ";
+    }
+    return node + " ends with ";
   }
 
   bool is_shrunk() const { return trace_.world == "playback" || trace_.world == "search"; }

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -48,11 +49,28 @@ std::string text(Order order) {
   return fmt::format("Order({}), which does not exist, to", static_cast<int>(order));
 }
 
+/// Returns the order that rule 2a.4 defines.
+Order correct_order(const VectorTimestamp& left, const VectorTimestamp& right) {
+  const auto is_ahead = [](const VectorTimestamp& one, const VectorTimestamp& other) {
+    return std::ranges::any_of(one.entries, [&](const auto& entry) {
+      const auto theirs = other.entries.find(entry.first);
+      return entry.second > (theirs == other.entries.end() ? 0 : theirs->second);
+    });
+  };
+
+  if (is_ahead(left, right)) return is_ahead(right, left) ? Order::concurrent : Order::after;
+  return is_ahead(right, left) ? Order::before : Order::equal;
+}
+
 void expect_order(const VectorTimestamp& left, const VectorTimestamp& right, Order expected) {
   const Order got = compare_vectors(left, right);
   if (got == expected) return;
-  fail(fmt::format("{} must be {} {}, but is {} it: a clock or compare() is wrong (2a.4)",
-                   text(left), text(expected), text(right), text(got)));
+
+  const char* const cause = got == correct_order(left, right)
+                                ? "a clock has produced the wrong timestamp (2a.3)"
+                                : "compare() is wrong (2a.4)";
+  fail(fmt::format("{} must be {} {}, but is {} it: {}", text(left), text(expected), text(right),
+                   text(got), cause));
 }
 
 void expect_symmetric(const Entries& left, const Entries& right, Order expected) {

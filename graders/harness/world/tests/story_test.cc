@@ -65,6 +65,17 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
             "node 2 ends with n 0\n");
 }
 
+TEST(Story, DoesNotCallTheStateBeforeAnExceptionFinal) {
+  const trace::Trace run{.violation = mention(1),
+                         .nodes = {1},
+                         .events = {{.kind = start, .node = 1, .state = R"({"n":0})"},
+                                    {.kind = fire, .node = 1, .name = "Tick"},
+                                    {.kind = fail, .node = 1, .cause = 2, .text = "out of range"}}};
+
+  EXPECT_EQ(story_of(run, {}, /*is_timeout=*/false).back().text,
+            "before its last step, node 1 had n 0");
+}
+
 /// Returns the lines that a report includes even on a small screen.
 std::string essential_lines(const trace::Trace& run, bool is_timeout) {
   constexpr int max_rank = 2;
