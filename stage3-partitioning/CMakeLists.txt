@@ -8,8 +8,7 @@ add_part(3e quorums "Quorums" POINTS 20 HOURS 12 MAIN_PATH NEEDS 3b USES 3b 3f 3
   SUITES Quorums Siblings SlotsMove StoreProcesses SAFETY 1 2 3 4 5 7 SlotsMove.TheOldOwnerRejects*)
 add_part(3f repair "Repair" POINTS 14 HOURS 8 RECOMMENDED NEEDS 3e EXTENDS 3e
   SUITES ReadRepair Hints AntiEntropy
-  SAFETY 1 Hints.Survive* Hints.StayUntilTheOwnerHasThem Hints.*Acknowledg* AntiEntropy.DeletedKeysStayDeleted
-         AntiEntropy.DeletionsOutliveManyRestarts)
+  SAFETY 1 AntiEntropy.DeletedKeysStayDeleted AntiEntropy.DeletionsOutliveManyRestarts)
 add_part(3g consistency "Consistency levels" POINTS 6 HOURS 2 NEEDS 3f EXTENDS 3e SUITES Strong Causal Levels
   SAFETY 1 2)
 add_stage(NUMBER 3 NAME partitioning NODES)

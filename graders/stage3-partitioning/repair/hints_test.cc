@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/repair/away.h"
+#include "runtime/codec/json.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
 
@@ -11,8 +12,22 @@ namespace {
 
 void expect_hinted(const OwnerAway& store, const std::string& key, const std::string& reason) {
   if (!hint_holders(store, store.slot, key).empty()) return;
-  fail(describe("some node must show a hint of key {} for slot {}, since {}; none does (3f.2)",
-                in_quotes(key), slots::number(store.slot), reason));
+  fail(describe(
+      "some node must show a hint of key {} for slot {}, since {}; none does (3f.2, safety)",
+      in_quotes(key), slots::number(store.slot), reason));
+}
+
+/// Waits for the owner that was away to receive `value`. A hint that is still waiting at the
+/// deadline is merely late, whereas one that has disappeared is lost data.
+void wait_for_hint(const OwnerAway& store, const std::string& key, const std::string& value,
+                   const std::string& circumstance) {
+  const auto has_arrived = [&] { return local_values(store, store.away, key) == Values{value}; };
+  if (store.world().run_until(has_arrived, store.repair_bound())) return;
+
+  expect_hinted(store, key, "the owner hasn't received it after " + circumstance);
+  fail(describe("{} must receive the hint of key {} within {}, also after {} (3f.2)",
+                name(store.away), in_quotes(key), codec::duration_text(store.repair_bound()),
+                circumstance));
 }
 
 void hint_and_hand_off(World& world, std::uint32_t replicas, std::uint32_t others) {
@@ -174,8 +189,7 @@ void restart_the_fallback(World& world, std::size_t after_effects) {
   }
 
   for (const std::string begin : {"early7", "late0", "late4"}) {
-    wait_until_held(store, store.away, store.key(begin), {"v"},
-                    "its fallback was restarted and must still have the hint (3f.2)");
+    wait_for_hint(store, store.key(begin), "v", "a restart of the fallback");
   }
   store.drain_hints();
 }
@@ -246,16 +260,14 @@ void fill_the_log(World& world, bool with_hints) {
   for (const auto& [slot, hinted] : before.hints) {
     EXPECT_TRUE(std::ranges::includes(after.hints[slot], hinted))
         << "the fallback must keep its hints for slot " << slots::number(slot)
-        << " when it compacts its log and restarts (3f.2)";
+        << " when it compacts its log and restarts (3f.2, safety)";
   }
   EXPECT_EQ(local_values(store, store.fallback, own), Values{last})
       << "the fallback must keep its own replicas when it compacts its log (3e.3)";
 
   store.reconnect_owner();
-  for (const std::string& key : early) {
-    wait_until_held(store, store.away, key, {"once"},
-                    "its fallback was restarted and must still have the hint (3f.2)");
-  }
+  for (const std::string& key : early)
+    wait_for_hint(store, key, "once", "a restart of the fallback");
   wait_until_held(store, store.away, gone, {},
                   "a fallback must hand off a deletion like any other hint (3f.2)");
   store.drain_hints();
@@ -311,9 +323,7 @@ void crash_the_owner(World& world) {
   world.restart_without_last(store.away, world.durable_records(store.away).size() - on_disk);
   world.slow_disk(store.away, 1ms);
 
-  wait_until_held(
-      store, store.away, "", {"hinted"},
-      "it crashed before the value was on its disk, so the hint must still be there (3f.2)");
+  wait_for_hint(store, "", "hinted", "crashing before the value was on its disk");
   store.drain_hints();
 }
 
@@ -339,9 +349,7 @@ void update_hint_during_handoff(World& world, const std::string& second) {
   expect_hinted(store, "", "the owner has acknowledged only an earlier version");
 
   store.reconnect_owner();
-  wait_until_held(store, store.away, "", {second},
-                  "the owner acknowledged only an older version, so the fallback must still hand "
-                  "off the newer hint (3f.2)");
+  wait_for_hint(store, "", second, "acknowledging an older version");
   store.drain_hints();
 }
 

@@ -32,7 +32,7 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
       if (const auto failed = group.first_report({member, Status::failed})) {
         grading::fail(
             describe("{} reports that {} has failed, although that member was reachable for most "
-                     "of the 20 periods that it had to refute (5b.3)",
+                     "of the 20 periods that it had to refute (5b.3, safety)",
                      name(failed->by), name(member)));
       }
     });

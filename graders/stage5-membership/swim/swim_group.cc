@@ -209,11 +209,13 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_
   // Allow one period of slack for members that count whole periods, plus 10 ms for the disk.
   const bool is_early = time <= periods(min_periods - 1);
   if (!is_early && time <= periods(max_periods + 1) + 10ms) return;
+
+  const char* const swim_rule = is_early ? "5b.3, safety" : "5b.3";
   fail(describe(
       "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion ({})",
       name(id), is_early ? "" : "at most ",
       codec::duration_text(periods(is_early ? min_periods : max_periods)), name(failed->by),
-      codec::duration_text(time), config_.lifeguard ? "5g.2" : "5b.3"));
+      codec::duration_text(time), config_.lifeguard ? "5g.2" : swim_rule));
 }
 
 void Group::expect_no_change(Duration time, const Description& because) {

@@ -113,7 +113,7 @@ class MonitorFixture {
     require(lease.epoch > last_lease->epoch, "a new primary needs a higher epoch (8g.5)");
     require(may_fail_over_,
             "server {} must remain primary until it is silent for failover_timeout while a "
-            "majority is alive, but server {} replaces it (8g.6, 8g.7)",
+            "majority is alive, but server {} replaces it (8g.6, safety)",
             last_lease->server.value, lease.server.value);
 
     const Position last = position[lease.server];
