@@ -24,12 +24,13 @@ model_checker::Model broadcast_model(const std::vector<NodeId>& members, Make ma
     model.inputs.push_back({from, encode(Input(std::variant_alternative_t<0, Input>{text}))});
   }
 
+  const std::set sent(texts.begin(), texts.end());
   return model.invariant("exactly once", [=](const model_checker::Snapshot& at) -> Description {
     for (const NodeId id : members) {
-      std::set undelivered(texts.begin(), texts.end());
+      std::set<std::pair<NodeId, std::string>> delivered;
       for (const Output& output : at.outputs<Output>(id)) {
         const auto& [from, text] = std::get<0>(output);
-        if (undelivered.erase({from, text}) == 1) continue;
+        if (sent.contains({from, text}) && delivered.emplace(from, text).second) continue;
         return describe("member {} delivers {} of member {} more often than it was sent ({})", id,
                         quote(text), from, rule);
       }

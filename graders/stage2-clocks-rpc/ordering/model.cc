@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "graders/harness/world/models.h"
+#include "graders/harness/world/sandbox_inputs.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_model.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
@@ -33,16 +34,36 @@ Description check_one_order(const model_checker::Snapshot& at) {
   return {};
 }
 
-const grading::NamedModel spreadsheet("2d", "order",
-                                      "Three members multicast edits of a spreadsheet. Let an "
-                                      "acknowledgement overtake a text, and duplicate a message.",
-                                      [] {
-                                        return grading::broadcast_model<Input, Output>(
-                                                   {1, 2, 3}, make_total_order,
-                                                   {{1, "add 50"}, {2, "double"}, {3, "negate"}},
-                                                   "2d.2")
-                                            .invariant("one order", check_one_order);
-                                      });
+const std::vector<NodeId> model_members = {1, 2, 3};
+
+model_checker::Model multicasts(const std::vector<std::pair<NodeId, std::string>>& texts) {
+  return grading::broadcast_model<Input, Output>(model_members, make_total_order, texts, "2d.2")
+      .invariant("one order", check_one_order);
+}
+
+/// The first member multicasts "a1", "a2" and so on, and the second "b1".
+model_checker::Model endless_multicasts() {
+  std::vector<std::pair<NodeId, std::string>> texts;
+  char letter = 'a';
+  for (const NodeId id : model_members) {
+    for (std::uint64_t number = 1; number <= grading::sandbox_inputs; ++number)
+      texts.emplace_back(id, letter + std::to_string(number));
+    ++letter;
+  }
+  return multicasts(texts);
+}
+
+const grading::NamedModel order_sandbox(
+    "2d", "sandbox",
+    "Have several members multicast at once, and compare the orders in which they deliver. Then "
+    "drop a single message. The protocol assumes that this never happens, so what stops working?",
+    endless_multicasts);
+
+const grading::NamedModel spreadsheet(
+    "2d", "order",
+    "Three members multicast edits of a spreadsheet. Let an acknowledgment overtake a text, and "
+    "duplicate a message.",
+    [] { return multicasts({{1, "add 50"}, {2, "double"}, {3, "negate"}}); });
 
 }  // namespace
 }  // namespace octet::total_order::grader

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 
 #include "graders/harness/world/models.h"
+#include "graders/harness/world/sandbox_inputs.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
 
@@ -60,6 +62,78 @@ model_checker::Model hikers(std::size_t reads) {
                     [](const model_checker::Snapshot& at) { return !missed_item(at).empty(); });
 }
 
+/// In the sandbox, each blind write begins a round of four consecutively numbered requests.
+enum class Step : std::uint8_t { blind_write, read, replacing_write, last_read };
+constexpr std::uint64_t steps_per_round = 4;
+
+Step step_of(std::uint64_t number) {
+  return static_cast<Step>(number % steps_per_round);
+}
+
+bool is_sandbox_read(std::uint64_t number) {
+  return step_of(number) == Step::read || step_of(number) == Step::last_read;
+}
+
+bool is_sandbox_write(std::uint64_t number) {
+  return !is_sandbox_read(number);
+}
+
+/// Node 9 writes "a1" in its first round and replaces it with "A1". Node 21 uses "b1" and "B1".
+std::string sandbox_value(NodeId client, std::uint64_t write) {
+  const char first_letter = step_of(write) == Step::blind_write ? 'a' : 'A';
+  const auto letter = static_cast<char>(first_letter + (client == NodeId(9) ? 0 : 1));
+  return letter + std::to_string(write / steps_per_round);
+}
+
+std::vector<Input> continue_round(NodeId client, const Output& output) {
+  const std::uint64_t next = number_of(output) + 1;
+  if (std::holds_alternative<Stored>(output)) return {Get{next, "x"}};
+
+  const auto* const got = std::get_if<GetResult>(&output);
+  if (got == nullptr || step_of(next) != Step::replacing_write) return {};
+  return {Put{next, "x", sandbox_value(client, next), got->context}};
+}
+
+/// A write can replace only values that some read has returned, so all others must stay visible.
+Description missed_value(const model_checker::Snapshot& at) {
+  std::set<std::string> seen;
+  for (const NodeId id : at.nodes()) {
+    for (const GetResult& got : reads_at(at, id)) seen.insert(got.values.begin(), got.values.end());
+  }
+
+  for (const NodeId id : at.nodes()) {
+    for (const GetResult& got : reads_at(at, id)) {
+      const std::string value = sandbox_value(id, got.number - 1);
+      if (!is_sandbox_read(got.number) || seen.contains(value)) continue;
+      return describe("a read at node {} began after \"{}\" was Stored, but doesn't show it (3e.3)",
+                      id, value);
+    }
+  }
+  return "";
+}
+
+model_checker::Model endless_writes() {
+  model_checker::Model model = four_nodes({});
+  for (const NodeId client : {NodeId(9), NodeId(21)}) {
+    std::vector<Input> writes;
+    for (std::uint64_t round = 1; round <= grading::sandbox_inputs; ++round) {
+      const std::uint64_t number = round * steps_per_round;
+      writes.emplace_back(Put{number, "x", sandbox_value(client, number)});
+    }
+    add_client(model, client, writes,
+               [client](const Output& output) { return continue_round(client, output); });
+  }
+
+  check_request_numbers(model, is_sandbox_read, is_sandbox_write);
+  return model.invariant("Stored values stay", missed_value);
+}
+
+const grading::NamedModel quorums_sandbox(
+    "3e", "sandbox",
+    "N = 3 and R = W = 2. Isolate a replica, and write x at nodes 9 and 21 to create siblings. "
+    "After each write you can read, and then replace what you have read with a capital letter.",
+    endless_writes);
+
 const grading::NamedModel overlapping_quorums(
     "3e", "overlap",
     "N = 3 and R = W = 2. Nodes 9 and 21 write x, and can read it after each Stored. Make siblings "
@@ -90,7 +164,7 @@ model_checker::Model four_nodes(const Setup& setup) {
 }
 
 void add_client(model_checker::Model& model, NodeId node, const std::vector<Input>& first,
-                NextRequests next) {
+                const NextRequests& next) {
   for (const Input& input : first) model.inputs.push_back({node, encode(input)});
 
   model.applications[node] = [next](const Bytes& bytes) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
@@ -14,11 +15,11 @@ model_checker::Model four_nodes(const Setup& setup);
 
 /// Returns the requests that a client can issue after this output. Since snapshots have no clock,
 /// chaining requests is how an invariant knows that one started after another finished.
-using NextRequests = std::vector<Input> (*)(const Output& output);
+using NextRequests = std::function<std::vector<Input>(const Output& output)>;
 
 /// Attaches a client to the node, which can issue the requests in `first` at any time.
 void add_client(model_checker::Model& model, NodeId node, const std::vector<Input>& first,
-                NextRequests next);
+                const NextRequests& next);
 
 /// Returns true if `number` belongs to a certain kind of request, such as a read.
 using IsRequest = bool (*)(std::uint64_t number);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "graders/harness/world/models.h"
+#include "graders/harness/world/sandbox_inputs.h"
 #include "runtime/describe.h"
 #include "stage3-partitioning/api/solution.h"
 
@@ -63,6 +64,30 @@ model_checker::Model two_moves(const std::vector<NodeId>& servers, NodeId last_o
   model.max_duplicates = 1;
   return model;
 }
+
+/// Each map passes the slot on to the next server, and every server can append between two maps.
+model_checker::Model endless_moves() {
+  const std::vector<NodeId> servers = {21, 4, 9};
+  model_checker::Model model = one_slot(servers, {{21, {}}, {4, {}}, {9, {}}});
+  model.max_duplicates = 1;
+  model.inputs.clear();
+
+  SlotMap map = assigned_to({servers.front()}, 1);
+  for (std::uint64_t move = 1; 2 * move <= grading::sandbox_inputs; ++move) {
+    map = reassigned(map, {servers[move % servers.size()]});
+    for (const NodeId id : servers) {
+      model.inputs.push_back(append(id, move));
+      model.inputs.push_back({id, encode(Input(NewMap{map}))});
+    }
+  }
+  return model;
+}
+
+const grading::NamedModel shards_sandbox(
+    "3b", "sandbox",
+    "Each new map passes the only slot on, from server 21 to 4 to 9 and back. Append at its owner, "
+    "hand out the next map, and drop the content or crash a server while the slot is moving.",
+    endless_moves);
 
 const grading::NamedModel there_and_back(
     "3b", "back",
