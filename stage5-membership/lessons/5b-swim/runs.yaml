@@ -3,7 +3,7 @@ tour:
   test: Swim.ALiveMemberRefutes
   seed: 5
   from: 2.0
-  to: 3.56
+  to: 5.0
   hide:
     - '"prober":3,'
     - '"prober":13,'
@@ -11,7 +11,6 @@ tour:
     - '"prober":40,'
     - '"prober":60,'
     - '"prober":87,'
-    - node 23
   marks:
     - event: node 77 its message to node 40 is lost
       say: Node 77 probes node 40, which is running but has been cut off.
@@ -32,8 +31,15 @@ tour:
         incarnation number to 1.
     - event: node 50 gets Ack ... from node 40 ... now "alive"
       say: >-
-        The ack carries the higher incarnation number, which overrides the suspicion at node 50. The others will learn
-        of it in the same way.
+        The ack carries the higher incarnation number, which overrides the suspicion at node 50. Meanwhile, the old
+        rumor is still spreading.
+    - event: node 60 gets Ack ... from node 23 ... now "alive"
+      say: >-
+        Node 60 hasn't heard from node 40 at all. The refutation reaches it secondhand, on an ack from node 23.
+    - event: node 77 tells its application Changed{"node":40,"status":"alive"}
+      say: >-
+        The accuser is the last to find out. Within two periods, "alive 1" has replaced every suspicion, and no one has
+        declared node 40 failed.
 
 puzzles:
   revived:
