@@ -77,17 +77,20 @@ fs::path build_other(const Project& project, const std::string& name, const char
 int run_bench(const Project& project, Options options) {
   if (options.stage.find_first_of("0123456789") == 0)
     options.stage = std::to_string(resolve_stage(project, options.stage).stage.number);
-  if (options.stage != "build" && options.stage.size() > 1 &&
-      !fs::exists(project.root() / "bench" / options.stage)) {
+
+  // A release has only the benchmarks of its stages.
+  const fs::path source =
+      project.root() / "bench" / (options.stage == "build" ? "build-time" : options.stage);
+  if (options.stage.size() > 1 && !fs::exists(source)) {
     throw UsageError(
-        fmt::format("unknown benchmark \"{}\"; see ./lab bench --help", options.stage));
+        fmt::format("this tree has no benchmark \"{}\"; see ./lab bench --help", options.stage));
   }
   if (options.on_reference && options.stage != "8")
     throw UsageError("--on-reference is only for stage 8");
   if (options.on_reference) check_reference(project, "4d");
 
   if (options.stage == "build") {
-    options.forwarded.insert(options.forwarded.begin(), project.root() / "bench/build-time");
+    options.forwarded.insert(options.forwarded.begin(), source);
     exec(options.forwarded);
   }
 
