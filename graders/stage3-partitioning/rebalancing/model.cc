@@ -85,8 +85,8 @@ model_checker::Model endless_moves() {
 
 const grading::NamedModel shards_sandbox(
     "3b", "sandbox",
-    "Each new map passes the only slot on, from server 21 to 4 to 9 and back. Append at its owner, "
-    "hand out the next map, and drop the content or crash a server while the slot is moving.",
+    "Each new map passes the only slot on to the next server. Append at its owner, let it learn of "
+    "the next map, and then drop the content or crash a server while the slot is moving.",
     endless_moves);
 
 const grading::NamedModel there_and_back(

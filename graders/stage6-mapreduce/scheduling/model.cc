@@ -93,14 +93,14 @@ model_checker::Model one_job(const JobShape& job) {
 
 const grading::NamedModel job_sandbox(
     "6b", "sandbox",
-    "Start the job, and finish each task by clicking Executed. Leave one worker waiting until its "
-    "task gets a backup, and crash another to see which tasks run again. Keep the coordinator up.",
+    "Start the job, and decide when each task finishes. Leave one worker waiting until its task "
+    "gets a backup, and crash another to see which tasks run again. Keep the coordinator up.",
     [] { return one_job({.workers = {2, 3, 4, 5}, .map_tasks = 8, .reduce_tasks = 3}); });
 
 const grading::NamedModel two_workers(
     "6b", "job",
-    "Two workers run two map tasks and a reduce task, each of which finishes when you click "
-    "Executed. Delay a task until it gets a backup, or crash a worker, but keep the coordinator "
+    "Two workers run two map tasks and a reduce task, each of which finishes when you say so. "
+    "Delay a task until it gets a backup, or crash a worker, but keep the coordinator "
     "running.",
     [] { return one_job({.workers = {2, 3}, .map_tasks = 2, .reduce_tasks = 1}); });
 

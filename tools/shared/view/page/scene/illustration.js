@@ -22,7 +22,8 @@ function illustrated(run, subject, i, since) {
   if (run.tour.length) return {...subject, rows, hidesFields: true, role: topic().hidesRoles ? '' : subject.role};
 
   const covered = card && topic().covers || [];
-  const uncovered = view => view?.fields ? {fields: view.fields.filter(([name]) => !covered.includes(name))} : view;
+  const uncovered = view => !view?.fields ? view
+    : {fields: view.fields.filter(([name]) => !covered.includes(name)).map(([name, value]) => [name, uncovered(value)])};
   const outputs = covered.includes('outputs') ? {outputs: subject.outputs.filter(isCited), newOutputs: 0} : {};
   return {...subject, ...outputs, rows, view: uncovered(subject.view), before: uncovered(subject.before)};
 }

@@ -76,21 +76,36 @@ function taskBoard(at) {
   return tasks;
 }
 
+// The task that a worker is running, and those that it has finished since it last started.
+function workerRows(at) {
+  let running = null, finished = [];
+  for (const {kind, name, content} of at.own('crash ', 'emit Execute', 'input Executed', 'input Unreachable', 'input Failed')) {
+    if (kind === 'crash') finished = [];
+    if (name === 'Executed' && running) finished.push(running);
+    running = name === 'Execute' ? taskName(content) : null;
+  }
+  const isReleased = at.own('crash ', 'emit Released').at(-1)?.name === 'Released';
+  return [['runs', running ? chip(running, 'busy') : chip('nothing', 'vacant')], ['outputs', ...finished.map(name => chip(name, 'good'))],
+    isReleased && ['', chip('released')]];
+}
+
 topics.scheduling = {
   timer: {name: 'WorkerTimeout', legend: 'time until a silent worker counts as dead'},
   words: {
     Heartbeat: ({outcome}) => outcome && 'Executed' in outcome ? 'my task is done' : outcome ? undefined : 'I am alive',
     AssignTask: ({what}) => 'run ' + taskName(what) + (what.sources.length ? ',\nreading from ' + [...new Set(what.sources)].map(tagOf).join(', ') : ''),
+    StartJob: () => 'start the job',
     Execute: what => 'starts ' + taskName(what),
+    Executed: () => 'finish the task',
     WorkerTimeout: ({worker}) => `no word from ${tagOf(worker)}:\npresumed dead`,
   },
+  fitsAnyRun: true,
+  covers: ['outputs'],
   card(at) {
-    if (at.noun === 'coordinator') {
-      return [['', ...[...taskBoard(at)].filter(([name]) => name.startsWith('map')).map(([name, {worker, stage}]) =>
-        chip(`${name}\n${stage ? `${stage} on ${tagOf(worker)}` : 'waiting'}`, 'tile ' + ({runs: 'busy', done: 'good', lost: 'bad'}[stage] ?? 'vacant')))]];
-    }
-    const started = at.own('emit Execute').map(({content}) => taskName(content)), done = at.own('input Executed').length;
-    return [['runs', started[done] ? chip(started[done], 'busy') : chip('nothing', 'vacant')], ['outputs', ...started.slice(0, done).map(name => chip(name, 'good'))]];
+    if (at.noun === 'worker' || at.own('emit Execute').length) return workerRows(at);
+    if (!at.isTour) return null;
+    return [['', ...[...taskBoard(at)].filter(([name]) => name.startsWith('map')).map(([name, {worker, stage}]) =>
+      chip(`${name}\n${stage ? `${stage} on ${tagOf(worker)}` : 'waiting'}`, 'tile ' + ({runs: 'busy', done: 'good', lost: 'bad'}[stage] ?? 'vacant')))]];
   },
 };
 

@@ -141,7 +141,7 @@ topics.store = {
   },
   rows: [[2, 70, 4], [21, 9, 37]],
   fitsAnyRun: true,
-  covers: ['values', 'outputs'],
+  covers: ['values', 'is_recovering', 'outputs'],
   card(at) {
     if (!at.view?.values) return storeCallRows(at);
     if (!at.isTour) return valueRow(at) && [valueRow(at)];
