@@ -128,16 +128,11 @@ function(add_demo_test id command)
   linked_folders(others ${id} ${ARGN})
   list(JOIN own | own)
   list(JOIN others | others)
+  string(JOIN | ids ${id} ${part_extends})
 
-  # From stage 3 on, a demo is usually a whole application, which we would have to build again for the starter.
-  set(labels demos ${id} stage${stage_number})
-  if(stage_number GREATER 2)
-    list(APPEND labels manual)
-  endif()
-
-  add_lab_test(demo.${id} COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/demo ${id} ${own} ${others} "${command}"
-               LABELS ${labels} READS whole-lab whole-stage-${stage_number} */selftest/demo
-               PROPERTIES COST 10 RUN_SERIAL ON TIMEOUT 900)
+  add_lab_test(demo.${id} COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/demo ${ids} ${own} ${others} "${command}"
+               LABELS demos ${id} stage${stage_number} READS whole-lab whole-stage-${stage_number} */selftest/demo
+               PROPERTIES COST 20 RUN_SERIAL ON TIMEOUT 900)
 endfunction()
 
 # add_graded_tests(NUMBER PARTS...): has CTest discover the graded tests of these parts each time it starts.
