@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <span>
 
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
@@ -151,7 +152,7 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
   const std::string close = best(min_close_fit);
   if (!close.empty() && is_telling(evidence)) {
     return fmt::format(
-        "These known mistakes fail almost exactly like your solution:\n\n- {}\n\n"
+        "These known mistakes fail the tests in much the same way as your solution:\n\n- {}\n\n"
         "Yours may be a different mistake, but it probably breaks the same rule.\n",
         close);
   }
@@ -162,17 +163,34 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
         close);
   }
 
-  std::string guesses = best(min_loose_fit);
-  if (!guesses.empty()) {
-    guesses.insert(0, " These fail in a similar way, but they are only guesses:\n\n- ");
-  }
-  return fmt::format(
-      "No known mistake fits well.{}\n\nThe failing run is the best evidence. Look for the first "
-      "step that surprises you.\n",
-      guesses);
+  const std::string loose = best(min_loose_fit);
+  const std::string guesses =
+      loose.empty()
+          ? "No known mistake fails like your solution."
+          : "These known mistakes share some of your failures, so they are only guesses:\n\n- " +
+                loose;
+  return guesses +
+         "\n\nThe failing run is the best evidence. Look for the first step that surprises you.\n";
 }
 
-/// Quotes the lesson's hints for the earliest step with one of the `failures`.
+/// Lists the topics of the hints in the `earlier` steps, or returns an empty string if they have
+/// none. A mistake often stays hidden until the tests of a later step bring it out.
+std::string earlier_topics(std::span<const lab::Step> earlier) {
+  std::string topics;
+  for (std::size_t i = 0; i < earlier.size(); ++i) {
+    for (const lab::StepHint& hint : earlier[i].hints) {
+      topics += fmt::format("- Step {}: {}\n", i + 1, hint.topic);
+    }
+  }
+  if (topics.empty()) return "";
+
+  return "the mistake could also be in code from an earlier step.\n\n"
+         "The lesson has a folded hint on each of these:\n\n" +
+         topics;
+}
+
+/// Quotes the lesson's hints for the earliest step with one of the `failures`. If that step shows a
+/// mistake rather than unwritten code, the topics of the earlier steps' hints follow.
 std::vector<std::string> step_hints(const Tests& failures, const fs::path& stage) {
   const std::vector<lab::Step> steps = find_steps(stage, failures.front().part);
   const auto step = std::ranges::find_if(steps, [&](const lab::Step& each) {
@@ -186,6 +204,12 @@ std::vector<std::string> step_hints(const Tests& failures, const fs::path& stage
     hints.push_back(fmt::format("from step {} of the lesson, \"{}\".\n\n{}\n\n{}",
                                 step - steps.begin() + 1, step->title, topic, text));
   }
+
+  const bool shows_mistake = std::ranges::any_of(failures, [&](const TestResult& test) {
+    return test.shows_mistake() && contains(step->tests, test.name);
+  });
+  const std::string earlier = earlier_topics({steps.begin(), step});
+  if (shows_mistake && !earlier.empty()) hints.push_back(earlier);
   return hints;
 }
 

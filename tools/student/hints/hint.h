@@ -14,8 +14,8 @@ namespace octet::hints {
 std::optional<lab::Grade> latest_grade(const lab::Project& project, const std::vector<int>& stages);
 
 /// Returns the lesson's hints for the earliest step that fails. If a test reveals a mistake rather
-/// than unwritten code, a hint about the relevant rules and one about known mistakes follow. If
-/// `part` is empty, we use the first part that failed in the latest run.
+/// than unwritten code, hints about the earlier steps, the relevant rules and known mistakes
+/// follow. If `part` is empty, we use the first part that failed in the latest run.
 std::vector<std::string> hints_for(const lab::Grade& grade, const std::filesystem::path& stage,
                                    const std::string& part = "");
 

@@ -154,11 +154,19 @@ TEST(Hints, BeginWithThoseOfTheStepThatFails) {
   const Texts hints =
       hints_for(grade_of({failed("A.Two", "1a", "")}), make_stage_with_lesson(root));
 
-  ASSERT_EQ(hints.size(), 4U);
+  ASSERT_EQ(hints.size(), 5U);
   EXPECT_EQ(hints[0],
-            "Hint 1 of 4 for part 1a: from step 2 of the lesson, \"Carry\".\n\n"
+            "Hint 1 of 5 for part 1a: from step 2 of the lesson, \"Carry\".\n\n"
             "Large digits\n\nWhat is 5 + 5?\n");
   EXPECT_TRUE(hints[1].ends_with("In detail\n\nKeep the carry.\n")) << hints[1];
+}
+
+TEST(Hints, RecallTheEarlierStepsAfterAMistake) {
+  const TemporaryFolder root;
+  const Texts hints =
+      hints_for(grade_of({failed("A.Two", "1a", "")}), make_stage_with_lesson(root));
+
+  EXPECT_TRUE(hints.at(2).ends_with(":\n\n- Step 1: Where to start\n")) << hints.at(2);
 }
 
 TEST(Hints, ComeOnlyFromTheLessonForUnwrittenCode) {
@@ -207,13 +215,13 @@ TEST(Hints, SayHowWellTheKnownMistakesFit) {
   };
 
   EXPECT_TRUE(has(hint({failed("A.One", "1a", no_leader), passed}),
-                  "almost exactly like your solution:\n\n- Waits.\n\n"));
+                  "much the same way as your solution:\n\n- Waits.\n\n"));
   EXPECT_TRUE(has(hint({failed("A.One", "1a", two_leaders), passed}),
                   "they are only guesses:\n\n- Waits.\n\n"));
   EXPECT_TRUE(has(hint({failed("A.One", "1a", two_leaders), failed("A.Two", "1a", two_leaders)}),
-                  "No known mistake fits well. These"));
+                  "share some of your failures"));
   EXPECT_TRUE(
-      has(hint({failed("A.Three", "1a", two_leaders), passed}), "No known mistake fits well.\n\n"));
+      has(hint({failed("A.Three", "1a", two_leaders), passed}), "No known mistake fails like"));
 }
 
 TEST(Hints, OnlyGuessIfManyTestsFail) {
