@@ -104,11 +104,13 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 1,
   ASSERT_TRUE(reply == longest) << "a frame of exactly the limit must come back unchanged (1a.2): "
                                 << grading::difference(reply, longest);
 
+  // If a server writes its replies one by one, most are still queued when it sees the length.
+  const std::string before = frame("one") + frame("two") + frame("three");
   for (const std::uint32_t length :
        {default_max_payload + 1, 50'000'000U, 0x7fffffffU, 0x80000001U, 0xfffffffcU, 0xffffffffU}) {
     Wire hostile(server, {.name = "client that announces " + std::to_string(length) + " bytes"});
-    hostile.send(frame("before") + header(length));
-    hostile.expect_close_after(frame("before"));
+    hostile.send(before + header(length));
+    hostile.expect_close_after(before);
   }
 
   EXPECT_LT(server.peak_memory(), max_peak_memory)

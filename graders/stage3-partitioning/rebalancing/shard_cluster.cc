@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
+#include "runtime/sim/timeout.h"
 
 namespace octet::rebalancing::grader {
 namespace {
@@ -83,6 +86,7 @@ ShardCluster::Observed& ShardCluster::observe(NodeId server) {
            .durable = known.durable};
 
   for (const auto& [slot, held] : now.held) {
+    last_holders_[slot] = server;
     if (held.serves) known.serves.insert(slot);
     if (!held.serves && has_restarted) mark("a server restarts while it gives a slot away");
   }
@@ -117,6 +121,18 @@ Description ShardCluster::check_single_owner() {
   return "";
 }
 
+/// A slot that no one holds makes the cluster miss its deadlines, but the real harm is lost data.
+void ShardCluster::fail_if_a_slot_is_lost() const {
+  if (!std::ranges::all_of(servers_, [&](NodeId id) { return world_.is_up(id); })) return;
+
+  for (const auto& [slot, last_holder] : last_holders_) {
+    if (std::ranges::any_of(servers_, [&](NodeId id) { return holds(id, slot); })) continue;
+    sim::has_timed_out = false;
+    fail(describe("some server must hold slot {}, but none has since {} let go of it (3b.1, 3b.4)",
+                  slots::number(slot), name(last_holder)));
+  }
+}
+
 bool ShardCluster::serves(NodeId server, Slot slot) const {
   if (!world_.is_up(server)) return false;
   const View view = this->view(server);
@@ -134,12 +150,14 @@ void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 
 void ShardCluster::wait_until_settled(const SlotMap& map) {
   if (world_.run_until([&] { return pending_move(map).empty(); }, bound())) return;
+  fail_if_a_slot_is_lost();
   fail(describe("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
                 to_string(map), codec::duration_text(bound()), pending_move(map)));
 }
 
 void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
   if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
+  fail_if_a_slot_is_lost();
   fail(describe("{} must {} slot 0 within {}, but its view still shows the slot as {} (3b.7)",
                 name(server), is_serving ? "serve" : "give away", codec::duration_text(bound()),
                 is_serving ? "not served" : "served"));
@@ -281,6 +299,7 @@ Result ShardCluster::wait_until_done(std::size_t call) {
     retry_request(called.client);
 
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
+  fail_if_a_slot_is_lost();
   fail(fmt::format("{} must complete within {} of retries, but {} still has no result (3b.7)",
                    to_string(called.operation), codec::duration_text(bound()),
                    client_name(called.client)));

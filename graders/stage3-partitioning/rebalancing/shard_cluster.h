@@ -126,6 +126,7 @@ class ShardCluster {
   Observed& observe(NodeId server);
   Description check_map_epochs();
   Description check_single_owner();
+  void fail_if_a_slot_is_lost() const;
   void send_request(NodeId server, const Request& request);
   void play_back(NodeId server, const Input& input);
   void retry_request(std::uint64_t client);
@@ -146,6 +147,7 @@ class ShardCluster {
   /// Responses to the requests sent by ask().
   std::map<std::pair<NodeId, RequestId>, std::optional<Output>> direct_replies_;
   std::map<NodeId, Observed> known_;
+  std::map<Slot, NodeId> last_holders_;  // the last server that was seen holding each slot
   std::map<RequestId, std::size_t> played_calls_;  // by the id that they had when recorded
   std::uint64_t filler_writes_ = 0;
 };

@@ -25,6 +25,24 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 3,
   expect_probing();
 }
 
+GRADED_TEST(Swim, AMemberRestartsManyTimes, 1,
+            "a restarted member outbids the verdict on it, however high the incarnation number in "
+            "that verdict is (5b.4, 5b.8)") {
+  // Each restart raises the number, until counting up to it would take too long.
+  constexpr int restarts = 200;
+  simulate({.options = limited}, [](World& world) {
+    ConvergedGroup group(world, /*size=*/2);
+    const NodeId member = group.ids().back();
+    for (int i = 0; i < restarts; ++i) {
+      world.crash(member);
+      group.expect_failed(member, group.detection_time());
+      group.restart(member);
+      group.expect_convergence(group.rejoin_time(), "5b.8");
+    }
+  });
+  expect_probing();
+}
+
 GRADED_TEST(Swim, TheSeedStartsLate, 1,
             "members that start while their seed is down join once it is back (5b.7, 5b.8)") {
   simulate({.options = limited}, [](World& world) {
