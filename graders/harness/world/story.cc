@@ -111,7 +111,7 @@ class Story {
 
     std::string text = stall_sentence(stall);
     const trace::Cycle cycle = find_cycle(trace_, stall);
-    if (cycle.count > 0) text += fmt::format("; this cycle repeats {} times:", cycle.count);
+    if (cycle.count > 0) text += fmt::format("; this kind of cycle occurs {} times:", cycle.count);
 
     lines_.emplace(at_end, StoryLine{decisive, "", text});
     for (const std::uint64_t step : cycle.steps) {

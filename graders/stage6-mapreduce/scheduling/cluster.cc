@@ -11,6 +11,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
+#include "runtime/text/count_of.h"
 
 namespace octet::mapreduce::grader {
 namespace {
@@ -270,9 +271,9 @@ Description Cluster::check_outcome(const JobFailed& failed) const {
   grading::mark("a job fails");
   if (failures(failed.task) >= config_.max_failures) return "";
   return describe(
-      "the coordinator reports that {} has failed, but the user's function has failed fewer than "
-      "{} times in that task (6b.7, safety)",
-      to_string(failed.task), config_.max_failures);
+      "the coordinator reports that {} has failed, but the user's function has failed {} in "
+      "that task, and `max_failures` is {} (6b.7, safety)",
+      to_string(failed.task), count_of(failures(failed.task), "time"), config_.max_failures);
 }
 
 void Cluster::wait_for_maps() {
