@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
-#include "runtime/sim/timeout.h"
 
 namespace octet::rebalancing::grader {
 namespace {
@@ -48,6 +48,7 @@ ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
   }
 
   world.always("a slot has one server at most (3b.2)", [this] { return check_single_owner(); });
+  world.always("a slot has a copy (3b.1, 3b.4)", [this] { return check_dropped_slots(); });
   world.always("a server keeps its latest map (3b.5)", [this] { return check_map_epochs(); });
   world.allow_playback<Input>({"3b.1", "3b.2", "3b.3", "3b.5"},
                               std::bind_front(&ShardCluster::play_back, this));
@@ -79,6 +80,10 @@ ShardCluster::Observed& ShardCluster::observe(NodeId server) {
   if (known.handled == world_.handled(server)) return known;
 
   const View now = view(server);
+  for (const Slot slot : known.holds) {
+    if (!now.held.contains(slot)) dropped_[slot] = server;
+  }
+
   const bool has_restarted = known.incarnation != world_.incarnation(server);
   known = {.handled = world_.handled(server),
            .incarnation = world_.incarnation(server),
@@ -86,7 +91,7 @@ ShardCluster::Observed& ShardCluster::observe(NodeId server) {
            .durable = known.durable};
 
   for (const auto& [slot, held] : now.held) {
-    last_holders_[slot] = server;
+    known.holds.insert(slot);
     if (held.serves) known.serves.insert(slot);
     if (!held.serves && has_restarted) mark("a server restarts while it gives a slot away");
   }
@@ -121,16 +126,19 @@ Description ShardCluster::check_single_owner() {
   return "";
 }
 
-/// A slot that no one holds makes the cluster miss its deadlines, but the real harm is lost data.
-void ShardCluster::fail_if_a_slot_is_lost() const {
-  if (!std::ranges::all_of(servers_, [&](NodeId id) { return world_.is_up(id); })) return;
+/// Checks that each slot that a server has dropped is held by another. We wait until all servers
+/// are up, since we can't see what the others have on disk.
+Description ShardCluster::check_dropped_slots() {
+  if (!std::ranges::all_of(servers_, [&](NodeId id) { return world_.is_up(id); })) return "";
+  for (const NodeId id : servers_) observe(id);
 
-  for (const auto& [slot, last_holder] : last_holders_) {
-    if (std::ranges::any_of(servers_, [&](NodeId id) { return holds(id, slot); })) continue;
-    sim::has_timed_out = false;
-    fail(describe("some server must hold slot {}, but none has since {} let go of it (3b.1, 3b.4)",
-                  slots::number(slot), name(last_holder)));
+  for (const auto& drop : std::exchange(dropped_, {})) {
+    const auto still_holds = [&](NodeId id) { return observe(id).holds.contains(drop.first); };
+    if (std::ranges::any_of(servers_, still_holds)) continue;
+    return describe("slot {} must not get lost, but {} has dropped the only copy (3b.1, 3b.4)",
+                    slots::number(drop.first), name(drop.second));
   }
+  return "";
 }
 
 bool ShardCluster::serves(NodeId server, Slot slot) const {
@@ -150,14 +158,12 @@ void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 
 void ShardCluster::wait_until_settled(const SlotMap& map) {
   if (world_.run_until([&] { return pending_move(map).empty(); }, bound())) return;
-  fail_if_a_slot_is_lost();
   fail(describe("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
                 to_string(map), codec::duration_text(bound()), pending_move(map)));
 }
 
 void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
   if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
-  fail_if_a_slot_is_lost();
   fail(describe("{} must {} slot 0 within {}, but its view still shows the slot as {} (3b.7)",
                 name(server), is_serving ? "serve" : "give away", codec::duration_text(bound()),
                 is_serving ? "not served" : "served"));
@@ -299,7 +305,6 @@ Result ShardCluster::wait_until_done(std::size_t call) {
     retry_request(called.client);
 
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
-  fail_if_a_slot_is_lost();
   fail(fmt::format("{} must complete within {} of retries, but {} still has no result (3b.7)",
                    to_string(called.operation), codec::duration_text(bound()),
                    client_name(called.client)));

@@ -20,8 +20,8 @@ inline constexpr const char* one_version_each = "each write must count exactly o
 /// Simulates shard servers together with their operator and clients. Each client routes requests
 /// using the latest map that it knows, and retries with the same id after NotOwner or a timeout.
 ///
-/// The run fails if two servers serve the same slot (3b.2), a server forgets a map (3b.5), or the
-/// clients' history isn't linearizable (3b.1).
+/// The run fails if two servers serve the same slot (3b.2), no server holds it (3b.4), a server
+/// forgets a map (3b.5), or the clients' history isn't linearizable (3b.1).
 class ShardCluster {
  public:
   ShardCluster(sim::World& world, const std::vector<NodeId>& servers, const SlotMap& initial_map,
@@ -118,6 +118,7 @@ class ShardCluster {
   struct Observed {
     std::uint64_t handled = 0;
     std::uint64_t incarnation = 0;
+    std::set<Slot> holds = {};
     std::set<Slot> serves = {};
     Epoch epoch{};
     Epoch durable{};  // latest epoch observed while no disk write was pending
@@ -126,7 +127,7 @@ class ShardCluster {
   Observed& observe(NodeId server);
   Description check_map_epochs();
   Description check_single_owner();
-  void fail_if_a_slot_is_lost() const;
+  Description check_dropped_slots();
   void send_request(NodeId server, const Request& request);
   void play_back(NodeId server, const Input& input);
   void retry_request(std::uint64_t client);
@@ -147,7 +148,7 @@ class ShardCluster {
   /// Responses to the requests sent by ask().
   std::map<std::pair<NodeId, RequestId>, std::optional<Output>> direct_replies_;
   std::map<NodeId, Observed> known_;
-  std::map<Slot, NodeId> last_holders_;  // the last server that was seen holding each slot
+  std::map<Slot, NodeId> dropped_;                 // who has dropped each slot since the last check
   std::map<RequestId, std::size_t> played_calls_;  // by the id that they had when recorded
   std::uint64_t filler_writes_ = 0;
 };
