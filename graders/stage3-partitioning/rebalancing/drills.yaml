@@ -47,7 +47,7 @@ drills:
 
   - mutant: 251_any_acknowledgement_counts
     test: Shards.RandomFaults
-    rule: 3b.7
+    rule: 3b.1
     report: >-
       Our balancer moves slots around frequently, and one of them has gone missing. We can't find the contents on any
       server, although all of the disks are healthy.

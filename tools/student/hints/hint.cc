@@ -97,9 +97,10 @@ Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
 std::string crash_hint(const Tests& failures) {
   for (const TestResult& test : failures) {
     const std::string frame = own_frame(test);
-    if (!frame.empty()) return fmt::format("First find out why your code stops in {}.\n\n", frame);
+    if (!frame.empty())
+      return fmt::format("In {}, your code stops in {}. Find out why.\n\n", test.name, frame);
     const std::string handler = failed_handler(test);
-    if (!handler.empty()) return fmt::format("First find out why {}\n\n", handler);
+    if (!handler.empty()) return fmt::format("In {}, find out why {}\n\n", test.name, handler);
   }
   return "";
 }
