@@ -53,7 +53,7 @@ GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
     const bool has_recovered = cluster.lost_outputs().empty();
 
     cluster.time_out_stalled_fetches();
-    world.run_for(10s);
+    world.run_until([&] { return has_recovered && cluster.map_attempts() != before; }, 10s);
     for (std::size_t map = 0; has_recovered && map < before.size(); ++map) {
       if (cluster.map_attempts()[map] == before[map]) continue;
       fail(
