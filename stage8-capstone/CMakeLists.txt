@@ -16,9 +16,9 @@ add_part(8j overload "Overload" POINTS 12 HOURS 3 MAIN_PATH SUITES Admission SAF
 add_part(8k box-office "The box office" POINTS 30 HOURS 16 MAIN_PATH HEADLINE NEEDS 8j USES 8a 8b 8c 8f 8j RUNS 4d
   SUITES Purchases Incidents SAFETY 1 2 3 4 5)
 if(HttpParser_FOUND)
-  add_stage(NUMBER 8 NAME capstone SOCKETS LIBRARIES octet_http)
+  add_stage(NUMBER 8 NAME capstone SOCKETS LIBRARIES octet_codec octet_http)
 else()  # only the parts whose tests ask for it fail to build
-  add_stage(NUMBER 8 NAME capstone SOCKETS LIBRARIES octet_net)
+  add_stage(NUMBER 8 NAME capstone SOCKETS LIBRARIES octet_codec octet_net)
 endif()
 
 add_app(postgres USES 8g)
