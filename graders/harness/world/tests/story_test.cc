@@ -57,8 +57,8 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
   std::string text;
   for (const StoryLine& line : story_of(run, {}, /*is_timeout=*/true)) text += line.text + '\n';
   EXPECT_EQ(text,
-            "node 2 shows no progress after 0.000 s, sends nothing, and has no timer; this cycle "
-            "repeats 50 times:\n"
+            "node 2 shows no progress after 0.000 s, sends nothing, and has no timer; this kind of "
+            "cycle occurs 50 times:\n"
             "node 1's Retry fires\n"
             "node 2 gets Ask from 1 again\n"
             "node 1 ends with n 0\n"
