@@ -146,7 +146,8 @@ class Story {
     for (const auto& [node, state] : states) {
       const std::string fields = trace::fields_of(state, content_room);
       const bool is_involved = contains(trace_.violation.mentions.nodes, node);
-      if (!fields.empty() && fields.find("...}, ...}") == fields.npos)  // or nothing is left of it
+      const bool is_cut_beyond_use = fields.find("...}, ...}") != fields.npos;
+      if (!fields.empty() && !is_cut_beyond_use)
         lines_.emplace(at_end, StoryLine{is_involved ? nearby : traffic - 1, "",
                                          introduce_state(*latest[node]) + fields});
     }

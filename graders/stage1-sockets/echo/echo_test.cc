@@ -22,8 +22,8 @@ using grading::ServerProcess;
 using grading::Wire;
 using namespace std::chrono_literals;
 
-// However hostile its clients are, the lesson allows a server less than this much memory in total,
-// and in a single allocation (1a.2).
+// The server's total memory and its largest allocation must stay below these limits, whatever its
+// clients send (1a.2).
 constexpr std::size_t max_peak_memory = 32 * megabyte;
 constexpr std::size_t max_single_allocation = 16 * megabyte;
 

@@ -57,7 +57,7 @@ class ShardCluster {
     wait_until_settled(map);
   }
 
-  /// Starts a request from an idle client and returns a handle for the functions below.
+  /// Starts a request from an idle client. Returns an index to pass to is_done() or result().
   std::size_t call(std::uint64_t client, const Operation& operation,
                    std::optional<NodeId> first_server = {});
   bool is_done(std::size_t call) const { return calls_.at(call).result.has_value(); }
@@ -148,7 +148,7 @@ class ShardCluster {
   /// Responses to the requests sent by ask().
   std::map<std::pair<NodeId, RequestId>, std::optional<Output>> direct_replies_;
   std::map<NodeId, Observed> known_;
-  std::map<Slot, NodeId> dropped_;                 // who has dropped each slot since the last check
+  std::map<Slot, NodeId> dropped_;                 // slot -> the server that has just deleted it
   std::map<RequestId, std::size_t> played_calls_;  // by the id that they had when recorded
   std::uint64_t filler_writes_ = 0;
 };

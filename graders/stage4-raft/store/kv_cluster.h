@@ -18,7 +18,7 @@ namespace octet::kv::grader {
 using namespace raft::grader;  // for the helpers in servers.h and text.h
 using grading::cut;
 
-/// Record of all calls, from the applications' point of view.
+/// The history of the clients' calls: each operation, when it began, and how it ended.
 using Calls = grading::Calls<sim::World, Operation, ClientOutput>;
 using CallRecord = Calls::Call;
 
@@ -67,7 +67,7 @@ class KvCluster {
   /// term that any of them has reached.
   NodeId wait_for_leader(const std::vector<NodeId>& among = {});
 
-  /// Starts a call, and returns its number for the functions below.
+  /// Starts a call at this client. Returns an index to pass to record() or is_done().
   std::size_t call(NodeId client, const Operation& operation);
   const CallRecord& record(std::size_t call) const { return calls_[call]; }
   bool is_done(std::size_t call) const;
@@ -98,7 +98,7 @@ class KvCluster {
     world_.restart(client);
   }
 
-  /// Restarts a crashed server and, for a diskless protocol, waits for recovery to finish.
+  /// Restarts a crashed server. If the protocol has no disk, also waits until the server recovers.
   void recover(NodeId server);
 
   /// Makes a final write and expects all servers to converge on the same values.

@@ -28,7 +28,7 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 3,
 GRADED_TEST(Swim, AMemberRestartsManyTimes, 1,
             "a restarted member outbids the verdict on it, however high the incarnation number in "
             "that verdict is (5b.4, 5b.8)") {
-  // Each restart raises the number, until counting up to it would take too long.
+  // Each restart raises the verdict's number, so a member that counts up from 0 runs out of time.
   constexpr int restarts = 200;
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, /*size=*/2);

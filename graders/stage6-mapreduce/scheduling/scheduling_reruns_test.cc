@@ -36,7 +36,7 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
   });
 }
 
-/// Two reduce attempts don't give up on a crashed worker until long after the job has recovered.
+/// Two reduce attempts report a crashed worker only after its map tasks have been rerun elsewhere.
 GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
             "a report about an output that has since been replaced reruns no map task (6b.10)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
