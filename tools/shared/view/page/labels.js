@@ -89,9 +89,11 @@ function phrasesOf(value, name = '') {
   return [{text: isNumeric ? name + ' ' + text.replaceAll('"', '') : readable(text), isNumeric}];
 }
 
+const binaryPlaceholder = 'bytes';
+
 // Replaces binary data with a placeholder.
 function readable(text) {
-  return text.includes('\\u00') ? 'bytes' : text;
+  return text.includes('\\u00') ? binaryPlaceholder : text;
 }
 
 // Summarizes a label, as in 'AppendEntries: term 3, "x=1"…'. For long content, we retain the first
@@ -99,7 +101,8 @@ function readable(text) {
 function shortLabel(label, rivals = []) {
   const {name, content} = splitLabel(label);
   const all = content ? phrasesOf(content) : [];
-  const kept = all.map(({text}) => text).join('').length <= 30 ? [...all] : all.filter(({isNumeric}, k) => k === 0 || !isNumeric).slice(0, 4);
+  const legible = all.filter(({text}) => text !== binaryPlaceholder), isShort = legible.map(({text}) => text).join('').length <= 30;
+  const kept = isShort ? legible : legible.filter(({isNumeric}, k) => k === 0 || !isNumeric).slice(0, 4);
   for (const rival of rivals.filter(other => shortLabel(other) === shortLabel(label)).map(splitLabel)) {
     const theirs = rival.content ? phrasesOf(rival.content) : [];
     kept.push(all.find(({text}, k) => text !== theirs[k]?.text));

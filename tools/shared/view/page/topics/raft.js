@@ -136,6 +136,7 @@ topics.store = {
     Call: ({operation}) => operationWords(operation),
     Request: ({id, operation}) => `call #${id.sequence}: ${operationWords(operation)}`,
     Reply: ({id, result}) => `reply #${id.sequence}: ${resultWords(result)}`,
+    Redirect: ({leader}) => leader === null ? "I don't know the leader" : `try ${tagOf(leader)}`,
     RetryTimeout: ({sequence}) => `no reply: retry #${sequence}`,
     Done: ({result}) => 'the call returns: ' + resultWords(result),
   },
