@@ -154,8 +154,11 @@ class Scheduler {
     // timeout(1) takes 0 to mean no limit, so we always allow at least one second.
     const auto left =
         std::chrono::ceil<std::chrono::seconds>(options_.deadline - Clock::now()).count();
-    command.insert(command.begin(), {"sh", "-c", R"(exec timeout -k 10 "$0" "$@" </dev/null)",
-                                     std::to_string(left < 1 ? 1 : left)});
+
+    // It also starts a process group that Ctrl-C doesn't reach, so we have it stop with its parent.
+    const char* const script =
+        R"(exec setpriv --pdeathsig TERM timeout -k 10 "$0" "$@" </dev/null)";
+    command.insert(command.begin(), {"sh", "-c", script, std::to_string(left < 1 ? 1 : left)});
     return command;
   }
 

@@ -2,6 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <unistd.h>
+
+#include <csignal>
+
 #include "runtime/temporary_folder.h"
 #include "tools/shared/system/files.h"
 
@@ -125,6 +129,18 @@ TEST_F(Schedule, ATaskMayOpenADrill) {
 
 TEST_F(Schedule, WhatTheDeadlineStopsIsOwed) {
   EXPECT_EQ(run({task("sleep infinity"), task("true")}, /*seconds=*/1).owed.size(), 2U);
+}
+
+TEST_F(Schedule, AnInterruptedRunLeavesNoTaskRunning) {
+  const auto interrupt_and_linger = [&] {
+    std::signal(SIGINT, SIG_DFL);
+    run({task("exec 3>../lock; flock 3; kill -INT " + std::to_string(getpid()) +
+              "; sleep 60; touch ../survived")});
+  };
+  EXPECT_EXIT(interrupt_and_linger(), testing::KilledBySignal(SIGINT), "");
+
+  lab::must_run(task("flock ../lock true").command);  // waits until the task has ended
+  EXPECT_FALSE(std::filesystem::exists(folder.path() / "survived"));
 }
 
 TEST_F(Schedule, TheLatestChangeIsTestedFirst) {
