@@ -25,6 +25,7 @@ set(world_sources
   sim/world_faults.cc
   sim/world_handlers.cc
   sim/world_plan.cc)
+
 set(trace_sources
   trace/changes.cc
   trace/clues.cc
@@ -39,12 +40,14 @@ set(trace_sources
   trace/summary.cc
   trace/text.cc
   trace/vector_clocks.cc)
+
 add_library(octet_worlds STATIC ${world_sources} ${trace_sources})
 target_link_libraries(octet_worlds
   PUBLIC octet_codec
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
 optimize(octet_worlds)
 set_source_files_properties(sim/stop_here.cc PROPERTIES COMPILE_OPTIONS "-O0;-g2" SKIP_PRECOMPILE_HEADERS ON)
+
 # Keeping the traces in one unity group means that the JSON parser is optimized only once.
 set_target_properties(octet_worlds PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${world_sources} PROPERTIES UNITY_GROUP worlds)

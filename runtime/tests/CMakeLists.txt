@@ -14,6 +14,7 @@ function(add_runtime_test suffix)
     OCTET_PING_NODE="$<TARGET_FILE:ping_node${suffix}>"
     OCTET_PRIMARY_BACKUP_NODE="$<TARGET_FILE:primary_backup_node${suffix}>")
 endfunction()
+
 add_runtime_test("")
 target_link_libraries(runtime_test PRIVATE runtime_tests octet_strict)
 foreach(sanitizer ${sanitizers})
@@ -22,6 +23,7 @@ foreach(sanitizer ${sanitizers})
                         PRIVATE octet_sanitized_${sanitizer} runtime_tests octet_strict)
   sanitize(runtime_test_${sanitizer} ${sanitizer})
 endforeach()
+
 add_program_test(runtime_test COMMAND runtime_test --gtest_brief=1)
 register_test(asan.runtime COMMAND runtime_test_address BUILDS runtime_test_address
   LABELS asan runtime PROPERTIES COST 100 TIMEOUT 600)

@@ -26,6 +26,7 @@ function(add_app name)
   foreach(file IN LISTS files)
     get_filename_component(what ${file} NAME_WE)
     file(CONFIGURE OUTPUT uses/${what} CONTENT "${uses}\n")  # ./lab run shows them
+
     if(TARGET app_${name})
       # GNU ld reads each library once, so all applications come before the solution that they call.
       get_target_property(others app_${name} INTERFACE_LINK_LIBRARIES)
@@ -66,6 +67,7 @@ function(check_parts_of_app name parts)
   if(NOT parts)
     message(FATAL_ERROR "application ${name} must list the parts it needs with USES")
   endif()
+
   get_directory_property(declared OCTET_PARTS)
   foreach(part IN LISTS parts)
     if(NOT part IN_LIST declared)
@@ -84,6 +86,7 @@ function(add_program file)
     if(what MATCHES "_node$")
       target_link_libraries(${program} PRIVATE octet_tcp)
     endif()
+
     # ./lab run builds the student's version on demand.
     if(solution MATCHES "_on_reference$" OR (solution STREQUAL "starter" AND "reference" IN_LIST stage_solutions))
       set_target_properties(${program} PROPERTIES EXCLUDE_FROM_ALL ON)

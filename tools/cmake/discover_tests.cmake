@@ -5,12 +5,14 @@
 function(read_test_names folder)
   string(REPLACE "[" "[[]" folder "${folder}")
   file(GLOB_RECURSE sources "${folder}/[!.]*_test.cc")
+
   set(names)
   foreach(source IN LISTS sources)
     file(READ "${source}" text)
     string(REGEX MATCHALL "\nGRADED_TEST[(][^,]*,[^,]*" found "${text}")
     list(APPEND names ${found})
   endforeach()
+
   string(REGEX REPLACE "GRADED_TEST[(]|[ \n]" "" names "${names}")
   string(REPLACE , . names "${names}")
   set(test_names ${names} PARENT_SCOPE)

@@ -6,10 +6,12 @@ function(find_files variable)
   if(FIND_RECURSE)
     set(glob GLOB_RECURSE)
   endif()
+
   set(relative)
   if(FIND_RELATIVE)
     set(relative RELATIVE ${FIND_RELATIVE})
   endif()
+
   string(REPLACE "[" "[[]" patterns "${FIND_UNPARSED_ARGUMENTS}")
   file(${glob} files ${relative} CONFIGURE_DEPENDS ${patterns})
   list(FILTER files EXCLUDE REGEX "(^|/)[.][^/]*$")  # such as Emacs lock files and macOS metadata

@@ -11,15 +11,18 @@ function(add_fuzzers)
   cmake_parse_arguments(FUZZ "" "IN" "CODECS;SOURCES;LIBRARIES;DEPENDS" ${ARGN})
   find_fuzzer()
   folder_label(label)
+
   set(here ${CMAKE_CURRENT_SOURCE_DIR})
   set(reference ${here}/../..)
   if(FUZZ_IN)
     set(reference ${here}/${FUZZ_IN})
   endif()
+
   list(TRANSFORM FUZZ_LIBRARIES PREPEND -l REGEX "^[^/]")
   list(TRANSFORM FUZZ_DEPENDS PREPEND ${here}/)
   list(APPEND FUZZ_SOURCES runtime/check.cc)  # any codec may assert its invariants
   list(TRANSFORM FUZZ_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/)
+
   foreach(source ${FUZZ_CODECS})
     get_filename_component(codec ${source} NAME)
     if(NOT FUZZ_LINKS)

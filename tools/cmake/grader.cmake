@@ -10,6 +10,7 @@
 function(add_grader n)
   cmake_parse_arguments(GRADER "" "FOLDER;STAGE;OPTIMIZED" "LIBRARIES" ${ARGN})
   include(${GRADER_FOLDER}/uses.cmake OPTIONAL)
+
   find_files(files RECURSE RELATIVE ${GRADER_FOLDER} ${GRADER_FOLDER}/*.cc)
   foreach(file IN LISTS files)
     get_filename_component(folder ${file} DIRECTORY)
@@ -18,6 +19,8 @@ function(add_grader n)
     elseif(EXISTS ${GRADER_FOLDER}/${folder}/CMakeLists.txt)
       continue()
     endif()
+
+    # Choose the library that the file belongs to.
     set(library grader${n}.${folder})
     set_property(GLOBAL APPEND PROPERTY OCTET_GRADER_${n}_all ${folder})
     reachable(packages OCTET_GRADER_${n}_% ${folder})
@@ -27,12 +30,16 @@ function(add_grader n)
       endif()
       set_property(GLOBAL APPEND PROPERTY OCTET_GRADER_${n}_helpers ${library})
     endif()
+
+    # The first file of a library declares it.
     if(NOT TARGET ${library})
       add_library(${library} OBJECT EXCLUDE_FROM_ALL)
       set_target_properties(${library} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+
       set(of_other_stages ${packages})
       list(FILTER of_other_stages INCLUDE REGEX "^grader")
       set_property(GLOBAL APPEND PROPERTY OCTET_GRADER_${n}_helpers ${of_other_stages})
+
       list(FILTER packages INCLUDE REGEX "^octet_")
       target_link_libraries(${library} PRIVATE ${GRADER_LIBRARIES} ${packages} octet_strict)
       if(library MATCHES "[.]helpers$")
@@ -41,6 +48,7 @@ function(add_grader n)
     endif()
     target_sources(${library} PRIVATE ${GRADER_FOLDER}/${file})
   endforeach()
+
   list(TRANSFORM files PREPEND ${GRADER_FOLDER}/)
   add_grader_main(grader${n}.main "${GRADER_STAGE}" ${files})
 endfunction()
@@ -65,6 +73,7 @@ endfunction()
 # including those that aren't linked.
 function(add_grader_main name stage)
   configure_file(${CMAKE_SOURCE_DIR}/graders/harness/runner/main.cc.in main.cc @ONLY)
+
   set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/list_tests.cmake)
   set(list ${CMAKE_CURRENT_BINARY_DIR}/graded_tests.inc)
   add_custom_command(
@@ -73,6 +82,7 @@ function(add_grader_main name stage)
     DEPENDS ${script} ${ARGN}
     COMMENT "Listing the tests of ${name}"
     VERBATIM)
+
   add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/main.cc ${list})
   target_link_libraries(${name} PRIVATE octet_grading octet_strict)
 endfunction()
@@ -82,12 +92,14 @@ endfunction()
 function(add_my_tests number name)
   set(target my_tests${number})
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/graders/harness/runner/my_tests_main.cc)
+
   find_files(files RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/my-tests/*.cc)
   foreach(file IN LISTS files)
     if(EXISTS "${file}")  # a broken link would stop the configuration
       target_sources(${target} PRIVATE "${file}")
     endif()
   endforeach()
+
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
   target_compile_definitions(${target} PRIVATE OCTET_MY_TESTS_STAGE=${number} OCTET_MY_TESTS_NAME="${name}")
   target_link_libraries(${target} PRIVATE ${ARGN} fmt::fmt octet_student octet_debuggable)
@@ -111,10 +123,12 @@ function(add_stubs number)
   set(folder ${CMAKE_CURRENT_BINARY_DIR}/stubs)
   find_files(headers RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/api/solution.h)  # a part may have its own, in api/FOLDER/
   write_stubs("${headers}" ${folder})
+
   foreach(stub absent judge worker)
     add_library(${stub}${number} OBJECT EXCLUDE_FROM_ALL ${folder}/${stub}.cc)
     target_link_libraries(${stub}${number} PUBLIC ${ARGN})
   endforeach()
+
   foreach(side judge worker)
     target_link_libraries(${side}${number} PUBLIC octet_${side})
     add_dependencies(${side}${number} absent${number})  # otherwise make would write the stubs twice at once

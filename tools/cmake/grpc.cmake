@@ -18,6 +18,7 @@ function(add_grpc_interface target)
   if(NOT gRPC_FOUND)
     return()
   endif()
+
   set(sources)
   foreach(file ${ARGN})
     get_filename_component(path ${file} ABSOLUTE)
@@ -25,6 +26,7 @@ function(add_grpc_interface target)
     get_filename_component(name ${path} NAME_WE)
     set(generated ${name}.grpc.pb.cc ${name}.grpc.pb.h ${name}.pb.cc ${name}.pb.h)
     list(TRANSFORM generated PREPEND ${CMAKE_CURRENT_BINARY_DIR}/)
+
     set(protoc ${Protobuf_PROTOC_EXECUTABLE}
       --proto_path=${folder}
       --cpp_out=${CMAKE_CURRENT_BINARY_DIR}
@@ -37,6 +39,7 @@ function(add_grpc_interface target)
     endif()
     list(APPEND sources ${generated})
   endforeach()
+
   # Generated code triggers our warnings, and has name collisions that rule out a unity build.
   add_library(${target} STATIC EXCLUDE_FROM_ALL ${sources})
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)

@@ -9,10 +9,12 @@ function(add_header name)
   cmake_parse_arguments(HEADER "" "" "OPTIONS;LIBRARIES" ${ARGN})
   file(CONFIGURE OUTPUT empty.cc CONTENT "")
   add_library(header_${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/empty.cc)
+
   string(REGEX REPLACE "_.*" "" stem ${name})
   target_precompile_headers(header_${name} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/headers/${stem}.h)
   target_include_directories(header_${name} PRIVATE ${CMAKE_SOURCE_DIR})
   target_link_libraries(header_${name} PRIVATE ${HEADER_LIBRARIES})
+
   # Container images don't preserve file timestamps.
   target_compile_options(header_${name} PRIVATE
     ${HEADER_OPTIONS} "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
@@ -46,6 +48,7 @@ function(add_common_code)
     DEPENDS ${header}
     COMMENT "Compiling the templates of common.h"
     VERBATIM)
+
   add_library(common_code STATIC common_code.o)
   add_dependencies(common_code header_common)
   set_target_properties(common_code PROPERTIES LINKER_LANGUAGE CXX HEADER none)
@@ -64,11 +67,13 @@ function(share_headers folder)
     if(NOT header OR header STREQUAL none OR type MATCHES "INTERFACE|UTILITY")
       continue()
     endif()
+
     target_precompile_headers(${target} REUSE_FROM header_${header})
     # The linker keeps the first copy of a function, so common_code has to follow the optimized libraries, too.
     get_target_property(libraries header_${header} LINK_LIBRARIES)
     target_link_libraries(${target} PRIVATE ${libraries} $<TARGET_NAME_IF_EXISTS:common_code>)
   endforeach()
+
   get_directory_property(folders DIRECTORY ${folder} SUBDIRECTORIES)
   foreach(inner IN LISTS folders)
     share_headers(${inner})
@@ -90,6 +95,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Debug)
     set(untouched_buffers -ftrivial-auto-var-init-max-size=1024)
   endif()
 endif()
+
 # Unoptimized simulations take 5 to 40 times as long, which is too close to their time limits.
 set(optimized $<$<NOT:$<CONFIG:Release>>:-O1>)
 

@@ -12,6 +12,7 @@
 #   graders/stage3-partitioning/single-leader/   its tests, models, mutants, alternatives and measures
 #
 # POINTS 16    its tests share these in proportion to their weights; a stage is worth the sum of its core parts
+# HOURS 9      the time that we expect a student to need, in whole hours; ./lab plan schedules the part by it
 # SUITES ...   its test suites, in the order in which a student meets them
 # SAFETY 1 2   its safety rules, whose violation caps the score (docs/GRADING.md); it inherits those of the parts it builds on.
 #              A test's name, or a pattern like Hints.*, adds the rules that its claim cites, but only in that test
@@ -37,12 +38,15 @@ function(add_part id folder title)
       message(FATAL_ERROR "part ${id} is missing the required argument ${needed}")
     endif()
   endforeach()
+
   get_property(taken GLOBAL PROPERTY OCTET_PART_FOLDERS)
   if(folder IN_LIST taken)
     message(FATAL_ERROR "two parts have the folder ${folder}, so #include \"${folder}/...\" is ambiguous")
   endif()
   set_property(GLOBAL APPEND PROPERTY OCTET_PART_FOLDERS ${folder})
   set_property(DIRECTORY APPEND PROPERTY OCTET_PARTS ${id})
+
+  # Store the fields for read_part().
   set(PART_FOLDER ${folder})
   set(PART_TITLE ${title})
   set(PART_STAGE ${CMAKE_CURRENT_SOURCE_DIR})
@@ -90,6 +94,7 @@ function(parts_with_plain_reference variable)
       read_part(${each} STAGE FOLDER)
       list(APPEND candidates ${part_stage}/reference/plain/${part_folder})
     endforeach()
+
     find_files(plain_folders ${candidates})
     if(part_main_path AND plain_folders)
       list(APPEND found ${id})

@@ -17,6 +17,7 @@ function(add_unit_tests name)
   if(NOT EXISTS ${first} AND NOT EXISTS ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest)
     return()  # a students' tree
   endif()
+
   add_executable(${name} ${TEST_UNPARSED_ARGUMENTS})
   target_link_libraries(${name} PRIVATE ${TEST_LIBRARIES} octet_strict GTest::gtest_main)
   define_programs(${name} ${TEST_PROGRAMS})
@@ -56,6 +57,7 @@ function(add_stage_tests n)
   if(TARGET grade_${n}_starter)
     add_graded_tests(${n} ${TESTED_PARTS})
   endif()
+
   if(NOT TARGET grade_${n}_variants)
     return()
   endif()
@@ -76,6 +78,7 @@ function(add_part_tests n id has_nodes)
   set(labels LABELS ${id} stage${n})
   set(reference grade_${n}_reference.${id})
   set(sealing judge${n} worker${n} octet_judge octet_worker)
+
   foreach(whose starter reference)
     set(quick)
     if(n EQUAL 1 OR (part_headline AND whose STREQUAL "reference"))
@@ -83,10 +86,12 @@ function(add_part_tests n id has_nodes)
     endif()
     add_suite(${whose}.${id} grades ${id} --only ${whose} --seeds 1 BUILDS runner${n} grade_${n}_${whose}.${id} ${labels} ${quick})
   endforeach()
+
   existing(plain grade_${n}_reference_plain.${id})
   if(plain)
     add_suite(reference.plain.${id} grades ${id} --only plain BUILDS runner${n} ${plain} ${labels})
   endif()
+
   add_suite(sealed.${id} grades ${id} --sealed SUITE sealed ${labels} PROPERTIES COST 20
             BUILDS runner${n} ${reference} READS grade_${n}_starter.${id} ${sealing}
             SHARES grade_${n}_judge.${id} worker_${n}_starter.${id} worker_${n}_reference.${id})
@@ -98,11 +103,13 @@ function(add_part_tests n id has_nodes)
   add_suite(mutants.${id} mutants ${id} ${variants} ${labels} PROPERTIES COST 60 RUN_SERIAL ON)
   add_suite(sealed-mutants.${id} mutants ${id} --sealed SUITE sealed ${variants} ${sealing} ${labels}
             SHARES grade_${n}_judge_variants worker_${n}_variants PROPERTIES COST 40)
+
   find_files(drills ${grader_folder}/${part_folder}/drills.yaml)
   if(drills)
     add_suite(drills.${id} drills ${id} ${labels} PROPERTIES COST 50 RUN_SERIAL ON
               READS ${reference} ${plain} octet_drill */selftest/drills.cc graders/stage${n}-*/${part_folder}/*)
   endif()
+
   if(has_nodes OR id STREQUAL 8k)
     add_suite(pictures.${id} tours figures puzzles ${id} SUITE pictures ${labels} PROPERTIES COST 40
               BUILDS grade_${n}_reference grade_${n}_variants READS lab_staff puzzles_${n} */lessons/${id}-*)
@@ -139,6 +146,7 @@ endfunction()
 function(add_graded_tests n)
   set(script "include([=[${CMAKE_CURRENT_FUNCTION_LIST_DIR}/discover_tests.cmake]=])\n")
   string(APPEND script "read_test_names([=[${grader_folder}]=])\n")
+
   foreach(id IN LISTS ARGN)
     read_part(${id} LEFT_OUT SUITES)
     if(NOT part_left_out)
@@ -148,6 +156,7 @@ function(add_graded_tests n)
       string(APPEND script "discover_tests(${id} [=[${CMAKE_CURRENT_BINARY_DIR}/${program}]=] ${suites})\n")
     endif()
   endforeach()
+
   file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/graded_tests.cmake "${script}")
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/graded_tests.cmake)
 endfunction()
@@ -190,6 +199,7 @@ function(register_test name)
       set(program $<TARGET_FILE:${program}>)
     endif()
     add_test(NAME ${name} COMMAND env ${NEW_ENV} ${program} ${NEW_COMMAND} CONFIGURATIONS selftest)
+
     foreach(target IN LISTS targets)
       add_build_fixture(${target} CONFIGURATIONS selftest)
     endforeach()
@@ -197,6 +207,7 @@ function(register_test name)
     list(TRANSFORM NEW_READS PREPEND OCTET_READS=)  # CTest doesn't list custom properties
     set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED "${targets}" ENVIRONMENT "${NEW_READS}" ${NEW_PROPERTIES})
   endif()
+
   set_tests_properties(${name} PROPERTIES LABELS "${NEW_LABELS}" SKIP_RETURN_CODE 77
                        ENVIRONMENT_MODIFICATION OCTET_NO_INSTALL=set:1)
 endfunction()

@@ -4,6 +4,7 @@ mark_as_advanced(RDKAFKA_LIBRARY)
 if(NOT RDKAFKA_LIBRARY OR NOT TARGET app_connect)
   return()
 endif()
+
 embed_page(. flow chart load main)
 add_library(app_live STATIC
   arrivals.cc counts.cc item.cc job.cc live.cc source.cc state.cc topic.cc

@@ -3,24 +3,29 @@ add_suite(format format READS *.cc *.h *CMakeLists.txt .clang-format LABELS quic
 add_suite(docs docs READS * LABELS quick)
 add_suite(digests digests READS */starter/* *.digests stage*/CMakeLists.txt LABELS quick)
 register_test(build COMMAND true BUILDS all LABELS build PROPERTIES COST 2000)
+
 add_suite(view view BUILDS lab view_example PROPERTIES COST 400 RUN_SERIAL ON
           READS whole-lab docs/pictures/* */lessons/*.js */lessons/*.json */lessons/*.yaml
                 */raft_sandbox.h graders/stage4-raft/replication/model.cc)
 register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READS * LABELS book PROPERTIES COST 200 TIMEOUT 1200)
+
 # Plain prose can break a release only by quoting a solution, which release_test checks.
 set(stages 1 2 3 4 5 6 7 8)
 list(TRANSFORM stages PREPEND whole-stage-)
 add_lab_test(term COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/term 1 8 SHARES lab_staff LABELS term PROPERTIES COST 1500 RUN_SERIAL ON
              READS whole-lab ${stages} */selftest/finale */selftest/term-extras template/*
                    "stage*#structure" "README.md#structure" "docs/*#structure")
+
 set(class READS whole-lab whole-stage-2 graders/attacks/*)
 add_suite(class class SHARES grade_2_judge ${class} PROPERTIES COST 300)
 add_suite(attacks attacks BUILDS worker_2_attacks SHARES grade_2_judge ${class} docs/SEALED.md PROPERTIES COST 200)
+
 foreach(id 1a 2a 2d 7a)
   string(SUBSTRING ${id} 0 1 n)
   add_lab_test(slips.${id} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/slips/run ${id} LABELS slips ${id} stage${n}
                READS whole-lab whole-stage-${n} */slips/run */slips/plant */slips/${id}-* PROPERTIES COST 200 RUN_SERIAL ON)
 endforeach()
+
 foreach(suite designs survivors debian)
   add_suite(${suite} ${suite} LABELS manual PROPERTIES RUN_SERIAL ON)
 endforeach()
