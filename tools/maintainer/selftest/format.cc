@@ -132,9 +132,18 @@ Check check_shell_scripts(const fs::path& root) {
       ran.status == 0 ? "" : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
 }
 
-}  // namespace
+Check check_javascript(const fs::path& root) {
+  constexpr int tools_are_missing = 77;
+  const lab::Captured ran = lab::capture({root / "tools/maintainer/check-javascript"});
+  if (ran.status == tools_are_missing) return skipped("Biome and TypeScript are missing");
 
-Checks check_format(const Request& request) {
+  return {
+      "the JavaScript passes the formatter, the linter and the type checker",
+      ran.status == 0 ? "" : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
+}
+
+/// Checks the C++ and the shell scripts.
+Checks check_sources(const Request& request) {
   const fs::path& root = request.project.root();
   CodeFiles files;
   for (const fs::path& file : lab::tree_files(root, {".cc", ".h"}))
@@ -165,6 +174,15 @@ Checks check_format(const Request& request) {
     checks.push_back({"clang-format can check the files",
                       fmt::format("it exited with status {}\n{}", ran.status, ran.output)});
   }
+  return checks;
+}
+
+}  // namespace
+
+Checks check_format(const Request& request) {
+  Checks checks;
+  if (request.only != "javascript") checks = check_sources(request);
+  if (request.only != "sources") checks.push_back(check_javascript(request.project.root()));
   return checks;
 }
 

@@ -44,7 +44,7 @@ Checks run_in_parallel(const std::vector<Job>& jobs) {
 std::span<const Suite> suites() {
   static constexpr Suite table[] = {
       {.name = "format",
-       .summary = "every file follows clang-format, ShellCheck and our coding rules",
+       .summary = "every file passes our formatters, linters and coding rules",
        .run = check_format},
       {.name = "docs",
        .summary = "links, paths, steps and excerpts in the documentation are valid",

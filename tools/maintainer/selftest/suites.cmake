@@ -1,5 +1,8 @@
 # The suites that are about the whole tree, or need a browser. tools/cmake/tests.cmake has those of each stage.
-add_suite(format format READS *.cc *.h *CMakeLists.txt .clang-format LABELS quick)
+# The label format installs the tools for JavaScript, which a plain ./lab test does without.
+add_suite(format format --only sources SUITE quick READS *.cc *.h *CMakeLists.txt .clang-format)
+register_test(format.javascript COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/check-javascript LABELS format
+              READS *.js *.mjs *.css biome.json jsconfig.json */check-javascript)
 add_suite(docs docs READS * LABELS quick)
 add_suite(digests digests READS */starter/* *.digests stage*/CMakeLists.txt LABELS quick)
 register_test(build COMMAND true BUILDS all LABELS build PROPERTIES COST 2000)
