@@ -110,6 +110,12 @@ function(add_part_tests n id has_nodes)
               READS ${reference} ${plain} octet_drill */selftest/drills.cc graders/stage${n}-*/${part_folder}/*)
   endif()
 
+  find_files(checkpoints ${grader_folder}/${part_folder}/checkpoints.md)
+  if(checkpoints)
+    add_suite(checkpoints.${id} checkpoints ${id} ${labels} PROPERTIES COST 60 RUN_SERIAL ON
+              READS ${reference} ${plain} octet_drill */selftest/checkpoints.cc graders/stage${n}-*/checkpoints.md
+                    graders/stage${n}-*/mutants.md graders/stage${n}-*/plain.md "*/lessons/${id}-*#structure")
+  endif()
   if(has_nodes OR id STREQUAL 8k)
     add_suite(pictures.${id} tours figures puzzles ${id} SUITE pictures ${labels} PROPERTIES COST 40
               BUILDS grade_${n}_reference grade_${n}_variants READS lab_staff puzzles_${n} */lessons/${id}-*)

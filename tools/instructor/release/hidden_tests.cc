@@ -58,6 +58,14 @@ void remove_from_steps(std::string& page, const Names& tests) {
   }
 }
 
+/// Renames `tests` in the keys of hints. Deleting them would widen a hint that also names a rule.
+void remove_from_hints(std::string& page, const Names& tests) {
+  for (const std::string& test : tests) {
+    page = std::regex_replace(page, std::regex("(<!-- for (?:.*, )?)" + test + "(?=, | -->)"),
+                              "$1hidden");
+  }
+}
+
 void remove_measures(const fs::path& file, const Names& tests) {
   if (!fs::exists(file)) return;
   YAML::Node kept;
@@ -80,6 +88,7 @@ void remove_from_pages(const fs::path& tree, const lab::StageFolder& stage, cons
     std::string page = read_file(folder / part.page());
     remove_typical_failure(page, tests);
     remove_from_steps(page, tests);
+    remove_from_hints(page, tests);
     lab::write_file(folder / part.page(), page);
   }
 }

@@ -28,6 +28,7 @@ struct Settings {
   bool every_test = false;  // grade variants with all tests of the stage
   bool whole_part = false;  // grade mutants with all tests of their part
   bool general = false;     // report the share of mutants that general tests catch
+  bool show = false;        // print what a student sees when a checkpoint fails
   bool rewrite = false;     // write generated files instead of comparing them
 
   bool operator==(const Settings&) const = default;
@@ -79,6 +80,7 @@ Checks check_figures(const Request& request);
 Checks check_plots(const Request& request);
 Checks check_puzzles(const Request& request);
 Checks check_mutants(const Request& request);
+Checks check_checkpoints(const Request& request);
 Checks check_drills(const Request& request);
 Checks check_template(const Request& request);
 Checks check_designs(const Request& request);

@@ -286,6 +286,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--sanitizer", settings.sanitizer)
       ->check(CLI::IsMember({"address", "thread"}))
       ->excludes(sealed);
+  app.add_flag("--show", settings.show);
   app.add_flag("--rewrite", settings.rewrite);
   app.add_flag("--general", settings.general)
       ->excludes("--every-test", "--whole-part", "--json", "--sealed", "--rewrite");

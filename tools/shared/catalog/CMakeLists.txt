@@ -7,7 +7,7 @@ add_library(octet_apply_variant STATIC apply_variant.cc)
 target_link_libraries(octet_apply_variant PUBLIC octet_catalog_reader PRIVATE octet_strict fmt::fmt)
 optimize(octet_apply_variant)  # it looks for each of 1,000 variants in all lines
 
-add_library(octet_catalog STATIC mutant_schemata.cc)
+add_library(octet_catalog STATIC checkpoints.cc mutant_schemata.cc unwritten.cc)
 target_link_libraries(octet_catalog PUBLIC octet_apply_variant PRIVATE octet_source octet_strict fmt::fmt)
 
 add_library(octet_chosen_variant STATIC chosen.cc)

@@ -39,7 +39,7 @@ std::optional<std::vector<std::size_t>> match_at(const Lines& file, std::size_t 
                                                  std::ptrdiff_t shift) {
   std::vector<std::size_t> positions;
   for (std::size_t i = from; i < edit.size(); ++i) {
-    if (edit[i].kind == Kind::skip) {
+    if (edit[i].kind == Kind::skip || edit[i].kind == Kind::cut) {
       positions.push_back(at);
       // "..." skips to the first position in the same function or class where the rest matches.
       for (; at < file.size(); ++at) {
@@ -111,10 +111,12 @@ struct Changes {
     std::ptrdiff_t shift = match.shift;
     for (std::size_t i = 0; i < edit.size(); ++i) {
       if (edit[i].kind == Kind::remove) removed.insert(match.lines[i]);
-      if (edit[i].kind == Kind::add) {
+      if (edit[i].kind == Kind::cut && i + 1 < edit.size()) {
+        for (auto at = match.lines[i]; at < match.lines[i + 1]; ++at) removed.insert(at);
+      } else if (edit[i].kind == Kind::add) {
         const auto indent = std::max<std::ptrdiff_t>(0, indentation_of(edit[i].text) + 1 + shift);
         added[match.lines[i]].push_back(std::string(indent, ' ').append(trim(edit[i].text)));
-      } else if (edit[i].kind != Kind::skip) {
+      } else if (!edit[i].text.empty()) {
         shift = indentation_of(file[match.lines[i]]) - edit[i].indentation;
       }
     }

@@ -23,6 +23,7 @@ constexpr int first_alternative_number = 10'000;  // above the number of every m
 
 EditLine parse_edit_line(const std::string& line) {
   if (line == "...") return {Kind::skip, {}};
+  if (line == "-...") return {Kind::cut, {}};
   const std::string text(code_of(line.empty() ? line : line.substr(1)));
   if (line.empty() || line[0] == ' ') return {Kind::keep, text, indentation_of(line)};
   if (line[0] == '-') return {Kind::remove, text, indentation_of(line.substr(1)) + 1};
@@ -37,9 +38,9 @@ void read_diff(const std::string& line, Variant& variant) {
     variant.edits.emplace_back();
   } else {
     EditLine parsed = parse_edit_line(line);
-    const bool has_code =
-        parsed.kind == Kind::add || parsed.kind == Kind::skip || !parsed.text.empty();
-    if (has_code) variant.edits.back().push_back(std::move(parsed));
+    const bool is_blank =
+        (parsed.kind == Kind::keep || parsed.kind == Kind::remove) && parsed.text.empty();
+    if (!is_blank) variant.edits.back().push_back(std::move(parsed));
   }
 }
 

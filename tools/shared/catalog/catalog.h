@@ -26,7 +26,7 @@ namespace octet::variants {
 using Sources = std::map<std::string, std::string>;
 
 struct EditLine {
-  enum class Kind { keep, remove, add, skip };  // ' ', '-', '+' and "..."
+  enum class Kind { keep, remove, add, skip, cut };  // ' ', '-', '+', "..." and "-..."
   Kind kind = Kind::keep;
   std::string text;
   std::ptrdiff_t indentation = 0;

@@ -1,6 +1,7 @@
 #include "tools/shared/catalog/mutant_schemata.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <regex>
@@ -9,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "tools/shared/catalog/unwritten.h"
 #include "tools/shared/source/declarations.h"
 
 namespace octet::variants {
@@ -25,6 +27,7 @@ struct Piece {
   std::string name = {};  // unique within the enclosing scope
   std::string body = {};
   std::map<int, std::string> bodies = {};  // replacement bodies, by variant number
+  bool can_be_unwritten = false;
 };
 
 /// Removes whitespace and parameter names, so that "on(const Vote& vote, Context& ctx)" becomes
@@ -48,7 +51,8 @@ Piece function_piece(const Declaration& function) {
           .text = std::string(spelling(function.head)),
           .key = signature(function.head) + "{",
           .name = signature(rest.first(after(rest, function.name.size()))),
-          .body = std::string(spelling(function.body))};
+          .body = std::string(spelling(function.body)),
+          .can_be_unwritten = can_be_unwritten(function)};
 }
 
 void split_pieces(Tokens code, std::vector<Piece>& pieces) {
@@ -113,10 +117,14 @@ std::vector<std::pair<std::size_t, std::size_t>> longest_common_subsequence(
 
 /// Emits #line directives so that a compile error identifies the variant, as in "variant-112:3".
 std::string function(const Piece& piece) {
+  std::map<std::string, std::vector<int>> users;  // variants with the same body share one copy
+  for (const auto& [variant, body] : piece.bodies) users[body].push_back(variant);
+
   std::string text = piece.text + " {\n";
   for (const auto& [variant, body] : piece.bodies) {
-    text += fmt::format("if (octet_variant == {0}) {{\n#line 1 \"variant-{0}\"\n{1}\n}} else ",
-                        variant, body);
+    if (variant != users[body].front()) continue;
+    text += fmt::format("if (octet_variant == {}) {{\n#line 1 \"variant-{}\"\n{}\n}} else ",
+                        fmt::join(users[body], " || octet_variant == "), variant, body);
   }
   return text + fmt::format("{{\n#line 1 \"reference\"\n{}\n}}}}\n", piece.body);
 }
@@ -134,12 +142,39 @@ std::string value(const Piece& piece) {
   return text + fmt::format("({});\n", piece.body);
 }
 
+bool is_subsequence(std::string_view part, std::string_view whole) {
+  for (const char each : whole) {
+    if (part.starts_with(each)) part.remove_prefix(1);
+  }
+  return part.empty();
+}
+
+/// Restores the original's version of each alias or initializer list from which `changed` has only
+/// dropped something. The extra message types or members do no harm, as no one uses them.
+void restore_shortened(const std::vector<Piece>& original, std::vector<Piece>& changed) {
+  for (Piece& piece : changed) {
+    const bool is_list =
+        piece.kind == Declaration::Kind::function || piece.key.starts_with("using");
+    if (!is_list || std::ranges::find(original, piece.key, &Piece::key) != original.end()) continue;
+
+    const auto longer = std::ranges::find_if(original, [&](const Piece& each) {
+      return each.name == piece.name && is_subsequence(piece.key, each.key);
+    });
+    if (longer == original.end()) continue;
+    piece.key = longer->key;
+    piece.text = longer->text;
+  }
+}
+
+/// What happens when a variant calls a function that it lacks but that the schema contains.
+enum class MissingFunction { runs, is_unwritten };
+
 class Schema {
  public:
   explicit Schema(std::string_view original) : pieces_(split_pieces(original)) {}
 
   /// Merges in a variant's changed bodies and values, taking the union of the declarations.
-  void add(int variant, const std::vector<Piece>& changed) {
+  void add(int variant, const std::vector<Piece>& changed, MissingFunction missing) {
     std::vector<Piece> merged;
     std::set<std::string> lost;
 
@@ -148,6 +183,9 @@ class Schema {
     const auto take_until = [&](std::size_t next_old, std::size_t next_new) {
       for (; i < next_old; ++i) {
         lost.insert(pieces_[i].name);
+        if (missing == MissingFunction::is_unwritten && pieces_[i].can_be_unwritten) {
+          pieces_[i].bodies[variant] = placeholder;
+        }
         merged.push_back(std::move(pieces_[i]));
       }
       for (; j < next_new; ++j) {
@@ -197,8 +235,22 @@ class Schema {
 
 std::string make_schema(std::string_view original, const std::map<int, std::string>& variants) {
   Schema schema(original);
-  for (const auto& [number, text] : variants) schema.add(number, split_pieces(text));
+  for (const auto& [number, text] : variants) {
+    schema.add(number, split_pieces(text), MissingFunction::runs);
+  }
   return schema.text();
+}
+
+std::string make_schema_of_unfinished(std::string_view finished,
+                                      const std::map<int, std::string>& versions) {
+  Schema schema(finished);
+  const std::vector<Piece> original = split_pieces(finished);
+  for (const auto& [number, text] : versions) {
+    std::vector<Piece> pieces = split_pieces(text);
+    restore_shortened(original, pieces);
+    schema.add(number, pieces, MissingFunction::is_unwritten);
+  }
+  return "#include \"runtime/check.h\"\n" + schema.text();
 }
 
 }  // namespace octet::variants

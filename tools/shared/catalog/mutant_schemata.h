@@ -20,4 +20,10 @@ namespace octet::variants {
 /// in which case it must be compiled separately.
 std::string make_schema(std::string_view original, const std::map<int, std::string>& variants);
 
+/// Like make_schema(), for earlier versions of a `finished` file. They can
+/// contain YOUR_CODE_HERE and omit any declaration. Calling an omitted function counts as reaching
+/// unwritten code, so that no version can rely on something that it doesn't have.
+std::string make_schema_of_unfinished(std::string_view finished,
+                                      const std::map<int, std::string>& versions);
+
 }  // namespace octet::variants

@@ -16,19 +16,44 @@ std::string without_markup(const std::string& text) {
   return std::regex_replace(text, markup, "$1");
 }
 
+/// Reads a list such as "Echo.Large, 1a.3". Any word that we don't know counts as a test.
+HintKeys keys_in(const std::string& list) {
+  static const std::regex rule(R"((\d[a-z]\.|L)\d+)");
+  HintKeys keys;
+  for (const std::string& word : Page(list).find_all("([^, ]+)")) {
+    if (word == "step") {
+      keys.whole_step = true;
+    } else if (word == "unwritten") {
+      keys.unwritten = true;
+    } else if (std::regex_match(word, rule)) {
+      keys.rules.push_back(word);
+    } else {
+      keys.tests.push_back(word);
+    }
+  }
+  return keys;
+}
+
 /// Reads the hint whose summary is the first of `lines`, or returns nullopt if that line is not a
 /// hint's summary or the block never ends.
 std::optional<StepHint> hint_at(std::span<const Page::Line> lines) {
   static const std::regex summary(R"(<details><summary><b>Hint(?: \d)?:</b> (.*)</summary>)");
+  static const std::regex key_list("<!-- for (.*) -->");
   std::smatch found;
   if (!std::regex_match(lines.front().text, found, summary)) return std::nullopt;
 
   std::string text;
+  std::optional<HintKeys> keys;
   for (const Page::Line& line : lines.subspan(1)) {
     if (line.text.starts_with("<details>")) break;
     if (line.text == "</details>") {
       text.erase(text.find_last_not_of('\n') + 1);
-      return StepHint{found[1], text + '\n'};
+      return StepHint{found[1], text + '\n', keys};
+    }
+
+    if (std::smatch list; std::regex_match(line.text, list, key_list)) {
+      keys = keys_in(list[1]);
+      continue;
     }
 
     if (text.empty() && line.text.empty()) continue;
@@ -38,6 +63,16 @@ std::optional<StepHint> hint_at(std::span<const Page::Line> lines) {
 }
 
 }  // namespace
+
+std::string StepHint::nudge() const {
+  const std::size_t gap = text.find("\n\n");
+  return gap == std::string::npos ? text : text.substr(0, gap + 1);
+}
+
+std::string StepHint::advice() const {
+  const std::size_t gap = text.find("\n\n");
+  return gap == std::string::npos ? "" : text.substr(gap + 2);
+}
 
 Page::Page(std::string text) : text_(std::move(text)) {
   std::string fence;

@@ -1,15 +1,31 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
 namespace octet::lab {
 
+/// The failures that a hint is about, as listed in a line like "<!-- for Echo.Large, 1a.3 -->".
+struct HintKeys {
+  std::vector<std::string> tests = {};
+  std::vector<std::string> rules = {};
+  bool whole_step = false;  // "step" stands for all tests of the hint's step
+  bool unwritten = false;   // the test has reached a YOUR_CODE_HERE
+};
+
 /// A folded hint at the end of a step.
 struct StepHint {
-  std::string topic;      // "Which byte comes first?"
-  std::string text = {};  // Markdown, without link and bold markup
+  std::string topic;                  // "Which byte comes first?"
+  std::string text = {};              // Markdown, without link and bold markup
+  std::optional<HintKeys> keys = {};  // without keys, it is about every failure in its step
+
+  /// The first paragraph, which in a hint with keys leads toward the fix without naming it.
+  std::string nudge() const;
+
+  /// The remaining paragraphs, if any.
+  std::string advice() const;
 };
 
 /// A step of a lesson (docs/LESSONS.md).

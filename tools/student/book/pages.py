@@ -14,7 +14,7 @@ DEFINITION = rf"(?<=^- )\*\*({RULE})\b[^*]*\*\*"
 LINK = r"\[((?:`[^`]*`|[^]`[])*)\]\(([^)#\s]*)(#[^)\s]*)?\)"
 # Since the book might be published, we exclude solutions and any file that quotes or describes ours.
 PRIVATE = {"starter", "reference", "attacks", "mutants.md", "alternatives.md", "survivors.md", "plain.md",
-           "symptoms.txt", "runs.yaml"}
+           "checkpoints.md", "symptoms.txt", "runs.yaml"}
 PICTURES = (".svg", ".png", ".gif")
 PHONE_WIDTH = 480  # a picture of up to this many pixels is still legible when it shrinks to fit a phone
 COLUMN_WIDTH = 680  # the narrowest that a page gets on a laptop
@@ -40,7 +40,7 @@ def contents():
     first += find(ROOT, "HANDING-IN.md")
     ground = find(ROOT / "docs/foundations", "models.md time.md safety-liveness.md impossibility.md quorums.md *.md")
     staff = find(ROOT / "docs", "INSTRUCTORS.md GRADING.md RUBRIC.md ASSISTANTS.md ACCESSIBILITY.md SEALED.md")
-    project = find(ROOT, "README.md") + find(ROOT / "docs", "ARCHITECTURE.md BUILD.md STYLE.md LESSONS.md MUTANTS.md PACKAGES.md")
+    project = find(ROOT, "README.md") + find(ROOT / "docs", "ARCHITECTURE.md BUILD.md STYLE.md LESSONS.md MUTANTS.md CHECKPOINTS.md PACKAGES.md")
     project += find(ROOT, "runtime/README.md graders/README.md graders/*/README.md checker/README.md")
     project += find(ROOT, "bench/README.md tools/README.md")
     project += find(ROOT, "CONTRIBUTING.md SECURITY.md CHANGELOG.md")

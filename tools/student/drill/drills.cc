@@ -1,6 +1,7 @@
 #include "tools/student/drill/drills.h"
 
 #include "runtime/contains.h"
+#include "tools/shared/catalog/checkpoints.h"
 #include "tools/shared/catalog/mutant_schemata.h"
 #include "tools/shared/project/graded_tests.h"
 #include "tools/shared/project/page.h"
@@ -139,16 +140,18 @@ void release_pool(const lab::StageFolder& stage, const lab::Part& part, const fs
   for (const auto& [name, text] : files) lab::write_with_folders(theirs / name, text);
 }
 
-variants::Sources sources_with(const lab::StageFolder& stage, const lab::Part& part,
-                               const variants::Variant& bug) {
+variants::Sources finished_sources(const lab::StageFolder& stage, const lab::Part& part) {
   variants::Sources ours = lab::read_sources(reference_for(stage, part));
   std::erase_if(ours, [&](const auto& file) {
     return !contains(part.links, file.first.substr(0, file.first.find('/')));
   });
   for (auto& [name, text] : ours) text = without_assertion_lines(text);
+  return ours;
+}
 
-  variants::Sources all = apply_variant(bug, ours);
-  all.merge(ours);
+variants::Sources sources_with(const lab::StageFolder& stage, const lab::Part& part,
+                               const variants::Variant& bug) {
+  variants::Sources all = with_variant(bug, finished_sources(stage, part));
   for (auto& [name, text] : all)
     text = without_remarks(variants::without_assertions(text), name.ends_with(".h"));
   return all;

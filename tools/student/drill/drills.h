@@ -52,6 +52,10 @@ Pool read_pool_file(const std::filesystem::path& file);
 void release_pool(const lab::StageFolder& stage, const lab::Part& part,
                   const std::filesystem::path& tree);
 
+/// Returns the folders of our solution that a part links, without assertions. They come from the
+/// plain reference if the part has one.
+variants::Sources finished_sources(const lab::StageFolder& stage, const lab::Part& part);
+
 /// Returns the reference sources that a part links, with `bug` applied. We strip assertions and
 /// comments from all function bodies so that neither their presence nor their absence reveals the
 /// bug.

@@ -1,5 +1,5 @@
 # Matches failures against rules and known mutants, for ./lab hint.
-add_library(octet_hints STATIC hint.cc mistakes.cc pages.cc ranking.cc symptoms.cc)
+add_library(octet_hints STATIC hint.cc lesson_hints.cc mistakes.cc pages.cc ranking.cc symptoms.cc)
 target_link_libraries(octet_hints PUBLIC octet_lab PRIVATE octet_catalog_reader octet_runtime octet_strict)
 
 add_unit_tests(hints_test tests/hints_test.cc LIBRARIES octet_hints)

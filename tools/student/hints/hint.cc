@@ -5,13 +5,13 @@
 
 #include <algorithm>
 #include <functional>
-#include <span>
 
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
 #include "tools/shared/project/page.h"
 #include "tools/shared/system/files.h"
+#include "tools/student/hints/lesson_hints.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/hints/pages.h"
 #include "tools/student/hints/ranking.h"
@@ -93,16 +93,14 @@ Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
 }
 
 /// Crashes need a separate hint, because they violate no particular rule and match few known
-/// mistakes.
-std::string crash_hint(const Tests& failures) {
-  for (const TestResult& test : failures) {
-    const std::string frame = own_frame(test);
-    if (!frame.empty())
-      return fmt::format("In {}, your code stops in {}. Find out why.\n\n", test.name, frame);
-    const std::string handler = failed_handler(test);
-    if (!handler.empty()) return fmt::format("In {}, find out why {}\n\n", test.name, handler);
+/// mistakes. Returns an empty string for any other failure.
+std::string crash_hint(const TestResult& test) {
+  const std::string frame = own_frame(test);
+  if (!frame.empty()) {
+    return fmt::format("in {}, your code stops in {}. Find out why.\n", test.name, frame);
   }
-  return "";
+  const std::string handler = failed_handler(test);
+  return handler.empty() ? "" : fmt::format("in {}, find out why {}\n", test.name, handler);
 }
 
 /// Quotes the most relevant rules, always including the one cited by `first`, the failure shown on
@@ -132,18 +130,26 @@ std::string rules_hint(const Evidence& evidence, const std::string& first, const
 /// Whether the failures point to a particular mechanism. Random and exhaustive tests don't, since
 /// they catch all kinds of mistakes with the same message.
 bool is_telling(const Evidence& evidence) {
-  const auto is_directed = [](const auto& failure) {
-    const auto has = [&](const char* word) {
-      return failure.first.find(word) != std::string::npos;
-    };
-    return !has("Random") && !has("ModelCheck") && !has("EveryShort");
-  };
+  const auto is_directed = [](const auto& failure) { return !is_general(failure.first); };
   return evidence.failed.size() <= max_telling_failures &&
          std::ranges::any_of(evidence.failed, is_directed);
 }
 
-std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
-  const std::vector<Mistake> known = read_mistakes(stage);
+/// Lists the known mistakes that break the same rule in the same test, or returns an empty string.
+std::string same_failure_hint(const TestResult& failure, const Evidence& evidence,
+                              std::vector<Mistake> known) {
+  std::erase_if(known, [&](const Mistake& mistake) {
+    return !mistake.must_fail.contains(failure.name) ||
+           !contains(cited_rules(mistake.sentence), failure.violation.rule);
+  });
+  if (known.empty()) return "";
+
+  return fmt::format("known mistakes that also break rule {} in {}.\n\n- {}\n",
+                     failure.violation.rule, failure.name,
+                     fmt::join(likely_mistakes(evidence, known, max_mistakes), "\n- "));
+}
+
+std::string mistakes_hint(const Evidence& evidence, const std::vector<Mistake>& known) {
   const auto best = [&](double min_fit) {
     std::vector<Mistake> fitting = known;
     std::erase_if(fitting, [&](const Mistake& each) { return fit(evidence, each) < min_fit; });
@@ -174,58 +180,42 @@ std::string mistakes_hint(const Evidence& evidence, const fs::path& stage) {
          "\n\nThe failing run is the best evidence. Look for the first step that surprises you.\n";
 }
 
-/// Lists the topics of the hints in the `earlier` steps, or returns an empty string if they have
-/// none. A mistake often stays hidden until the tests of a later step bring it out.
-std::string earlier_topics(std::span<const lab::Step> earlier) {
-  std::string topics;
-  for (std::size_t i = 0; i < earlier.size(); ++i) {
-    for (const lab::StepHint& hint : earlier[i].hints) {
-      topics += fmt::format("- Step {}: {}\n", i + 1, hint.topic);
-    }
-  }
-  if (topics.empty()) return "";
-
-  return "the mistake could also be in code from an earlier step.\n\n"
-         "The lesson has a folded hint on each of these:\n\n" +
-         topics;
-}
-
-/// Quotes the lesson's hints for the earliest step with one of the `failures`. If that step shows a
-/// mistake rather than unwritten code, the topics of the earlier steps' hints follow.
-std::vector<std::string> step_hints(const Tests& failures, const fs::path& stage) {
-  const std::vector<lab::Step> steps = find_steps(stage, failures.front().part);
-  const auto step = std::ranges::find_if(steps, [&](const lab::Step& each) {
-    return std::ranges::any_of(
-        failures, [&](const TestResult& test) { return contains(each.tests, test.name); });
-  });
-  if (step == steps.end()) return {};
-
-  std::vector<std::string> hints;
-  for (const auto& [topic, text] : step->hints) {
-    hints.push_back(fmt::format("from step {} of the lesson, \"{}\".\n\n{}\n\n{}",
-                                step - steps.begin() + 1, step->title, topic, text));
+/// Returns the failure that the scorecard shows or, if that belongs to another part, the first one
+/// in the order of the lesson's steps.
+const TestResult& failure_on_screen(const lab::Grade& grade, const Tests& failures,
+                                    const fs::path& stage) {
+  std::vector<std::string> names = {grade.first_failure};
+  for (const lab::Step& step : find_steps(stage, failures.front().part)) {
+    names.insert(names.end(), step.tests.begin(), step.tests.end());
   }
 
-  const bool shows_mistake = std::ranges::any_of(failures, [&](const TestResult& test) {
-    return test.shows_mistake() && contains(step->tests, test.name);
-  });
-  const std::string earlier = earlier_topics({steps.begin(), step});
-  if (shows_mistake && !earlier.empty()) hints.push_back(earlier);
-  return hints;
+  for (const std::string& name : names) {
+    const auto failure = std::ranges::find(failures, name, &TestResult::name);
+    if (failure != failures.end()) return *failure;
+  }
+  return failures.front();
 }
 
-/// Returns a hint about the rules that the `mistakes` break, and one about similar known mistakes.
-std::vector<std::string> failure_hints(const lab::Grade& grade, const Tests& mistakes,
-                                       const fs::path& stage) {
-  const bool is_shown = contains(mistakes, grade.first_failure, &TestResult::name);
-  const std::string first = is_shown ? grade.first_failure : mistakes.front().name;
-  std::string heading = "your solution has failed " + first;
+/// Returns the hints about `shown`, which is one of the tests that reveal `mistakes`.
+std::vector<std::string> hints_about_mistake(const lab::Grade& grade, const TestResult& shown,
+                                             const Tests& mistakes, const fs::path& stage) {
+  const LessonHints lesson = lesson_hints(shown, stage);
+  const Evidence evidence = evidence_of(grade, mistakes);
+  const std::vector<Mistake> known = read_mistakes(stage);
+
+  std::string heading = "your solution has failed " + shown.name;
   if (mistakes.size() > 1) heading += fmt::format(" and {} more", mistakes.size() - 1);
   heading += ".\n\n";
 
-  const Evidence evidence = evidence_of(grade, mistakes);
-  return {heading + crash_hint(mistakes) + rules_hint(evidence, first, stage.parent_path()),
-          heading + mistakes_hint(evidence, stage)};
+  std::vector<std::string> hints = {crash_hint(shown)};
+  std::ranges::copy(lesson.best, std::back_inserter(hints));
+  hints.push_back(same_failure_hint(shown, evidence, known));
+  std::ranges::copy(lesson.others, std::back_inserter(hints));
+  hints.push_back(heading + rules_hint(evidence, shown.name, stage.parent_path()));
+  hints.push_back(heading + mistakes_hint(evidence, known));
+
+  std::erase(hints, "");
+  return hints;
 }
 
 }  // namespace
@@ -250,10 +240,10 @@ std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stag
       failures_to_explain(grade, mistakes.empty() ? part : mistakes.front().part, has_failed);
   if (failures.empty()) return {};
 
-  std::vector<std::string> hints = step_hints(failures, stage);
-  if (!mistakes.empty()) {
-    std::ranges::copy(failure_hints(grade, mistakes, stage), std::back_inserter(hints));
-  }
+  const TestResult& shown = failure_on_screen(grade, failures, stage);
+  std::vector<std::string> hints = contains(mistakes, shown.name, &TestResult::name)
+                                       ? hints_about_mistake(grade, shown, mistakes, stage)
+                                       : lesson_hints(shown, stage).best;
 
   for (std::size_t i = 0; i < hints.size(); ++i) {
     hints[i].insert(

@@ -13,9 +13,9 @@ namespace octet::hints {
 /// a --program. `stages` must not be empty.
 std::optional<lab::Grade> latest_grade(const lab::Project& project, const std::vector<int>& stages);
 
-/// Returns the lesson's hints for the earliest step that fails. If a test reveals a mistake rather
-/// than unwritten code, hints about the earlier steps, the relevant rules and known mistakes
-/// follow. If `part` is empty, we use the first part that failed in the latest run.
+/// Returns the lesson's hints about the failure that the scorecard shows. If that test reveals a
+/// mistake rather than unwritten code, known mistakes and the relevant rules follow. If `part` is
+/// empty, we use the first part that failed in the latest run.
 std::vector<std::string> hints_for(const lab::Grade& grade, const std::filesystem::path& stage,
                                    const std::string& part = "");
 

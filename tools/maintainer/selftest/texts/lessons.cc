@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <regex>
+#include <span>
 
+#include "runtime/contains.h"
 #include "tools/shared/project/page.h"
 #include "tools/shared/system/files.h"
 
@@ -13,7 +15,8 @@ namespace {
 
 constexpr std::size_t min_steps = 3;
 constexpr std::size_t max_steps = 8;
-constexpr std::size_t max_hints = 2;  // in one step
+constexpr std::size_t max_hints = 2;         // in one step, unless they have keys
+constexpr std::size_t max_nudge_size = 320;  // four lines of a terminal
 
 /// Strips indentation so that excerpts match regardless of nesting depth.
 std::string unindented(const std::string& text) {
@@ -24,13 +27,67 @@ std::string unindented(const std::string& text) {
   return lines;
 }
 
-/// Checks that ./lab hint can read every hint in the lesson's steps.
+/// Checks a hint in a lesson that uses keys. `steps` starts with the hint's own step.
+void check_keys(const lab::StepHint& hint, std::span<const lab::Step> steps, const lab::Page& page,
+                std::vector<std::string>& problems) {
+  const auto complain = [&](const std::string& problem) {
+    problems.push_back(fmt::format("the hint \"{}\" {}", hint.topic, problem));
+  };
+  if (!hint.keys) {
+    complain("doesn't say which failures it is for, although other hints do");
+    return;
+  }
+
+  if (hint.advice().empty()) complain("needs a nudge, and then a paragraph with the full advice");
+  if (hint.nudge().size() > max_nudge_size) {
+    complain(fmt::format("has a nudge of more than {} characters", max_nudge_size));
+  }
+
+  for (const std::string& test : hint.keys->tests) {
+    const auto lists_it = [&](const lab::Step& step) { return contains(step.tests, test); };
+    if (std::ranges::none_of(steps, lists_it)) {
+      complain(fmt::format("is for {}, which is no test of its step or a later one", test));
+    }
+  }
+
+  // The rules of other parts are on other pages, so we can check only those of this part.
+  for (const std::string& rule : hint.keys->rules) {
+    const std::string first_rule = rule.substr(0, rule.find('.')) + ".1";
+    if (!page.rule(first_rule).empty() && page.rule(rule).empty()) {
+      complain(fmt::format("is for rule {}, which doesn't exist", rule));
+    }
+  }
+}
+
+/// Checks that each test has a hint that applies no matter which rule it reports.
+void check_nudges(const std::vector<lab::Step>& steps, std::vector<std::string>& problems) {
+  std::set<std::string> covered;
+  for (const lab::Step& step : steps) {
+    for (const lab::StepHint& hint : step.hints) {
+      if (!hint.keys || hint.keys->unwritten || !hint.keys->rules.empty()) continue;
+      covered.insert(hint.keys->tests.begin(), hint.keys->tests.end());
+      if (hint.keys->whole_step) covered.insert(step.tests.begin(), step.tests.end());
+    }
+
+    for (const std::string& test : step.tests) {
+      if (!covered.contains(test)) problems.push_back(test + " needs a hint without a rule");
+    }
+  }
+}
+
+/// Checks that ./lab hint can read and choose every hint in the lesson's steps.
 void check_hints(const lab::Page& page, std::vector<std::string>& problems) {
+  const std::vector<lab::Step> steps = page.steps();
+  const bool uses_keys = page.text().find("<!-- for ") != std::string::npos;
+  if (uses_keys) check_nudges(steps, problems);
+
   std::size_t readable = 0;
-  for (const lab::Step& step : page.steps()) {
-    readable += step.hints.size();
-    if (step.hints.size() > max_hints) {
-      problems.push_back(fmt::format("\"{}\" has more than {} hints", step.title, max_hints));
+  for (auto step = steps.begin(); step != steps.end(); ++step) {
+    readable += step->hints.size();
+    if (uses_keys) {
+      for (const auto& hint : step->hints) check_keys(hint, {step, steps.end()}, page, problems);
+    } else if (step->hints.size() > max_hints) {
+      problems.push_back(fmt::format("\"{}\" has more than {} hints", step->title, max_hints));
     }
   }
 

@@ -1,0 +1,134 @@
+#include "tools/student/hints/lesson_hints.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+
+#include "runtime/contains.h"
+#include "tools/student/hints/pages.h"
+
+namespace octet::hints {
+namespace {
+
+namespace fs = std::filesystem;
+using lab::TestResult;
+
+/// How closely a hint fits a failure, with the closest first.
+enum class Fit { unwritten, test_and_rule, surprising_rule, test, rule, whole_step, none };
+
+struct Candidate {
+  Fit fit = Fit::none;
+  std::string origin;  // "step 2 of the lesson"
+  lab::StepHint hint;
+};
+
+/// `is_its_step` says whether the hint is in the step that lists the failed test.
+Fit fit_of(const lab::HintKeys& keys, bool is_its_step, const TestResult& failure) {
+  const bool has_test = contains(keys.tests, failure.name);
+  const bool is_in_scope = has_test || (keys.whole_step && is_its_step);
+  if (keys.unwritten) {
+    const bool applies = has_test || (keys.tests.empty() && is_its_step);
+    return applies && !failure.shows_mistake() ? Fit::unwritten : Fit::none;
+  }
+
+  if (keys.rules.empty()) {
+    if (!is_in_scope) return Fit::none;
+    return has_test ? Fit::test : Fit::whole_step;
+  }
+
+  if (!contains(keys.rules, failure.violation.rule)) return Fit::none;
+  if (is_in_scope) return Fit::test_and_rule;
+  if (!keys.tests.empty() || keys.whole_step) return Fit::none;
+
+  // A test's own hint is about the rules that it was written for, so it can't explain any other.
+  const bool is_expected =
+      !is_general(failure.name) && contains(cited_rules(failure.claim), failure.violation.rule);
+  return is_expected ? Fit::rule : Fit::surprising_rule;
+}
+
+/// Adds the hints of `steps` that fit, starting with the latest step.
+void add_candidates(std::span<const lab::Step> steps, const std::string& lesson,
+                    const TestResult& failure, std::vector<Candidate>& candidates) {
+  for (std::size_t number = steps.size(); number > 0; --number) {
+    const lab::Step& step = steps[number - 1];
+    for (const lab::StepHint& hint : step.hints) {
+      if (!hint.keys) continue;
+      const Fit fit = fit_of(*hint.keys, contains(step.tests, failure.name), failure);
+      if (fit == Fit::none) continue;
+      candidates.push_back({fit, fmt::format("step {} of {}", number, lesson), hint});
+    }
+  }
+}
+
+/// Chooses among the hints that name their tests and rules. `steps` ends with the failing step,
+/// since the hints of later ones are about code that the student hasn't written.
+LessonHints keyed_hints(std::span<const lab::Step> steps, const TestResult& failure,
+                        const fs::path& stage) {
+  std::vector<Candidate> candidates;
+  add_candidates(steps, "the lesson", failure, candidates);
+
+  const std::string& rule = failure.violation.rule;
+  const std::string part_of_rule = rule.substr(0, rule.find('.'));
+  if (!rule.empty() && part_of_rule != failure.part) {
+    add_candidates(find_steps(stage, part_of_rule), "lesson " + part_of_rule, failure, candidates);
+  }
+  std::ranges::stable_sort(candidates, {}, &Candidate::fit);
+
+  LessonHints hints;
+  for (const auto& [fit, origin, hint] : candidates) {
+    if (hints.best.empty()) {
+      hints.best = {fmt::format("about {}.\n\n{}\n\n{}", failure.name, hint.topic, hint.nudge()),
+                    fmt::format("the full advice, from {}.\n\n{}", origin, hint.advice())};
+    } else {
+      hints.others.push_back(
+          fmt::format("another possibility, from {}.\n\n{}\n\n{}", origin, hint.topic, hint.text));
+    }
+  }
+  return hints;
+}
+
+/// Lists the topics of the hints in the `earlier` steps, or returns an empty string if they have
+/// none. A mistake often stays hidden until the tests of a later step bring it out.
+std::string earlier_topics(std::span<const lab::Step> earlier) {
+  std::string topics;
+  for (std::size_t i = 0; i < earlier.size(); ++i) {
+    for (const lab::StepHint& hint : earlier[i].hints) {
+      if (!hint.keys) topics += fmt::format("- Step {}: {}\n", i + 1, hint.topic);
+    }
+  }
+  if (topics.empty()) return "";
+
+  return "the mistake could also be in code from an earlier step.\n\n"
+         "The lesson has a folded hint on each of these:\n\n" +
+         topics;
+}
+
+}  // namespace
+
+LessonHints lesson_hints(const TestResult& failure, const fs::path& stage) {
+  const std::vector<lab::Step> steps = find_steps(stage, failure.part);
+  const auto step = std::ranges::find_if(
+      steps, [&](const lab::Step& each) { return contains(each.tests, failure.name); });
+  if (step == steps.end()) return {};
+
+  LessonHints hints = keyed_hints({steps.begin(), step + 1}, failure, stage);
+
+  // A hint without keys is about every failure in its step.
+  for (const lab::StepHint& hint : step->hints) {
+    if (hint.keys) continue;
+    hints.best.push_back(fmt::format("from step {} of the lesson, \"{}\".\n\n{}\n\n{}",
+                                     step - steps.begin() + 1, step->title, hint.topic, hint.text));
+  }
+
+  const std::string earlier = earlier_topics({steps.begin(), step});
+  if (failure.shows_mistake() && !earlier.empty()) hints.others.push_back(earlier);
+  return hints;
+}
+
+bool is_general(const std::string& test) {
+  const auto has = [&](const char* word) { return test.find(word) != std::string::npos; };
+  return has("Random") || has("ModelCheck") || has("EveryShort");
+}
+
+}  // namespace octet::hints
