@@ -5,7 +5,7 @@ compile_alone(octet_asio)
 
 add_library(octet_runtime STATIC
   check.cc codec/id_text.cc random.cc resp/words.cc support/print_buffer.cc support/undefined_behavior.cc
-  terminal/screen.cc text/description.cc text/untrusted_text.cc text/utf8.cc)
+  terminal/screen.cc text/description.cc text/untrusted_text.cc text/utf8.cc violation.cc)
 target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimize(octet_runtime)  # hot: traces format every state as text

@@ -6,6 +6,7 @@
 #include <type_traits>
 
 #include "runtime/text/description.h"
+#include "runtime/violation.h"
 
 namespace octet {
 namespace described {
@@ -34,7 +35,7 @@ void collect(const T& argument, Mentions& into) {
 
 /// Like fmt::format(), but also records which nodes and quoted values the message mentions:
 ///
-///     describe("server {} lacks {} (4b.3)", id, quote(command))
+///     describe("server {} lacks {}", id, quote(command))
 template <class... Arguments>
 Description describe(fmt::format_string<described::Plain<Arguments>...> format,
                      const Arguments&... arguments) {

@@ -39,6 +39,7 @@ set(trace_sources
   trace/stall.cc
   trace/summary.cc
   trace/text.cc
+  trace/trace.cc
   trace/vector_clocks.cc)
 
 add_library(octet_worlds STATIC ${world_sources} ${trace_sources})

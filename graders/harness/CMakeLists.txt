@@ -1,5 +1,6 @@
 add_library(octet_grading STATIC
   coverage.cc
+  expectation.cc
   graded_test.cc
   registry.cc
   shared_folder.cc
@@ -16,7 +17,6 @@ add_library(octet_grading STATIC
   results/results_formats.cc
   results/scorecard.cc
   results/short_report.cc
-  results/violation.cc
   runner/command_line.cc
   runner/googletest.cc
   runner/grade.cc
@@ -38,6 +38,7 @@ add_library(octet_grading STATIC
   sandbox/process_limit.cc
   sandbox/replay_clock.cc
   sandbox/report.cc
+  sandbox/rule_kinds.cc
   sandbox/sandbox.cc
   sandbox/shared_memory.cc
   sandbox/test_process.cc

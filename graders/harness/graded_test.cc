@@ -1,13 +1,14 @@
 #include "graders/harness/graded_test.h"
 
+#include <new>
 #include <utility>
 
 #include "graders/harness/coverage.h"
-#include "graders/harness/fail_as.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "runtime/check.h"
+#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "runtime/text/untrusted_text.h"
 
@@ -16,20 +17,33 @@ namespace {
 
 LogRedirect::Listener log_listener;
 
-void report_violation(const Failed& failed) {
-  Report* const test_report = report();
-  if (test_report == nullptr || test_report->failures.count > 0)
-    return;  // record just the first failure
+/// Returns the rules that the running test is about.
+const std::vector<std::string>& claimed_rules() {
+  static const std::vector<std::string> none;
+  const testing::TestInfo* const running = testing::UnitTest::GetInstance()->current_test_info();
+  if (running == nullptr) return none;
 
-  test_report->property.set(failed.property);
-  for (const NodeId node : failed.mentions.nodes) test_report->nodes.add() = node.value;
-  for (const std::string& value : failed.mentions.values) test_report->values.add().set(value);
+  for (const GradedTest& test : graded_tests()) {
+    if (test.suite == running->test_suite_name() && test.name == running->name())
+      return test.claim.rules;
+  }
+  return none;
 }
 
-/// A crash always counts, whereas a missed limit must not excuse an earlier wrong result.
-void report_kind(FailureKind kind) {
-  if (report() == nullptr) return;
-  if (kind == FailureKind::crash || report()->failures.count == 0) report()->failure_kind = kind;
+Violation of_kind(FailureKind kind, Violation violation) {
+  violation.kind = kind;
+  return violation;
+}
+
+/// Describes the exception that has ended the test's body.
+Violation current_failure() try { throw; } catch (const Failed& failed) {
+  return failed.violation;
+} catch (const NotWritten& unwritten) {
+  return of_kind(FailureKind::crash, unwritten.what());
+} catch (const std::bad_alloc&) {
+  return of_kind(FailureKind::cost, describe_current_exception());
+} catch (...) {
+  return of_kind(FailureKind::crash, describe_current_exception());
 }
 
 }  // namespace
@@ -64,16 +78,23 @@ LogRedirect::~LogRedirect() {
   log_listener = std::move(before_);
 }
 
-void fail(const Description& message, std::string property) {
-  // A zero byte would cut off what().
-  const bool has_zero = message.find('\0') != message.npos;
-  throw Failed(has_zero ? Description(printable(message), message.mentions) : message,
-               std::move(property));
+bool is_claimed(std::string_view rule) {
+  return contains(claimed_rules(), rule);
 }
 
-void fail_as(FailureKind kind, const Description& message) {
-  report_kind(kind);
-  fail(message);
+void fail(Violation violation) {
+  // A zero byte would cut off what().
+  Description& text = violation.text;
+  if (text.find('\0') != text.npos) text = {printable(text), text.mentions};
+  throw Failed(std::move(violation));
+}
+
+void fail_as(FailureKind kind, Violation violation) {
+  fail(of_kind(kind, std::move(violation)));
+}
+
+void fail_claim(const Violation& violation) {
+  fail(violation + Citation{.rules = claimed_rules()});
 }
 
 namespace detail {
@@ -94,17 +115,11 @@ void run_body(void (*body)(), const char* file, int line) {
   try {
     body();
     check_marks();
-  } catch (const Failed& failed) {
-    report_violation(failed);
-    ADD_FAILURE_AT(file, line) << failed.what();
-  } catch (const NotWritten& unwritten) {
-    report_kind(FailureKind::crash);
-    ADD_FAILURE_AT(file, line) << unwritten.what();
   } catch (...) {
-    const std::string exception = describe_current_exception();
-    const bool is_out_of_memory = exception.starts_with(out_of_memory);
-    report_kind(is_out_of_memory ? FailureKind::missed_limit : FailureKind::crash);
-    ADD_FAILURE_AT(file, line) << exception;
+    note_cause_of_current_exception();
+    const Violation violation = current_failure();
+    record(violation);
+    ADD_FAILURE_AT(file, line) << violation.text;
   }
 }
 

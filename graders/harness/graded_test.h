@@ -9,12 +9,14 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/text/description.h"
+#include "graders/harness/claim.h"
+#include "graders/harness/expectation.h"
+#include "runtime/violation.h"
 
 /// A graded test is a GoogleTest test with a weight and a claim:
 ///
-///     GRADED_TEST(Framing, OneByteAtATime, 3, "frames do not depend on how TCP cuts them (F1)") {
-///       EXPECT_EQ(decode_in_pieces(bytes, 1), frames) << "...";
+///     GRADED_TEST(Framing, OneByteAtATime, 3, "TCP may cut frames anywhere" + cite("1a.1")) {
+///       EXPECT_EQ(decode_in_pieces(bytes, 1), frames) << "..." << cite("1a.1");
 ///     }
 ///
 /// The suite decides to which part of the stage the test belongs (stage.h). Each graded test runs
@@ -25,7 +27,7 @@ struct GradedTest {
   std::string suite;
   std::string name;
   int weight = 0;  // relative share of the part's points
-  std::string claim;
+  Claim claim;
   std::string file = {};
   void (*body)() = nullptr;  // allows one test to rerun another's scenarios
 };
@@ -53,18 +55,28 @@ class LogRedirect {
   Listener before_;
 };
 
+/// Whether the running test's claim cites this rule. A fixture that many tests share should check a
+/// harmless rule only if so, because otherwise one small fault would fail all of those tests.
+bool is_claimed(std::string_view rule);
+
 /// Exception thrown by fail() to abort the running test.
 struct Failed : std::runtime_error {
-  Failed(const Description& message, std::string violated)
-      : std::runtime_error(message), mentions(message.mentions), property(std::move(violated)) {}
+  explicit Failed(Violation found) : std::runtime_error(found.text), violation(std::move(found)) {}
 
-  Mentions mentions;
-  std::string property;
+  Violation violation;
 };
 
-/// Fails the test, recording `property` along with the nodes, values and rule that the message
-/// mentions.
-[[noreturn]] void fail(const Description& message, std::string property = {});
+/// Fails the test.
+[[noreturn]] void fail(Violation violation);
+
+/// Like fail(), for a helper that knows the kind of a failure but no rule, as when one of the
+/// solution's processes dies.
+[[noreturn]] void fail_as(FailureKind kind, Violation violation);
+
+/// Like fail(), but cites the rules of the running test's claim, so that tests of different rules
+/// can share a helper. Use it only for a wrong result, never for a missing one, because the claim
+/// might cite a safety rule, which a missing result doesn't violate.
+[[noreturn]] void fail_claim(const Violation& violation);
 
 namespace detail {
 /// If set, run_body() calls this instead of the body. It runs the test in another process, and
@@ -83,7 +95,8 @@ void run_body(void (*body)(), const char* file, int line);
 #define GRADED_TEST(Suite, Name, weight, claim)                                      \
   static void Suite##_##Name##_body();                                               \
   static const ::octet::grading::detail::Registration Suite##_##Name##_registration( \
-      {#Suite, #Name, weight, claim, __FILE__, &Suite##_##Name##_body});             \
+      {#Suite, #Name, weight, ::octet::grading::Claim::from(claim), __FILE__,        \
+       &Suite##_##Name##_body});                                                     \
   TEST(Suite, Name) {                                                                \
     ::octet::grading::detail::run_body(&Suite##_##Name##_body, __FILE__, __LINE__);  \
   }                                                                                  \

@@ -8,4 +8,4 @@
 
 /// Defines a student's own test, My.Name. It runs like a graded test, but in another program, which
 /// only counts the tests that pass. docs/TESTING.md explains how to write one.
-#define MY_TEST(Name, claim) GRADED_TEST(My, Name, 1, claim)
+#define MY_TEST(Name, claim) GRADED_TEST(My, Name, 1, ::octet::Violation(claim))

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <regex>
 #include <set>
 
 #include "runtime/contains.h"
@@ -34,15 +33,13 @@ bool is_named_in_safety(const RegisteredTest& test) {
   });
 }
 
-/// Returns the rules that `claim` cites, either by themselves or in a range like "2i.1 to 2i.3".
-std::vector<std::string> rules_in(const std::string& claim) {
-  static const std::regex citation(R"(\b(\d[a-z]\.|L)(\d\d?)(?: to \1(\d\d?))?\b)");
+/// Returns the full names of the rules among the entries, such as "4b.2" for "2".
+std::vector<std::string> rules_among(const std::vector<std::string>& entries, const Part& part) {
   std::vector<std::string> rules;
-  for (std::sregex_iterator at(claim.begin(), claim.end(), citation), end; at != end; ++at) {
-    const int last = std::stoi(at->str(at->length(3) > 0 ? 3 : 2));
-    for (int number = std::stoi(at->str(2)); number <= last; ++number) {
-      rules.push_back(at->str(1) + std::to_string(number));
-    }
+  for (const std::string& entry : entries) {
+    if (!is_rule(entry)) continue;
+    const bool is_number = entry.find_first_not_of("0123456789") == std::string::npos;
+    rules.push_back(is_number ? part.id + "." + entry : entry);
   }
   return rules;
 }
@@ -53,30 +50,27 @@ bool RegisteredTest::matches(const std::string& pattern) const {
   return fnmatch(pattern.c_str(), name().c_str(), 0) == 0;
 }
 
-std::vector<std::string> RegisteredTest::safety_rules() const {
-  std::vector<std::string> rules;
-  if (is_named_in_safety(*this)) rules = rules_in(test.claim);
+RuleKinds RegisteredTest::rule_kinds() const {
+  RuleKinds kinds{.safety = rules_among(part->safety, *part),
+                  .cost = rules_among(part->cost, *part)};
+  const std::vector<std::string>& claimed = test.claim.rules;
+  const bool is_named = is_named_in_safety(*this);
+  if (is_named) kinds.safety.insert(kinds.safety.end(), claimed.begin(), claimed.end());
 
-  for (const std::string& entry : part->safety) {
-    if (!is_rule(entry)) continue;
-    const bool is_number = entry.find_first_not_of("0123456789") == std::string::npos;
-    rules.push_back(is_number ? part->id + "." + entry : entry);
+  const auto is_safety_rule = [&](const std::string& rule) { return contains(kinds.safety, rule); };
+  if (is_named || std::ranges::any_of(claimed, is_safety_rule)) {
+    kinds.of_claim = FailureKind::safety;
+  } else if (!claimed.empty() && contains(kinds.cost, claimed.front())) {
+    kinds.of_claim = FailureKind::cost;
   }
-  return rules;
+  return kinds;
 }
 
-bool RegisteredTest::is_safety_test() const {
-  const std::vector<std::string> rules = safety_rules();
-  const auto is_safety_rule = [&](const std::string& rule) { return contains(rules, rule); };
-  return is_named_in_safety(*this) || std::ranges::any_of(rules_in(test.claim), is_safety_rule);
-}
-
-void declare_tests(const std::vector<GradedTest>& all) {
-  std::set<std::string> linked;
-  for (const GradedTest& test : graded_tests()) linked.insert(test.suite + "." + test.name);
-  for (const GradedTest& test : all) {
-    if (!linked.contains(test.suite + "." + test.name)) graded_tests().push_back(test);
-  }
+void declare_test(const GradedTest& test) {
+  const auto is_same = [&](const GradedTest& linked) {
+    return linked.name == test.name && linked.suite == test.suite;
+  };
+  if (std::ranges::none_of(graded_tests(), is_same)) graded_tests().push_back(test);
 }
 
 std::vector<RegisteredTest> assign_to_parts(const Stage& stage,

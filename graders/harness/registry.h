@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/rule_kinds.h"
 #include "graders/harness/stage.h"
 
 namespace octet::grading {
@@ -20,17 +21,16 @@ struct RegisteredTest {
   /// Whether name() matches a glob pattern, such as "Election.*".
   bool matches(const std::string& pattern) const;
 
-  /// Returns the rules whose violation in this test caps the part's score, such as "4b.3". If
-  /// SAFETY names the test, they include all rules that its claim cites.
-  std::vector<std::string> safety_rules() const;
+  /// If SAFETY names this test, all rules that its claim cites are safety rules here.
+  RuleKinds rule_kinds() const;
 
   /// Whether SAFETY names this test or a rule that its claim cites.
-  bool is_safety_test() const;
+  bool is_safety_test() const { return rule_kinds().of_claim == FailureKind::safety; }
 };
 
-/// Adds placeholders to graded_tests() for tests that aren't linked into this program, so that
-/// results can still list them.
-void declare_tests(const std::vector<GradedTest>& all);
+/// Adds a placeholder to graded_tests() unless the test is linked into this program, so that
+/// results can still list it.
+void declare_test(const GradedTest& test);
 
 /// Returns the tests ordered by part, suite and file, with resp_test.cc preceding continuations
 /// such as resp_limits_test.cc.

@@ -34,7 +34,8 @@ Stage parse_stage(const std::string& text) {
          .challenge = declared.at("challenge"),
          .page = "lessons/" + id + "-" + declared.at("folder").get<std::string>() + "/README.md",
          .hidden_weight = declared.at("hidden_weight"),
-         .safety = declared.at("safety")});
+         .safety = declared.at("safety"),
+         .cost = declared.at("cost")});
   }
   return stage;
 }

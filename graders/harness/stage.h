@@ -19,6 +19,7 @@ struct Part {
   int hidden_weight = 0;                    // total weight of the tests withheld from this tree
   std::map<std::string, int> weights = {};  // weight of each visible test; filled in by grade()
   std::vector<std::string> safety = {};     // safety rules, and names or glob patterns of tests
+  std::vector<std::string> cost = {};       // rules that limit a cost
 
   int visible_weight() const;
 

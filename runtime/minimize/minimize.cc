@@ -49,8 +49,7 @@ class Minimizer {
     experiment_.play(world);
     if (world.failure().empty()) return result;
 
-    property_ = result.property = world.property();
-    failure_ = world.failure();
+    failure_ = world.violation();
     result.plan = world.faults();
     result.faults_before = result.plan.size();
 
@@ -69,7 +68,7 @@ class Minimizer {
   }
 
  private:
-  /// Whether `plan` violates the original property, in which case we also save the failure.
+  /// Whether `plan` fails the original check, in which case we also save the failure.
   bool fails(const Plan& plan) {
     if (runs_ >= max_runs_) return false;
     ++runs_;
@@ -78,9 +77,8 @@ class Minimizer {
     world.apply(plan);
     experiment_.play(world);
 
-    const bool same = world.property() == property_ && !world.failure().empty();
-    if (!same) return false;
-    failure_ = world.failure();
+    if (!world.violation().is_like(failure_)) return false;
+    failure_ = world.violation();
     happened_ = world.faults();
     return true;
   }
@@ -157,15 +155,29 @@ class Minimizer {
   sim::WorldOptions options_;
   std::size_t max_runs_;
   std::size_t runs_ = 0;
-  std::string property_;
-  Description failure_;  // from the latest failing run
-  Plan happened_;        // faults that occurred in that run
+  Violation failure_;  // from the latest failing run
+  Plan happened_;      // faults that occurred in that run
 };
 
 }  // namespace
 
 Minimized minimize(const Experiment& experiment, const Plan& plan, std::size_t max_runs) {
   return Minimizer(experiment, max_runs).run(plan);
+}
+
+trace::Trace trace_of(const sim::World& world) {
+  trace::Trace trace{.world = "simulator",
+                     .seed = world.seed(),
+                     .failed_after = world.failed_after(),
+                     .nodes = world.ids(),
+                     .clients = world.clients(),
+                     .groups = world.groups(),
+                     .end = world.now(),
+                     .events = world.trace()};
+
+  trace.set_violation(world.violation());
+  for (std::uint64_t& witness : trace.witnesses) witness = trace::culprit(trace, witness);
+  return trace;
 }
 
 trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_t max_events,
@@ -179,15 +191,7 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
   world.apply(plan);
   experiment.play(world);
 
-  trace::Trace trace{.world = "simulator",
-                     .seed = experiment.seed,
-                     .violation = {printable(world.failure()), world.failure().mentions},
-                     .nodes = world.ids(),
-                     .clients = world.clients(),
-                     .groups = world.groups(),
-                     .end = world.now(),
-                     .events = world.trace()};
-  if (world.witness() > 0) trace.witnesses = {trace::culprit(trace, world.witness())};
+  trace::Trace trace = trace_of(world);
   for (const Fault& fault : plan) trace.plan.push_back(to_string(fault));
   return trace;
 }
@@ -199,10 +203,10 @@ trace::Trace traced(const Experiment& experiment, const Minimized& smallest,
 }
 
 std::string Minimized::report() const {
-  if (property.empty()) return "nothing failed";
-  if (faults_before == 0) return failure;
+  if (failure.empty()) return "nothing failed";
+  if (faults_before == 0) return failure.text;
 
-  std::string text = failure + "\n" + count_of(faults_before, "fault") + " happened; ";
+  std::string text = failure.text + "\n" + count_of(faults_before, "fault") + " happened; ";
   if (!is_repeatable) return text + "with the same faults it does not fail again";
   if (plan.empty()) return text + "it fails without any of them";
 

@@ -19,8 +19,7 @@ struct Experiment {
 };
 
 struct Minimized {
-  std::string property;           // the violated property; empty if the run passed
-  Description failure;            // failure message of the smallest run
+  Violation failure;              // that of the smallest run; empty if the run passed
   sim::Plan plan;                 // faults in the smallest run
   std::size_t faults_before = 0;  // number of faults in the first run
   std::size_t runs = 0;           // number of runs that the search took
@@ -33,7 +32,7 @@ struct Minimized {
 };
 
 /// Runs the experiment with `plan` plus the network's random faults and, if it fails, shrinks the
-/// faults to a minimal plan that violates the same property. We first remove entire kinds of
+/// faults to a minimal plan that fails the same check. We first remove entire kinds of
 /// faults, then alternate between removing individual faults (ddmin) and simplifying their
 /// parameters until we reach a fixed point or `max_runs`.
 Minimized minimize(const Experiment& experiment, const sim::Plan& plan,
@@ -43,6 +42,9 @@ Minimized minimize(const Experiment& experiment, const sim::Plan& plan,
 /// violation. `max_events` bounds a livelocked run, and `stop_at` supports debuggers (see world.h).
 trace::Trace traced(const Experiment& experiment, const sim::Plan& plan,
                     std::uint64_t max_events = 1'000'000, std::uint64_t stop_at = 0);
+
+/// Returns the trace of a world that has run with tracing enabled, without its plan.
+trace::Trace trace_of(const sim::World& world);
 
 /// Returns the trace of the smallest run of a failing experiment.
 trace::Trace traced(const Experiment& experiment, const Minimized& smallest,

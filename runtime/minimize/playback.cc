@@ -25,7 +25,7 @@ class Playback final : public Director {
     }
   }
 
-  PlaybackResult result() && { return {std::move(taken_), world_.property(), world_.failure()}; }
+  PlaybackResult result() && { return {std::move(taken_), world_.violation()}; }
 
   /// Returns the messages that never arrived, other than those that the last step has just sent.
   MessageIds undelivered() const {

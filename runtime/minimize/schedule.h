@@ -41,8 +41,7 @@ Schedule record_schedule(const Experiment& experiment, const Plan& plan);
 
 struct PlaybackResult {
   Schedule steps = {};  // those that were possible, up to the failure
-  std::string property = {};
-  Description failure = {};
+  Violation failure = {};
 };
 
 PlaybackResult play_back(const Experiment& experiment, const Schedule& schedule);

@@ -11,7 +11,7 @@
 namespace octet::model_checker {
 namespace {
 
-/// Calls a member of the node's class, converting exceptions to Violation.
+/// Calls a member of the node's class, converting exceptions to Breakdown.
 template <class Call>
 decltype(auto) call(const AnyNode& node, std::string_view member, Call call) {
   return guarded(call,
@@ -28,7 +28,7 @@ bool are_equal(const AnyNode& one, const AnyNode& other) {
 
 void check_equal(const AnyNode& known, const AnyNode& node) {
   if (are_equal(node, known)) return;
-  throw Violation("serialize() of " + std::string(node.class_name()) +
+  throw Breakdown("serialize() of " + std::string(node.class_name()) +
                       " forgets a field: two states of the node differ by == and have the same "
                       "state(), so the model checker would merge them",
                   serialize_property);
@@ -37,7 +37,7 @@ void check_equal(const AnyNode& known, const AnyNode& node) {
 void check_copy(const AnyNode& node, const Bytes& state) {
   const auto copy = call(node, "the copy constructor", [&] { return node.clone(); });
   if (state_of(*copy) == state && are_equal(*copy, node)) return;
-  throw Violation("a copy of " + std::string(node.class_name()) +
+  throw Breakdown("a copy of " + std::string(node.class_name()) +
                   " differs from the original, but the model checker relies on copying nodes");
 }
 

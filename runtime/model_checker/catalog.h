@@ -27,10 +27,10 @@ struct Record {
 };
 
 /// Stores one node object per distinct state(). Because many search states share each object,
-/// handlers must run on copies. Exceptions from the node's class are converted to Violation.
+/// handlers must run on copies. Exceptions from the node's class are converted to Breakdown.
 class NodeStates {
  public:
-  /// `index` refers to Model::nodes. Throws Violation if the node compares unequal to a copy of
+  /// `index` refers to Model::nodes. Throws Breakdown if the node compares unequal to a copy of
   /// itself or to a known node with the same state().
   Id id_of(Id index, std::unique_ptr<AnyNode> node);
 

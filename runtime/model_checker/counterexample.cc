@@ -61,8 +61,8 @@ std::string describe_view(const AnyNode& node) {
   try {
     return "shows " +
            guarded([&] { return node.view_json(); }, [] { return std::string("view()"); });
-  } catch (const Violation& violation) {
-    return violation.what();
+  } catch (const Breakdown& breakdown) {
+    return breakdown.what();
   }
 }
 
@@ -119,7 +119,7 @@ bool Result::reached(std::string_view goal) const {
 
 std::string Result::report() const {
   std::string text;
-  if (!violation.empty()) text += violation + "\n";
+  if (!violation.text.empty()) text += violation + "\n";
   for (std::size_t i = 0; i < trace_lines.size(); ++i) {
     const std::string number = std::to_string(i + 1);
     text += std::string(number.size() < 4 ? 4 - number.size() : 0, ' ');

@@ -145,8 +145,8 @@ class BreadthFirst {
     frontier_.push(number, state);
     ++queued_;
     return std::nullopt;
-  } catch (const Violation& violation) {
-    result_.violation = violation.what();
+  } catch (const Breakdown& breakdown) {
+    result_.violation = breakdown.what();
     return End::violation;
   }
 
@@ -166,11 +166,11 @@ class BreadthFirst {
 
   bool violates_invariant(const Snapshot& snapshot) {
     for (const auto& invariant : catalog_.model.invariants) {
-      const Description broken = guarded([&] { return invariant.broken(snapshot); },
-                                         [&] { return "the invariant " + quoted(invariant.name); });
+      const Violation broken = guarded([&] { return invariant.broken(snapshot); },
+                                       [&] { return "the invariant " + quoted(invariant.name); });
       if (broken.empty()) continue;
-      result_.invariant = invariant.name;
       result_.violation = quoted(invariant.name) + " does not hold: " + broken;
+      result_.violation.property = invariant.name;
       return true;
     }
     return false;
@@ -216,9 +216,10 @@ class BreadthFirst {
     return path;
   }
 
-  End fail_at(const Path& path, const Violation& violation) {
-    result_.violation = violation.what();
-    result_.invariant = violation.property;
+  End fail_at(const Path& path, const Breakdown& breakdown) {
+    result_.violation = breakdown.what();
+    result_.violation.property = breakdown.property;
+    if (result_.violation.property == handler_property) result_.violation.kind = FailureKind::crash;
     return end_at(path, End::violation);
   }
 

@@ -71,9 +71,8 @@ struct Result {
   std::string summary() const;
 
   End end = End::exhausted;
-  Description violation = {};
-  std::string invariant = {};                 // name of the violated invariant, if any
-  std::vector<Event> trace = {};              // includes every node's start event
+  Violation violation = {};       // its property is the name of the violated invariant, if any
+  std::vector<Event> trace = {};  // includes every node's start event
   std::vector<std::string> trace_lines = {};  // a paragraph for each event
   std::vector<Goal> goals = {};
   std::uint64_t states = 0;       // distinct states visited

@@ -15,28 +15,28 @@
 /// Runs handlers and other student or test code on behalf of the model checker.
 namespace octet::model_checker {
 
-/// Exception whose message is reported as Result::violation.
-struct Violation : std::runtime_error {
-  explicit Violation(const std::string& sentence, const char* violated = "")
+/// Exception for a node or a check that can't go on. Its message becomes Result::violation.
+struct Breakdown : std::runtime_error {
+  explicit Breakdown(const std::string& sentence, const char* violated = "")
       : std::runtime_error(sentence), property(violated) {}
 
-  const char* property;  // from builtin_properties.h, or ""; it becomes Result::invariant
+  const char* property;  // from builtin_properties.h, or ""
 };
 
-/// Invokes `call`, converting exceptions to a Violation such as "view() of Toy threw: no such
+/// Invokes `call`, converting exceptions to a Breakdown such as "view() of Toy threw: no such
 /// index". `name()` supplies the part before "threw".
 template <class Call, class Name>
 decltype(auto) guarded(Call call, Name name) {
   try {
     return call();
-  } catch (const Violation&) {
+  } catch (const Breakdown&) {
     throw;  // already converted by a nested guarded()
   } catch (const NotWritten&) {
     throw;  // unimplemented code is not a violation
   } catch (const std::exception& error) {
-    throw Violation(name() + " threw: " + error.what());
+    throw Breakdown(name() + " threw: " + error.what());
   } catch (...) {
-    throw Violation(name() + " threw: an exception not derived from std::exception");
+    throw Breakdown(name() + " threw: an exception not derived from std::exception");
   }
 }
 

@@ -13,8 +13,8 @@
 
 #include "runtime/model_checker/snapshot.h"
 #include "runtime/sim/progress.h"
-#include "runtime/text/description.h"
 #include "runtime/type_erasure/any_node.h"
+#include "runtime/violation.h"
 
 namespace octet::model_checker {
 
@@ -64,7 +64,7 @@ struct Model {
 
   struct Check {
     std::string name;
-    std::function<Description(const Snapshot&)> broken;  // "" when it holds
+    std::function<Violation(const Snapshot&)> broken;  // {} when it holds
   };
   struct Condition {
     std::string name;
@@ -105,8 +105,8 @@ struct Model {
   std::vector<Condition> goals = {};
   std::vector<Condition> prunes = {};
 
-  /// Adds a property that must hold in every state. `broken` returns an error message, or "".
-  Model& invariant(std::string name, std::function<Description(const Snapshot&)> broken) {
+  /// Adds a property that must hold in every state. `broken` returns a violation, or {}.
+  Model& invariant(std::string name, std::function<Violation(const Snapshot&)> broken) {
     invariants.push_back({std::move(name), std::move(broken)});
     return *this;
   }

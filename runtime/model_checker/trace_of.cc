@@ -209,7 +209,7 @@ void Replay::keep(std::unique_ptr<AnyNode> node, Host& host, std::uint64_t handl
   if (!host.is_up()) return;
   try {
     host.node = catalog_.nodes.id_of(host.index, std::move(node));
-  } catch (const Violation&) {  // NOLINT(bugprone-empty-catch): see above
+  } catch (const Breakdown&) {  // NOLINT(bugprone-empty-catch): see above
   }
 }
 
@@ -227,7 +227,8 @@ std::deque<std::uint64_t>& Replay::in_flight(const Event& event) {
 trace::Trace trace_of(const Model& model, const Result& result) {
   Replay run(model);
   for (const Event& event : result.trace) run.take(event);
-  trace::Trace trace{.world = "search", .violation = result.violation, .nodes = model.nodes};
+  trace::Trace trace{.world = "search", .nodes = model.nodes};
+  trace.set_violation(result.violation);
   for (const std::uint64_t fault : run.faults()) {
     const trace::Event& entry = run.entries()[fault - 1];
     trace.plan.push_back(trace::actor_of(entry) + " " + trace::to_sentence(entry));

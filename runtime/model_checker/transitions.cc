@@ -182,7 +182,7 @@ void Transitions::add_runs(const Host& before, Event event) {
 
 void Transitions::add_whole_run(const Host& before, const Event& event, Run& run) {
   if (!run.failure.empty()) {
-    add_failure(event, Violation(run.failure, handler_property));
+    add_failure(event, Breakdown(run.failure, handler_property));
     return;
   }
 
@@ -192,8 +192,8 @@ void Transitions::add_whole_run(const Host& before, const Event& event, Run& run
 
   try {
     host.node = catalog_.nodes.id_of(host.index, std::move(run.node));
-  } catch (const Violation& violation) {
-    add_failure(event, violation);
+  } catch (const Breakdown& breakdown) {
+    add_failure(event, breakdown);
     return;
   }
   add(event, catalog_.hosts.id_of(std::move(host)), sent);
@@ -237,10 +237,10 @@ void Transitions::add(const Event& event, Id host, std::span<const Id> sent) {
   sent_.insert(sent_.end(), sent.begin(), sent.end());
 }
 
-void Transitions::add_failure(const Event& event, Violation violation) {
+void Transitions::add_failure(const Event& event, Breakdown breakdown) {
   changes_.push_back(
       {.event = catalog_.events.id_of(event), .failure = static_cast<Id>(failures_.size())});
-  failures_.push_back(std::move(violation));
+  failures_.push_back(std::move(breakdown));
 }
 
 Range Transitions::since(std::size_t first) const {

@@ -91,7 +91,7 @@ class Transitions {
 
   /// Returns the violation if the node's code fails in this transition, which then has no successor
   /// state. Otherwise returns null.
-  const Violation* failure(const Transition& transition) const {
+  const Breakdown* failure(const Transition& transition) const {
     if (transition.change == none) return nullptr;
     const Id failure = changes_[transition.change].failure;
     return failure == none ? nullptr : &failures_[failure];
@@ -131,7 +131,7 @@ class Transitions {
   void add_whole_run(const Host& before, const Event& event, Run& run);
   void add_crashes_in_run(const Host& before, Event event, const Run& run);
   void add(const Event& event, Id host, std::span<const Id> sent);
-  void add_failure(const Event& event, Violation violation);
+  void add_failure(const Event& event, Breakdown breakdown);
   Range since(std::size_t first) const;
 
   Catalog& catalog_;
@@ -139,7 +139,7 @@ class Transitions {
   bool truncated_choices_ = false;
   std::vector<HostChange> changes_;
   std::vector<Id> sent_;
-  std::vector<Violation> failures_;
+  std::vector<Breakdown> failures_;
   std::vector<Range> local_changes_;  // by host; `first == none` until computed
   DeliveryTable deliveries_;
 };

@@ -23,9 +23,9 @@
 #include "runtime/sim/occurrences.h"
 #include "runtime/sim/progress.h"
 #include "runtime/sim/recorder.h"
-#include "runtime/text/description.h"
 #include "runtime/trace/event.h"
 #include "runtime/type_erasure/any_node.h"
+#include "runtime/violation.h"
 
 namespace octet::sim {
 
@@ -117,29 +117,36 @@ class World {
   World& run_for(Duration time);
 
   /// Runs until `condition` holds. Returns false on timeout or if an invariant is violated first.
+  /// If the test fails between a timeout and the next event, its violation counts as a timeout.
   bool run_until(const std::function<bool()>& condition, Duration within);
+
+  /// Has the same effect on a later failure as a timeout of run_until(), for other ways to wait.
+  void note_timeout() { has_timed_out_ = true; }
 
   /// Schedules `action` at an absolute time, measured from the start of the run.
   World& at(Duration time, std::function<void()> action);
 
-  /// Adds an invariant that is checked after every event. `holds` returns either an empty string or
-  /// an error message, which terminates the run.
-  World& always(std::string property, std::function<Description()> holds);
+  /// Adds an invariant that is checked after every event. `holds` returns either {} or a violation,
+  /// which terminates the run.
+  World& always(std::string property, std::function<Violation()> holds);
 
   /// Reports a failure detected by the test itself, such as a missing response. Has no effect if
   /// the run has already failed.
-  World& fail(std::string property, Description what);
+  World& fail(std::string property, Violation what);
 
-  /// Describes the run's first failure, such as a violated property, an exception in a handler or
-  /// an unreadable disk. Empty if the run has not failed.
-  const Description& failure() const { return failure_; }
+  /// The run's first failure, such as a violated property, an exception in a handler or an
+  /// unreadable disk. Empty if the run has not failed. It has a witness if a listener or an
+  /// invariant detected it.
+  const Violation& violation() const { return violation_; }
+  const Description& failure() const { return violation_.text; }
+  const std::string& property() const { return violation_.property; }
 
-  /// The name of the property that failed.
-  const std::string& property() const { return property_; }
+  /// How many events the trace had when the run failed.
+  std::uint64_t failed_after() const { return failed_after_; }
 
-  /// The trace's number for the handler or output at which a listener or an invariant detected the
-  /// failure, or 0 if the test found it by other means.
-  std::uint64_t witness() const { return witness_; }
+  /// The trace's number for the handler or output that an invariant or a listener is looking at. A
+  /// check that can judge this event only later should keep the number as its witness.
+  std::uint64_t latest_step() const { return latest_step_; }
 
   /// Allows a run that breaks one of `rules` to be shrunk step by step (minimize/schedule.h). The
   /// caller's checks of these rules must be valid however messages are lost, delayed or reordered,
@@ -320,9 +327,9 @@ class World {
   void stop_after_failure(Host& host, const NodeEvent& event, std::string_view how,
                           std::string_view why);
   void stop_with_unreadable_disk(Host& host);
-  void stop(Host& host, std::string property, Description what);
+  void stop(Host& host, std::string property, Violation what);
   void check_properties();
-  void end_run(std::string property, Description what);
+  void end_run(std::string property, Violation what);
 
   void begin(const Fault& fault);
   void end(const Fault& fault);
@@ -367,11 +374,12 @@ class World {
   std::uint64_t effects_hash_ = 0;  // hash of all effects so far, for fingerprint()
   struct Property {
     std::string name;
-    std::function<Description()> holds;
+    std::function<Violation()> holds;
   };
   std::vector<Property> properties_;
-  std::string property_;
-  Description failure_;
+  Violation violation_;
+  std::uint64_t failed_after_ = 0;
+  bool has_timed_out_ = false;       // a wait has timed out, and no event has happened since
   Plan begun_;                       // all faults started so far
   Plan lasting_;                     // faults still active
   std::set<std::uint64_t> planned_;  // fault numbers passed to apply()
@@ -380,7 +388,6 @@ class World {
   std::vector<AnyEffect> effects_;  // produced by the current handler
   Recorder trace_;
   std::uint64_t latest_step_ = 0;  // trace number of the latest handler, or output to a listener
-  std::uint64_t witness_ = 0;
   bool is_in_listener_ = false;
   Director* director_ = nullptr;
   std::vector<std::string> playback_rules_;

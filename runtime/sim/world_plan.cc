@@ -67,7 +67,7 @@ World& World::apply(const Plan& plan) {
 bool World::inject(Fault fault) {
   OCTET_CHECK(fault.number != 0, "an injected fault needs a nonzero number");
   if (options_.injects_only_planned && !planned_.contains(fault.number)) return false;
-  if (!failure_.empty()) return false;
+  if (!violation_.empty()) return false;
 
   fault.at = now_;
   fault.until = Duration::min();
@@ -78,7 +78,7 @@ bool World::inject(Fault fault) {
 World& World::revoke(std::uint64_t number) {
   const auto fault = std::ranges::find(begun_, number, &Fault::number);
   OCTET_CHECK(fault != begun_.end(), "only an injected fault can be revoked");
-  if (!failure_.empty()) return *this;
+  if (!violation_.empty()) return *this;
   end(*fault);
   fault->until = now_;
   return *this;

@@ -5,6 +5,7 @@
 namespace octet {
 
 inline constexpr const char* handler_property = "handlers return and do not throw";
+inline constexpr const char* rest_property = "the nodes come to rest";
 inline constexpr const char* serialize_property = "serialize() lists every field";
 
 }  // namespace octet

@@ -8,8 +8,6 @@
 namespace octet {
 namespace {
 
-thread_local Mentions streamed;
-
 template <class T>
 void add_new(std::vector<T>& list, const std::vector<T>& more) {
   for (const T& each : more) {
@@ -23,11 +21,6 @@ void add_new(std::vector<T>& list, const std::vector<T>& more) {
 void Mentions::add(const Mentions& more) {
   add_new(nodes, more.nodes);
   add_new(values, more.values);
-}
-
-std::ostream& operator<<(std::ostream& out, const Description& description) {
-  streamed.add(description.mentions);
-  return out << std::string_view(description);
 }
 
 void PrintTo(const Description& description, std::ostream* out) {
@@ -51,10 +44,6 @@ Description describe_json(std::string json) {
       strings.add({.values = {json.substr(begin, at - begin)}});
   }
   return {std::move(json), std::move(strings)};
-}
-
-Mentions take_streamed_mentions() {
-  return std::exchange(streamed, {});
 }
 
 }  // namespace octet

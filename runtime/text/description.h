@@ -23,6 +23,9 @@ struct Mentions {
   bool operator==(const Mentions&) const = default;
 };
 
+template <class Text>
+concept Appendable = requires(std::string text, const Text& more) { text += more; };
+
 /// Human-readable message annotated with the nodes and values it mentions, so that tools don't have
 /// to parse the text. The annotations are preserved by describe() (describe.h), `+` and `+=`, but
 /// lost when copying to a plain string.
@@ -32,7 +35,7 @@ struct Description : std::string {
   Description(std::string text, Mentions about = {})
       : std::string(std::move(text)), mentions(std::move(about)) {}
 
-  template <class Text>
+  template <Appendable Text>
   Description& operator+=(const Text& more) {
     std::string::operator+=(more);
     if constexpr (std::same_as<Text, Description>) mentions.add(more.mentions);
@@ -40,8 +43,8 @@ struct Description : std::string {
   }
 
   template <class Left, class Right>
-    requires std::same_as<std::decay_t<Left>, Description> ||
-             std::same_as<std::decay_t<Right>, Description>
+    requires(std::same_as<std::decay_t<Left>, Description> && Appendable<Right>) ||
+            (std::same_as<std::decay_t<Right>, Description> && Appendable<Left>)
   friend Description operator+(Left&& left, Right&& right) {
     Description both;
     both += left;
@@ -49,8 +52,6 @@ struct Description : std::string {
     return both;
   }
 
-  /// Writes the text, saving the mentions in thread-local storage for take_streamed_mentions().
-  friend std::ostream& operator<<(std::ostream& out, const Description& description);
   /// Prevents GoogleTest from printing a Description as a container of characters.
   friend void PrintTo(const Description& description, std::ostream* out);
 
@@ -65,8 +66,5 @@ Description quote(std::string_view value);
 
 /// Wraps text containing JSON, recording every JSON string except field names as a mention.
 Description describe_json(std::string json);
-
-/// Returns the mentions of all descriptions that this thread has streamed since the last call.
-Mentions take_streamed_mentions();
 
 }  // namespace octet

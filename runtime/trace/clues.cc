@@ -6,6 +6,7 @@
 
 #include "runtime/contains.h"
 #include "runtime/trace/changes.h"
+#include "runtime/trace/stall.h"
 
 namespace octet::trace {
 namespace {
@@ -109,7 +110,10 @@ bool changes_nothing(const Event& event, const std::string* before) {
 std::uint64_t culprit(const Trace& trace, std::uint64_t detected) {
   const std::vector<NodeId>& named = trace.violation.mentions.nodes;
   const Before before = states_before(trace);
-  for (std::uint64_t number = detected > 0 ? detected : trace.events.size(); number > 0; --number) {
+  std::uint64_t last = trace.events.size();
+  if (trace.failed_after > 0) last = std::min(last, trace.failed_after);
+
+  for (std::uint64_t number = detected > 0 ? detected : last; number > 0; --number) {
     const Event& event = trace.events[number - 1];
     const bool is_named = named.empty() || contains(named, event.node);
     const bool is_output = event.kind == Kind::emit;
@@ -120,6 +124,14 @@ std::uint64_t culprit(const Trace& trace, std::uint64_t detected) {
     if (is_named && (is_output || is_change)) return number;
   }
   return detected;
+}
+
+std::uint64_t decisive_event(const Trace& trace) {
+  if (!trace.witnesses.empty()) return trace.witnesses.back();
+
+  const std::optional<Stall> stall = trace.is_timeout ? find_stall(trace) : std::nullopt;
+  if (stall && stall->progress > 0) return stall->progress;
+  return culprit(trace, 0);
 }
 
 std::map<std::uint64_t, std::string> clues(const Trace& trace) {

@@ -22,6 +22,10 @@ bool changes_nothing(const Event& event, const std::string* before);
 /// late, so we take the last output or state change of a node that the violation mentions.
 std::uint64_t culprit(const Trace& trace, std::uint64_t detected);
 
+/// Returns the event at which to begin looking at a failed run, or 0 if there is none. That is the
+/// last witness or, after a timeout, the stuck node's last progress, or else the culprit().
+std::uint64_t decisive_event(const Trace& trace);
+
 /// Maps the number of each relevant event to the quoted value that it shares with the violation.
 /// The value is empty if the event matters for another reason: it truncated a log, or was the last
 /// state change of a node that the violation mentions.

@@ -38,6 +38,7 @@ Trace excerpt(const Trace& trace, std::uint64_t first, std::set<std::uint64_t> w
 
   Trace part = trace;
   part.events.clear();
+  part.failed_after = 0;
   std::map<std::uint64_t, std::uint64_t> numbers;  // old number -> new number, or 0 if omitted
   for (const std::uint64_t number : wanted) {
     Event& event = part.events.emplace_back(trace.events[number - 1]);

@@ -56,7 +56,13 @@ std::string head_line(const Trace& trace) {
     append_json(line, "violation_values", codec::to_json(about.values));
   }
 
+  if (!trace.rule.empty()) append_text(line, "rule", trace.rule);
+  if (trace.kind) append_text(line, "kind", to_string(*trace.kind));
+  if (trace.is_timeout) append_json(line, "is_timeout", "true");
+  if (trace.failed_after > 0) append_number(line, "failed_after", trace.failed_after);
+
   append_json(line, "witnesses", codec::to_json(trace.witnesses));
+  if (!trace.setup.empty()) append_text(line, "setup", trace.setup);
   append_json(line, "plan", codec::to_json(trace.plan));
   append_text(line, "replay", trace.replay);
   append_json(line, "nodes", codec::to_json(numbers_of(trace.nodes)));
@@ -148,7 +154,12 @@ Trace read_head(const json& head) {
               .world = head.value("world", ""),
               .seed = head.value("seed", std::uint64_t{0}),
               .violation = head.value("violation", ""),
+              .rule = head.value("rule", ""),
+              .kind = parse_failure_kind(head.value("kind", "")),
+              .is_timeout = head.value("is_timeout", false),
               .witnesses = head.value("witnesses", std::vector<std::uint64_t>()),
+              .failed_after = head.value("failed_after", std::uint64_t{0}),
+              .setup = head.value("setup", ""),
               .plan = head.value("plan", std::vector<std::string>()),
               .replay = head.value("replay", ""),
               .end = Duration(head.value("end", std::int64_t{0}))};

@@ -3,7 +3,7 @@ set(all "")
 foreach(source IN LISTS SOURCES)
   file(READ ${source} text)
   string(REPLACE ";" "\\073" text "${text}")  # it would separate the items of a list
-  string(REGEX MATCHALL "\nGRADED_TEST[(]([^\")]|\"([^\"\\]|\\\\.)*\")*[)]" tests "${text}")
+  string(REGEX MATCHALL "\nGRADED_TEST[(]([^\"{]|\"([^\"\\]|\\\\.)*\")*[)]" tests "${text}")
   string(REPLACE ";" "" tests "${tests}")
   string(APPEND all "#line 1 \"${source}\"${tests}\n")
 endforeach()

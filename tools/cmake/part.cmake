@@ -16,6 +16,7 @@
 # SUITES ...   its test suites, in the order in which a student meets them
 # SAFETY 1 2   its safety rules, whose violation caps the score (docs/GRADING.md); it inherits those of the parts it builds on.
 #              A test's name, or a pattern like Hints.*, adds the rules that its claim cites, but only in that test
+# COST 7       its rules that limit messages, memory or another cost; all remaining rules demand progress
 # MAIN_PATH    it is on the main path through the course; every other part is an elective
 # HEADLINE     it is the main-path part that best represents its stage, so a plain ./lab test grades it
 # RECOMMENDED  it is one of the one or two electives that its stage recommends
@@ -31,7 +32,7 @@
 function(add_part id folder title)
   set(flags MAIN_PATH HEADLINE RECOMMENDED CHALLENGE HAS_FOLDERS LEFT_OUT NO_QUIZ)
   set(numbers POINTS HIDDEN_WEIGHT HOURS)
-  set(lists SUITES SAFETY NEEDS USES RUNS EXTENDS)
+  set(lists SUITES SAFETY COST NEEDS USES RUNS EXTENDS)
   cmake_parse_arguments(PART "${flags}" "${numbers}" "${lists}" HIDDEN_WEIGHT 0 ${ARGN})
   foreach(needed POINTS HOURS SUITES)
     if(NOT PART_${needed})
@@ -115,18 +116,18 @@ function(linked_folders variable id)
   set(${variable} ${folders} common PARENT_SCOPE)
 endfunction()
 
-# inherited_safety_rules(VARIABLE ID): collects the safety rules of the parts that ID builds on, such as 4b.3 or L1.
-function(inherited_safety_rules variable id)
+# inherit_rules(VARIABLE ID KIND): appends the SAFETY or COST rules of the parts that ID builds on, such as 4b.3 or L1.
+function(inherit_rules variable id kind)
   reachable(others OCTET_PART_%_BUILDS_ON ${id})
   list(REMOVE_ITEM others ${id})
   set(inherited)
   foreach(other IN LISTS others)
-    get_property(rules GLOBAL PROPERTY OCTET_PART_${other}_SAFETY)
+    get_property(rules GLOBAL PROPERTY OCTET_PART_${other}_${kind})
     list(FILTER rules INCLUDE REGEX "^L?[0-9]+$")
     list(TRANSFORM rules PREPEND ${other}. REGEX "^[0-9]")
     list(APPEND inherited ${rules})
   endforeach()
-  set(${variable} ${inherited} PARENT_SCOPE)
+  set(${variable} ${${variable}} ${inherited} PARENT_SCOPE)
 endfunction()
 
 # reachable(VARIABLE PROPERTY NAMES...): computes the transitive closure of NAMES. Each name's edges are read from the

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "graders/harness/fail_as.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/sealing.h"
@@ -95,7 +95,7 @@ void EventLoop::run_until(std::string_view what, const std::function<bool()>& do
 
     if (detector.is_idle(other_threads_ran()) && !done()) {
       fail_as(
-          FailureKind::missed_limit,
+          FailureKind::progress,
           fmt::format("waited for {}, but nothing is left to do: no handler is ready, and no byte "
                       "is in flight",
                       what));

@@ -15,7 +15,7 @@
 #include <system_error>
 #include <utility>
 
-#include "graders/harness/fail_as.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/kernel/process_tree.h"
 #include "graders/harness/kernel/tcp_table.h"
@@ -26,6 +26,7 @@
 #include "graders/harness/sandbox/machine/machine.h"
 #include "graders/harness/sandbox/process_limit.h"
 #include "graders/harness/sandbox/sanitizers.h"
+#include "runtime/check.h"
 
 namespace octet::grading {
 namespace {
@@ -213,7 +214,7 @@ void ServerProcess::wait_until_idle(std::optional<std::chrono::nanoseconds> max_
     if (reason == Watchdog::Reason::idle) return;
     if (reason) give_up(*reason, fmt::format("{} did not become idle", name_));
     if (max_cpu && cpu_time_of(pid_) - cpu > *max_cpu) {
-      fail_as(FailureKind::missed_limit,
+      fail_as(FailureKind::cost,
               fmt::format("{} keeps the CPU busy although nothing happens: a loop polls instead "
                           "of waiting",
                           name_));
@@ -230,7 +231,7 @@ void ServerProcess::pause() {
 
 void ServerProcess::cause_spurious_wakeups() {
   log_step("the system may now tell " + name_ +
-           " that a socket is readable although it has no data (1a.6)");
+           " that a socket is readable although it has no data" + cite("1a.6").text());
   constexpr int wakeup_count = 10;
   state_->spurious_wakeups = wakeup_count;
 }
@@ -286,7 +287,7 @@ std::int64_t ServerProcess::live_allocations() {
 }
 
 void ServerProcess::give_up(Watchdog::Reason why, const std::string& what) {
-  if (state_->not_written) fail(exit_message(*state_));
+  if (state_->not_written) throw NotWritten(exit_message(*state_));
   if (is_reporting_error(*state_))
     fail_as(FailureKind::crash, fmt::format("{}; the sanitizer stopped {}", what, name_));
   if (why == Watchdog::Reason::ended)
@@ -295,7 +296,7 @@ void ServerProcess::give_up(Watchdog::Reason why, const std::string& what) {
   const std::string message = fmt::format("{}; {} {}", what, name_, describe(why));
   if (why == Watchdog::Reason::paused) fail_as(FailureKind::crash, message);
   if (why == Watchdog::Reason::stuck) depend_on(Need::speed);
-  fail_as(FailureKind::missed_limit, message);
+  fail_as(FailureKind::progress, message);
 }
 
 }  // namespace octet::grading

@@ -8,7 +8,7 @@
 #include <array>
 #include <cerrno>
 
-#include "graders/harness/claim.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/net/bytes.h"
 #include "runtime/text/count_of.h"
 

@@ -11,8 +11,10 @@
 #include <system_error>
 #include <utility>
 
-#include "graders/harness/fail_as.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/machine/machine.h"
+#include "runtime/check.h"
+#include "runtime/support/missing_code.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/trace/fields.h"
@@ -149,8 +151,12 @@ void Processes::run_once() {
   if (io_.stopped()) io_.restart();
 
   for (const auto& [id, process] : processes_) {
-    if (const auto how = process->ended())
-      fail_as(FailureKind::crash, fmt::format("{}: {}", process->name(), *how));
+    const auto how = process->ended();
+    if (!how) continue;
+
+    const std::string message = fmt::format("{}: {}", process->name(), *how);
+    if (!missing_code_in(*how).empty()) throw NotWritten(message);
+    fail_as(FailureKind::crash, message);
   }
 }
 

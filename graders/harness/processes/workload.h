@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "graders/harness/calls.h"
-#include "graders/harness/fail_as.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/node_lists.h"
 #include "graders/harness/processes/processes.h"
 
@@ -41,8 +41,7 @@ class Workload {
 
  protected:
   /// `rule` is the number of the liveness rule.
-  Workload(std::vector<NodeId> servers, std::vector<NodeId> clients, std::string rule,
-           Random random)
+  Workload(std::vector<NodeId> servers, std::vector<NodeId> clients, Citation rule, Random random)
       : servers_(std::move(servers)),
         clients_(std::move(clients)),
         rule_(std::move(rule)),
@@ -71,10 +70,9 @@ class Workload {
 
     for (const NodeId id : clients_) log_calls(id);
     processes_.log_final_views();
-    fail_as(FailureKind::missed_limit,
-            fmt::format(
-                "expected that {} within 30 s, because all processes run and are connected ({})",
-                what, rule_));
+    fail_as(FailureKind::progress, "expected that " + what +
+                                       " within 30 s, because all processes run and are connected" +
+                                       rule_);
   }
 
  private:
@@ -124,7 +122,7 @@ class Workload {
 
   std::vector<NodeId> servers_;
   std::vector<NodeId> clients_;
-  std::string rule_;
+  Citation rule_;
   Processes processes_;
   Calls<Processes, Request, Output> calls_{processes_};
   bool is_slow_ = false;

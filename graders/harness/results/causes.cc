@@ -26,7 +26,7 @@ std::string cause_of(const TestResult& result) {
   const Outcome& outcome = result.outcome;
   if (!outcome.hung_function.empty()) return outcome.hung_function;
   if (!outcome.trace.empty()) return outcome.trace.front();
-  if (!outcome.violation.rule.empty()) return outcome.violation.rule;
+  if (!outcome.violation.rule().empty()) return outcome.violation.rule();
 
   if (outcome.messages.empty()) return result.registered.name();
   const std::string& message = outcome.messages.front();

@@ -77,11 +77,12 @@ std::string counterexample_block(const TestResult& result, std::size_t max_step_
 std::string failed_test(const Results& results, const TestResult& result, const Palette& palette) {
   std::string text = "\n" + palette.bad("FAILED " + result.registered.name());
   if (results.stage->is_graded) text += "  part " + result.registered.part->id;
-  text += fmt::format("\n    {}\n", palette.strong(result.registered.test.claim));
-  text += broken_rule(*results.stage, result.outcome.violation.rule, palette);
+  text += fmt::format("\n    {}\n", palette.strong(result.registered.test.claim.text));
+  text += broken_rule(*results.stage, result.outcome.violation.rule(), palette);
 
   const Detail detail = results.tests.size() == 1 ? of_single_test : of_many_tests;
   text += messages_block(result, detail.expectations);
+  if (!result.outcome.setup.empty()) text += "    setup: " + result.outcome.setup + "\n";
   text += counterexample_block(result, detail.steps);
   if (!result.outcome.printed.empty()) {
     text += "    it printed:\n";
@@ -102,7 +103,7 @@ std::string other_causes(const Results& results, std::span<const Failures> cause
 
   Failures without_rule;
   for (const Failures& cause : causes) {
-    const std::string& rule = cause.front()->outcome.violation.rule;
+    const std::string rule = cause.front()->outcome.violation.rule();
     if (rule.empty()) {
       without_rule.insert(without_rule.end(), cause.begin(), cause.end());
     } else {

@@ -11,7 +11,6 @@
 #include "graders/harness/results/work_json.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/sanitizer_summary.h"
-#include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/memory/poison.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/test_process.h"
@@ -137,14 +136,10 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
   return {};
 }
 
-/// Strips GoogleTest's "Failed" prefix and adds the memory limit to an out-of-memory message.
-std::string clean_message(std::string message, const Limits& limits) {
+/// Strips GoogleTest's "Failed" prefix.
+std::string clean_message(std::string message) {
   constexpr std::string_view filler = "Failed\n";
   if (message.starts_with(filler)) message.erase(0, filler.size());
-  if (message.starts_with(out_of_memory)) {
-    message.insert(std::min(message.find('\n'), message.size()),
-                   ": a process may use " + megabytes(limits.memory));
-  }
   return message;
 }
 
@@ -215,15 +210,6 @@ std::string outermost_function(const std::vector<std::string>& trace) {
   return function;
 }
 
-Violation violation_of(const Report& report, const std::string& message) {
-  Violation violation{.property = printable(report.property.get())};
-  violation.rule = cited_rule(message + violation.property);
-  report.nodes.visit([&](std::uint32_t node) { violation.nodes.push_back(node); });
-  report.values.visit(
-      [&](const Report::Line& value) { violation.values.push_back(printable(value.get())); });
-  return violation;
-}
-
 std::string printed_by(const Report& report, const SandboxResult& result) {
   std::string text = report.prints.text();
   if (printed_its_abort(report, result)) {
@@ -250,37 +236,68 @@ std::vector<std::string> failure_messages(const Report& report, const SandboxRes
                                           const Limits& limits) {
   std::vector<std::string> messages;
   report.failures.visit([&](const Report::Message& message) {
-    messages.push_back(clean_message(printable(message.get()), limits));
+    messages.push_back(clean_message(printable(message.get())));
   });
 
   if (const std::string reason = abnormal_exit(report, result, limits); !reason.empty()) {
-    messages.push_back(clean_message(reason, limits));
+    messages.push_back(reason);
     if (!is_too_slow(result, limits)) messages.back() += position_in_run(report);
   }
 
   // If the process died during shrinking, lead with the original failure.
-  if (!report.finished && report.failure_before_shrinking.length > 0) {
-    messages.insert(messages.begin(), printable(report.failure_before_shrinking.get()));
+  if (!report.finished && !report.failure_before_shrinking.empty()) {
+    messages.insert(messages.begin(), report.failure_before_shrinking.get().text);
     messages.back().insert(0, "then, in a run with fewer faults: ");
     if (is_too_slow(result, limits)) messages.pop_back();  // shrinking used up the time
   }
   return messages;
 }
 
-FailureKind kind_of_failure(const Report& report, const SandboxResult& result,
+/// Turns an abnormal exit into a violation.
+Violation violation_of_exit(const Report& report, const SandboxResult& result,
                             const Limits& limits) {
-  if (report.audit.length > 0) return FailureKind::crash;
-  // A run that has already failed is judged by that failure, whatever happens while we shrink it.
-  if (report.failure_before_shrinking.length > 0) return report.failure_kind;
-
+  Violation violation = abnormal_exit(report, result, limits);
   if (is_too_slow(result, limits) || result.hit_output_limit) {
-    return report.failures.count > 0 ? report.failure_kind.load() : FailureKind::missed_limit;
+    violation.kind = FailureKind::cost;
+    return violation;
   }
 
   // Outside a handler, we can't tell an endless loop from slow code, so the test's claim decides.
   const bool may_be_slow = result.hit_wall_limit || is_out_of_cpu(result, limits);
-  if (may_be_slow || abnormal_exit(report, result, limits).empty()) return report.failure_kind;
-  return FailureKind::crash;
+  if (!may_be_slow) violation.kind = FailureKind::crash;
+  return violation;
+}
+
+/// Lists everything that counts against the solution, in the order in which it was found.
+std::vector<Violation> violations_of(const Report& report, const SandboxResult& result,
+                                     const Limits& limits) {
+  std::vector<Violation> found;
+  report.violations.visit([&](const auto& stored) { found.push_back(stored.get()); });
+
+  // A run that has already failed is judged by that failure, whatever happens while we shrink it.
+  if (!report.finished && !report.failure_before_shrinking.empty()) {
+    found.push_back(report.failure_before_shrinking.get());
+  } else if (Violation exit = violation_of_exit(report, result, limits); !exit.empty()) {
+    found.push_back(std::move(exit));
+  }
+
+  if (report.audit.length > 0) {
+    Violation& finding = found.emplace_back(printable(report.audit.get()));
+    finding.text.mentions.nodes = {report.audited_node.load()};
+    finding.kind = FailureKind::crash;
+    finding.property = audited_property;
+  }
+  return found;
+}
+
+/// Gives a failed outcome its violations, each with its kind.
+void classify(std::vector<Violation> found, const RuleKinds& rules, Outcome& outcome) {
+  // Some failures, such as a skipped test, don't come from one of our checks.
+  if (found.empty()) found.emplace_back(outcome.messages.front());
+  for (Violation& violation : found) violation.kind = rules.kind_of(violation);
+
+  outcome.violation = found.front();
+  outcome.later_violations.assign(found.begin() + 1, found.end());
 }
 
 /// Whether the message describes a crash whose cause can lie far from its stack trace.
@@ -326,6 +343,14 @@ void lead_with_sanitizer(const SandboxResult& result, Outcome& outcome) {
 
 }  // namespace
 
+const Violation* Outcome::harm() const {
+  const auto is_harmful = [](const Violation& each) { return each.kind && does_harm(*each.kind); };
+  if (is_harmful(violation)) return &violation;
+
+  const auto later = std::ranges::find_if(later_violations, is_harmful);
+  return later == later_violations.end() ? nullptr : &*later;
+}
+
 Outcome no_result(const std::string& reason) {
   return {.no_result = true, .messages = {printable(reason)}};
 }
@@ -343,7 +368,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
         "variable.");
   }
   outcome.passed = outcome.messages.empty();
-  outcome.failure_kind = kind_of_failure(report, result, limits);
+  if (!outcome.passed) classify(violations_of(report, result, limits), invocation.rules, outcome);
 
   // The verdict is settled. Everything below only explains it.
   const bool in_fork =
@@ -356,10 +381,8 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   if (!outcome.passed && !is_too_slow(result, limits)) {
     outcome.trace = trace_of(report, invocation, outcome.messages);
   }
-  if (!outcome.passed) outcome.violation = violation_of(report, outcome.messages.front());
-  for (const std::string& message : outcome.messages) {
-    if (message.starts_with(out_of_memory)) outcome.exhausted = first_lines(message, 1);
-  }
+  outcome.missing_code = printable(report.missing_code.get());
+  outcome.exhausted = printable(report.exhausted.get());
   if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits);
   if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(outcome.trace);
 
@@ -371,6 +394,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   report.story.visit([&](const Report::StoryLine& line) {
     outcome.story.push_back({line.rank, printable(line.when.get()), printable(line.text.get())});
   });
+  outcome.setup = printable(report.setup.get());
   outcome.retold = printable(report.retold.get());
   outcome.printed = printed_by(report, result);
 
@@ -391,11 +415,11 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
 }
 
 void name_unlisted_member(const std::map<std::string, std::string>& unlisted, Outcome& outcome) {
-  const Violation& violation = outcome.violation;
-  if (violation.property != serialize_property || violation.values.empty()) return;
+  const std::vector<std::string>& classes = outcome.violation.text.mentions.values;
+  if (outcome.violation.property != serialize_property || classes.empty()) return;
 
   std::string& message = outcome.messages.front();
-  const auto own = unlisted.find(violation.values.front());
+  const auto own = unlisted.find(classes.front());
   const std::size_t end = std::min(message.find('\n'), message.size());
   if (own != unlisted.end()) {
     message.replace(0, end, own->second);
@@ -410,7 +434,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, step
                                    steps_after_failure, printed, trace_file, events, fingerprint,
                                    hung_function, seconds, cpu_seconds, work, violation, exhausted,
                                    audit, no_result, suspects_memory, can_be_played, story, retold,
-                                   can_shrink, failure_kind)
+                                   can_shrink, later_violations, missing_code, setup)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

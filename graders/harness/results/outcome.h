@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "graders/harness/results/story_line.h"
-#include "graders/harness/results/violation.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/sandbox.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "runtime/sim/work.h"
+#include "runtime/violation.h"
 
 namespace octet::grading {
 
@@ -34,15 +34,20 @@ struct Outcome {
   bool can_be_played = false;              // the failure came from the model checker
   bool can_shrink = false;                 // the failure allows its schedule to be shrunk
   bool suspects_memory = false;            // the address sanitizer may explain the failure
-  Violation violation = {};                // structured form of the first failure message
-  FailureKind failure_kind = {};           // meaningful only after a failure
-  std::string exhausted = {};              // error message if the memory or output limit was hit
-  std::string audit = {};                  // audit finding, if any
+  Violation violation = {};                // the first failure, whose kind is known
+  std::vector<Violation> later_violations = {};  // a test runs on after a failed expectation
+  std::string missing_code = {};  // location of the YOUR_CODE_HERE that ended the test, if any
+  std::string exhausted = {};     // error message if the memory or output limit was hit
+  std::string audit = {};         // audit finding, if any
   double seconds = 0;
   double cpu_seconds = 0;             // CPU time of the solution and of the test itself
   sim::Work work = {};                // totals over the simulated runs
   std::vector<StoryLine> story = {};  // ranked events of a simulated run
+  std::string setup = {};             // the number of simulated nodes, and their unusual settings
   std::string retold = {};            // portion of the first message that `story` repeats
+
+  /// Returns the first violation that is a crash or violates safety, or null if there is none.
+  const Violation* harm() const;
 };
 
 /// Creates the outcome for a test that couldn't be judged because of a machine fault.

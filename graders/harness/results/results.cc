@@ -3,9 +3,6 @@
 #include <fmt/format.h>
 #include <algorithm>
 
-#include "runtime/support/builtin_properties.h"
-#include "runtime/support/missing_code.h"
-
 namespace octet::grading {
 namespace {
 
@@ -22,33 +19,11 @@ Tally sum_of_parts(const Results& results, bool challenge) {
   return sum;
 }
 
-/// Whether a message cites a rule of a lesson, as opposed to a section of a paper or nothing.
-bool cites_lesson(const std::string& message) {
-  const std::string rule = cited_rule(message);
-  return !rule.empty() && !rule.starts_with("§");
-}
-
-bool has_crashed(const TestResult& result) {
-  const Outcome& outcome = result.outcome;
-  return outcome.failure_kind == FailureKind::crash ||
-         outcome.violation.property == handler_property || !missing_code(result).empty();
-}
-
 }  // namespace
 
 bool TestResult::triggers_cap() const {
   if (passed() || outcome.no_result || registered.part->safety.empty()) return false;
-  if (has_crashed(*this)) return true;
-  if (outcome.failure_kind == FailureKind::missed_limit) return false;
-
-  // In a simulated run, the citation can be in the name of the property instead.
-  std::vector<std::string> failures = outcome.messages;
-  if (!failures.empty()) failures.front() += outcome.violation.property;
-  if (std::ranges::none_of(failures, cites_lesson)) return registered.is_safety_test();
-
-  const std::vector<std::string> rules = registered.safety_rules();
-  return std::ranges::any_of(
-      failures, [&](const std::string& failure) { return cites_safety_rule(failure, rules); });
+  return outcome.harm() != nullptr;
 }
 
 const TestResult* Results::first_test(const Part& part) const {
@@ -123,6 +98,8 @@ void withdraw_points_after_audits(std::vector<TestResult>& tests) {
         "this test has passed, but it gives no points, because in other tests of part {} a node "
         "depends on more than its own events",
         result.registered.part->id)};
+    result.outcome.violation = result.outcome.messages.front();
+    result.outcome.violation.kind = FailureKind::crash;
     result.outcome.violation.property = audited_property;
   }
 }
@@ -133,8 +110,9 @@ std::string why_capped(const Results& results, const Part& part) {
     return result.registered.part == &part && result.triggers_cap();
   });
 
-  const char* reason = has_crashed(*unsafe) ? "crashes" : "violates a safety rule";
-  if (!missing_code(*unsafe).empty()) reason = "is unfinished";
+  const bool has_crashed = unsafe->outcome.harm()->kind == FailureKind::crash;
+  const char* reason = has_crashed ? "crashes" : "violates a safety rule";
+  if (!unsafe->outcome.missing_code.empty()) reason = "is unfinished";
   if (unsafe->has_finding()) reason = "fails the audit";
   return fmt::format("Part {} earns at most {}% because the solution {} in {}.", part.id,
                      results.safety_cap, reason, unsafe->registered.name());
@@ -242,19 +220,13 @@ std::vector<std::pair<std::string, std::string>> commands_for(const Results& res
   return commands;
 }
 
-std::string missing_code(const TestResult& result) {
-  for (const std::string& message : result.outcome.messages) {
-    if (std::string location = missing_code_in(message); !location.empty()) return location;
-  }
-  return {};
-}
-
 std::string full_output(const Results& results, const TestResult& result) {
-  std::string text = result.registered.test.claim + "\n";
+  std::string text = result.registered.test.claim.text + "\n";
   if (result.passed()) return text;
 
   if (result.outcome.no_result) text += "no result: ";
   text += failure_text(result);
+  if (!result.outcome.setup.empty()) text += "setup: " + result.outcome.setup + "\n";
   if (!result.outcome.steps.empty()) text += "the counterexample:\n";
   for (const std::string& line : numbered_steps(result.outcome)) text += line + "\n";
   if (!result.outcome.printed.empty()) {

@@ -107,10 +107,6 @@ std::string replay_command(int stage, const GradedCode& solution, const TestInvo
 std::vector<std::pair<std::string, std::string>> commands_for(const Results& results,
                                                               const TestResult& result);
 
-/// Returns the location of the YOUR_CODE_HERE that failed the test, such as
-/// "stage1-sockets/starter/echo/frame_codec.cc:12", or "".
-std::string missing_code(const TestResult& result);
-
 /// Everything about a test as plain text: messages, trace, counterexample, printed output and the
 /// command.
 std::string full_output(const Results& results, const TestResult& result);

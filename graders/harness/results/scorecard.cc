@@ -84,7 +84,7 @@ bool is_reported(const Results& results, const TestResult& result) {
 Failures failures(const Results& results) {
   Failures all;
   for (const TestResult& result : results.tests) {
-    if (is_reported(results, result) && missing_code(result).empty()) all.push_back(&result);
+    if (is_reported(results, result) && result.outcome.missing_code.empty()) all.push_back(&result);
   }
   return all;
 }
@@ -140,7 +140,7 @@ std::string missing_locations(const Results& results, const Palette& palette) {
   std::vector<std::string> locations;
   std::map<std::string, Failures> tests;
   for (const TestResult& result : results.tests) {
-    const std::string location = missing_code(result);
+    const std::string& location = result.outcome.missing_code;
     if (location.empty() || !is_reported(results, result)) continue;
     if (tests[location].empty()) locations.push_back(location);
     tests[location].push_back(&result);
@@ -158,7 +158,7 @@ std::string missing_locations(const Results& results, const Palette& palette) {
 
 /// Returns the earlier stage whose unwritten code the test reached, or 0.
 int unfinished_stage(const Results& results, const TestResult& result) {
-  const std::string location = missing_code(result);
+  const std::string& location = result.outcome.missing_code;
   for (int stage = 1; stage < results.stage->number; ++stage) {
     if (location.starts_with(fmt::format("stage{}-", stage))) return stage;
   }
@@ -216,7 +216,7 @@ const TestResult* first_if_untouched(const Results& results) {
   const TestResult* first = nullptr;
   for (const TestResult& result : results.tests) {
     if (result.state == PartState::not_begun) continue;
-    if (missing_code(result).empty()) return nullptr;
+    if (result.outcome.missing_code.empty()) return nullptr;
     if (first == nullptr) first = &result;
   }
   return first != nullptr && unfinished_stage(results, *first) == 0 ? first : nullptr;
@@ -231,8 +231,8 @@ std::string where_to_begin(const Results& results, const TestResult& first) {
       results.solution.is_begun
           ? "Every test stops at code that is not written yet, so continue here"
           : "Nothing is written yet, so this is where you begin",
-      results.stage->number, results.stage->name, first.registered.part->page, missing_code(first),
-      rerun_command(results, first));
+      results.stage->number, results.stage->name, first.registered.part->page,
+      first.outcome.missing_code, rerun_command(results, first));
 }
 
 /// Summarizes the failures that are hidden because an earlier step also fails.
@@ -375,7 +375,7 @@ std::string listing(const std::vector<RegisteredTest>& tests) {
   for (const RegisteredTest& registered : tests) {
     text += fmt::format("{:3} {:3}  {:{}}  {}{}\n", registered.part->id, registered.test.weight,
                         registered.name(), width, registered.is_safety_test() ? "[safety] " : "",
-                        registered.test.claim);
+                        registered.test.claim.text);
   }
   return text;
 }

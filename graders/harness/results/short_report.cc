@@ -135,7 +135,7 @@ std::string explanation_of(const Outcome& outcome) {
     if (!text.ends_with('\n')) text += '\n';
   }
 
-  const std::string& rule = outcome.violation.rule;
+  const std::string rule = outcome.violation.rule();
   if (text.find(rule) == text.npos && !text.empty())
     text.insert(text.find('\n'), " (" + rule + ")");
 
@@ -287,9 +287,15 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
   }
   add(explanation, &Palette::strong);
 
-  const Rows claim =
-      rows_of("The test checks that " + failure.registered.test.claim + ".", "  ", room.columns);
-  const bool needs_claim = failure.outcome.violation.rule.empty() && failure.outcome.trace.empty();
+  if (const std::string& setup = failure.outcome.setup; !setup.empty()) {
+    const Rows setup_rows = rows_of("Setup: " + setup, "  ", room.columns, /*max_rows=*/3);
+    if (setup_rows.size() <= left) add(setup_rows, &Palette::faint);
+  }
+
+  const Rows claim = rows_of("The test checks that " + failure.registered.test.claim.text + ".",
+                             "  ", room.columns);
+  const bool needs_claim =
+      failure.outcome.violation.rule().empty() && failure.outcome.trace.empty();
   // The claim says little about a run that shrinking or the model checker has found.
   const std::size_t wanted =
       failure.outcome.can_shrink || failure.outcome.can_be_played ? whole_story : ample_story;

@@ -227,9 +227,9 @@ int print_usage_error(const Stage& stage, const char* why, const char* where_to_
   return usage_error;
 }
 
-TestInvocation with_safety_rules(TestInvocation invocation, const Stage& stage) {
+TestInvocation with_rule_kinds(TestInvocation invocation, const Stage& stage) {
   for (const RegisteredTest& test : assign_to_parts(stage, graded_tests())) {
-    if (test.name() == invocation.test) invocation.safety_rules = test.safety_rules();
+    if (test.name() == invocation.test) invocation.rules = test.rule_kinds();
   }
   return invocation;
 }
@@ -244,7 +244,7 @@ int grade(Stage stage, int argc, char** argv) {
   if (!options.run_one.worker.empty()) hide_arguments(argc, argv);
   if (!options.run_one.test.empty()) {
     if (sealing != nullptr) isolate_network(options.run_one.worker);
-    run_in_this_process(with_safety_rules(options.run_one, stage));
+    run_in_this_process(with_rule_kinds(options.run_one, stage));
   }
 
   if (const std::string error = find_error(stage, graded_tests());

@@ -181,7 +181,8 @@ class Runner {
                               .checks_coverage = options_.run_one.checks_coverage,
                               .shrinks_schedule = options_.run_one.shrinks_schedule,
                               .schedule = options_.run_one.schedule,
-                              .worker = options_.run_one.worker};
+                              .worker = options_.run_one.worker,
+                              .rules = test.rule_kinds()};
 
     if (test.test.body == nullptr) invocation.program = options_.program_of(*test.part);
     for (std::string& word : invocation.worker) {

@@ -26,11 +26,12 @@ std::vector<TestResult*> shrinkable_failures(Results& results, const TestResult&
 
 void take_explanation(Outcome shrunk, Outcome& outcome) {
   outcome.messages.front() = std::move(shrunk.messages.front());
-  outcome.violation.nodes = std::move(shrunk.violation.nodes);
-  outcome.violation.values = std::move(shrunk.violation.values);
+  outcome.violation.text = std::move(shrunk.violation.text);
+  outcome.violation.witnesses = std::move(shrunk.violation.witnesses);
   outcome.steps = std::move(shrunk.steps);
   outcome.steps_left_out = shrunk.steps_left_out;
   outcome.story = std::move(shrunk.story);
+  outcome.setup = std::move(shrunk.setup);
   outcome.retold = std::move(shrunk.retold);
   outcome.printed = std::move(shrunk.printed);
   outcome.events = shrunk.events;
@@ -50,7 +51,7 @@ bool shrink(TestResult& failure, GradeOptions options) try {
 
   const Outcome& shrunk = rerun->front().outcome;
   const bool is_better = shrunk.can_shrink && shrunk.events < failure.outcome.events &&
-                         shrunk.violation.rule == failure.outcome.violation.rule;
+                         shrunk.violation.rule() == failure.outcome.violation.rule();
   if (!is_better || shrunk.trace_file.empty()) return false;
 
   using enum std::filesystem::copy_options;

@@ -172,7 +172,7 @@ TestRun run_undisturbed(const TestInvocation& invocation, const Limits& limits) 
 std::uint64_t fatal_handler(const TestRun& run, const Limits& limits) {
   const Report& report = *run.report;
   if (report.finished) return 0;
-  if (report.failure_before_shrinking.length > 0) return std::numeric_limits<std::uint64_t>::max();
+  if (!report.failure_before_shrinking.empty()) return std::numeric_limits<std::uint64_t>::max();
   const bool died_in_handler = report.progress.in_handler && !is_too_slow(run.result, limits);
   return died_in_handler ? report.progress.handlers : 0;
 }
@@ -182,11 +182,15 @@ std::uint64_t fatal_handler(const TestRun& run, const Limits& limits) {
 void add_counterexample(Outcome rerun, Outcome& outcome) {
   outcome.steps = std::move(rerun.steps);
   outcome.story = std::move(rerun.story);
+  outcome.setup = std::move(rerun.setup);
   outcome.printed.insert(0, rerun.printed);
   outcome.steps_left_out = rerun.steps_left_out;
   outcome.steps_after_failure = rerun.steps_after_failure;
   outcome.trace_file = std::move(rerun.trace_file);
   outcome.events = rerun.events;
+
+  // The rerun explains the failure, but the first run has decided what it costs.
+  rerun.violation.kind = outcome.violation.kind;
   outcome.violation = std::move(rerun.violation);
 
   if (outcome.violation.property != handler_property) return;

@@ -9,12 +9,12 @@
 #include <cstdint>
 #include <string_view>
 
-#include "graders/harness/sandbox/failure_kind.h"
 #include "graders/harness/sandbox/memory/allocation_watch.h"
 #include "graders/harness/sandbox/test_limits.h"
 #include "runtime/sim/progress.h"
 #include "runtime/sim/work.h"
 #include "runtime/support/print_buffer.h"
+#include "runtime/violation.h"
 
 namespace octet::grading {
 
@@ -87,6 +87,25 @@ struct Report {
     Text<1000> text;
   };
 
+  /// A Violation in a fixed size.
+  struct StoredViolation {
+    using Word = Text<16>;
+
+    Message text;
+    HeadTailBuffer<Word, 15, 1> rules;
+    Word kind;
+    char is_timeout;  // not a bool, which the solution could overwrite with an invalid value
+    Line property;
+    HeadTailBuffer<std::uint64_t, 8, 8> witnesses;
+    HeadTailBuffer<std::uint32_t, 8, 8> nodes;
+    HeadTailBuffer<Line, 8, 8> values;
+
+    bool empty() const { return text.length == 0; }
+    void set(const Violation& violation);
+    /// Returns the violation with all strings sanitized for printing.
+    Violation get() const;
+  };
+
   static constexpr std::size_t first_steps = 100;
 
   Limits limits;  // set by the supervisor
@@ -95,20 +114,21 @@ struct Report {
   HeadTailBuffer<Line, first_steps, 200> steps;
   std::atomic<std::size_t> steps_after_failure;
   HeadTailBuffer<StoryLine, 20, 80> story;  // see results/story_line.h
+  Line setup;                               // see world/setup.h
   Message retold;                           // portion of the first failure that `story` repeats
   std::atomic<bool> can_shrink;             // see world/shrunk_run.h
-  HeadTailBuffer<Message, 8, 8> failures;
-  std::atomic<FailureKind> failure_kind;
-  Line property;  // this and the next two describe the first failure (results/violation.h)
-  HeadTailBuffer<std::uint32_t, 8, 8> nodes;
-  HeadTailBuffer<Line, 8, 8> values;
+  HeadTailBuffer<Message, 8, 8> failures;   // everything that GoogleTest has counted as a failure
+  HeadTailBuffer<StoredViolation, 8, 8> violations;  // those failures that our checks have found
+  Line missing_code;                        // location of the YOUR_CODE_HERE that ended the test
+  Line exhausted;                           // describes the allocation that failed
+  std::atomic<std::uint32_t> audited_node;  // the node that `audit` is about
   HeadTailBuffer<Crash, 4, 1> crashes;
   Throw last_throw;
-  Message uncaught;                  // exception that led to std::terminate
-  sim::Progress progress;            // position in the simulated run
-  Message failure_before_shrinking;  // reported if the process dies while shrinking
-  Message audit;                     // audit finding (world/audit.h)
-  Line machine_fault;                // failure of a step that runs no solution code
+  Message uncaught;                          // exception that led to std::terminate
+  sim::Progress progress;                    // position in the simulated run
+  StoredViolation failure_before_shrinking;  // reported if the process dies while shrinking
+  Message audit;                             // audit finding (world/audit.h)
+  Line machine_fault;                        // failure of a step that runs no solution code
   Message trace_file;
   PrintBuffer prints;  // text printed outside handlers, or by a handler that never returned
   std::atomic<std::uint64_t> events;       // length of the run shown in `steps`
@@ -135,5 +155,8 @@ void attach_report(int descriptor);
 
 /// Returns this process's report, or null if none is attached.
 Report* report();
+
+/// Adds a violation to this process's report, if there is one. This alone doesn't fail the test.
+void record(const Violation& violation);
 
 }  // namespace octet::grading

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/sandbox/rule_kinds.h"
+
 namespace octet::grading {
 
 /// Exit status of a test process whose grader code ran to completion. Any other status means that
@@ -33,8 +35,7 @@ struct TestInvocation {
   std::uint64_t fatal_handler = 0;
   std::string program = {};              // executable with the test; empty for this one
   std::vector<std::string> worker = {};  // command that starts a worker; empty unless sealed
-  /// The rules whose violation in this test caps the score. The test process fills them in.
-  std::vector<std::string> safety_rules = {};
+  RuleKinds rules = {};  // not passed as arguments, since the test process looks them up itself
 };
 
 /// Returns this test process's invocation, or a default one in other processes.

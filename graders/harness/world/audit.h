@@ -3,11 +3,13 @@
 #include <any>
 #include <memory>
 #include <stdexcept>
+#include <string>
 #include <string_view>
 #include <tuple>
 #include <type_traits>
 
 #include "graders/harness/sealed/borrowed.h"
+#include "runtime/codec/json.h"
 #include "runtime/type_erasure/any_node.h"
 
 /// The audit checks that a node's behavior depends solely on the events it has handled.
@@ -18,10 +20,17 @@
 /// view differs. Basing the sample on the seed ensures the same verdict with and without sealing.
 namespace octet::grading {
 
+/// A node's configuration and the default one, in JSON.
+struct ShownConfig {
+  std::string actual;
+  std::string usual;
+};
+
 /// Type-erased form of a node factory from api/solution.h.
 struct NodeMaker {
   std::unique_ptr<AnyNode> (*make)(std::string_view encoded_arguments);
   Bytes (*encode_view)(const std::any& view);
+  ShownConfig (*show_config)(std::string_view encoded_arguments);
 };
 
 /// Creates a node that the audit can sample, where `maker` must have static storage duration.
@@ -35,15 +44,31 @@ struct Audited;
 template <auto make, class View, class... Parameters>
 struct Audited<make, View, std::unique_ptr<AnyNode> (*)(Parameters...)> {
   static std::unique_ptr<AnyNode> call(Parameters... arguments) {
-    static constexpr NodeMaker maker{&from_bytes, &encode_view};
+    static constexpr NodeMaker maker{&from_bytes, &encode_view, &show_config};
     return make_audited(maker, (Bytes() + ... + encode(arguments)));
   }
 
-  static std::unique_ptr<AnyNode> from_bytes(std::string_view bytes) {
-    std::tuple<std::remove_cvref_t<Parameters>...> arguments;
+  using Arguments = std::tuple<std::remove_cvref_t<Parameters>...>;
+
+  static Arguments decoded(std::string_view bytes) {
+    Arguments arguments;
     codec::Reader reader(bytes);
     std::apply([&](auto&... each) { (reader(each), ...); }, arguments);
-    return std::apply(make, arguments);
+    return arguments;
+  }
+
+  static std::unique_ptr<AnyNode> from_bytes(std::string_view bytes) {
+    return std::apply(make, decoded(bytes));
+  }
+
+  /// The configuration is a factory's first argument, if it has one.
+  static ShownConfig show_config(std::string_view bytes) {
+    if constexpr (sizeof...(Parameters) == 0) {
+      return {};
+    } else {
+      using Config = std::tuple_element_t<0, Arguments>;
+      return {codec::to_json(std::get<0>(decoded(bytes))), codec::to_json(Config{})};
+    }
   }
 
   static Bytes encode_view(const std::any& view) {

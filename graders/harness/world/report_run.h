@@ -1,6 +1,5 @@
 #pragma once
 
-#include "graders/harness/sandbox/failure_kind.h"
 #include "runtime/minimize/minimize.h"
 #include "runtime/model_checker/explore.h"
 #include "runtime/trace/trace.h"
@@ -9,9 +8,6 @@ namespace octet::grading {
 
 /// Traces of longer failing runs are truncated to this many final events.
 inline constexpr std::uint64_t max_trace_events = 100'000;
-
-/// Classifies the failure of the run that this thread has just finished.
-FailureKind kind_of_failure(const sim::World& failed, const sim::WorldOptions& options);
 
 /// Shrinks a failed run, whose final state is `failed`, and fails the test after writing the trace
 /// and logging the counterexample.

@@ -5,7 +5,6 @@
 #include <fstream>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/results/violation.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "runtime/contains.h"
 #include "runtime/minimize/schedule.h"
@@ -26,26 +25,20 @@ std::uint64_t step_budget() {
   return std::getenv("OCTET_PROGRAM") ? 3'000 : 300'000;
 }
 
-std::string broken_rule(const std::string& property, const std::string& failure) {
-  return property == handler_property ? property : cited_rule(failure + " " + property);
-}
-
 }  // namespace
 
 bool can_shrink(const Minimized& failed, const std::vector<std::string>& rules) {
   if (rules.empty() || !failed.is_repeatable) return false;
-  const std::string rule = broken_rule(failed.property, failed.failure);
-  return rule == handler_property || contains(rules, rule);
+  return failed.failure.property == handler_property || contains(rules, failed.failure.rule());
 }
 
 std::optional<trace::Trace> shrunk_run(const Experiment& experiment, const Minimized& smallest,
                                        const std::string& file) {
-  const std::string rule = broken_rule(smallest.property, smallest.failure);
   const sim::PlaybackResult whole =
       sim::play_back(experiment, sim::record_schedule(experiment, smallest.plan));
 
   const auto fails = [&](const sim::PlaybackResult& run) {
-    return run.property == smallest.property && broken_rule(run.property, run.failure) == rule;
+    return run.failure.is_like(smallest.failure);
   };
   if (!fails(whole)) return std::nullopt;
 
@@ -64,7 +57,7 @@ void check_schedule(Experiment experiment, const std::string& file) {
   if (saved.scenario != current_scenario) return;
   experiment.seed = saved.seed;
   const sim::PlaybackResult run = sim::play_back(experiment, saved.steps);
-  if (!run.failure.empty()) fail(run.failure, run.property);
+  if (!run.failure.empty()) fail(run.failure);
 }
 
 }  // namespace octet::grading

@@ -1,14 +1,11 @@
 #include "graders/harness/world/simulate.h"
 
-#include <gtest/gtest-spi.h>
-
 #include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/results/violation.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/world/guard.h"
@@ -16,7 +13,6 @@
 #include "graders/harness/world/shrunk_run.h"
 #include "runtime/minimize/minimize.h"
 #include "runtime/random.h"
-#include "runtime/sim/timeout.h"
 #include "runtime/sim/work.h"
 
 namespace octet::grading {
@@ -45,8 +41,7 @@ struct Run {
   Experiment experiment;
   std::unique_ptr<sim::World> world;
   std::uint64_t earlier_handlers = 0;  // handler calls in this process before the run began
-  bool has_timed_out = false;
-  bool does_harm = false;  // it shows a crash or a violation of a safety rule
+  bool does_harm = false;              // it shows a crash or a violation of a safety rule
 };
 
 struct LookAhead;
@@ -67,30 +62,21 @@ struct LookAhead {
   bool has_found_harm = false;
 };
 
-/// Judges the run that this thread has just finished.
-bool does_harm(const sim::World& world, const sim::WorldOptions& options) {
-  if (world.failure().empty()) return false;
-
-  const FailureKind kind = kind_of_failure(world, options);
-  if (kind != FailureKind::wrong_result) return kind == FailureKind::crash;
-  return cites_safety_rule(world.failure() + world.property(), current_invocation().safety_rules);
-}
-
 Run run_once(const Experiment& experiment) {
   Run run{.experiment = experiment,
           .world = std::make_unique<sim::World>(experiment.seed, experiment.options),
           .earlier_handlers = handlers_so_far()};
 
   experiment.play(*run.world);
-  run.has_timed_out = sim::has_timed_out;
-  run.does_harm = does_harm(*run.world, experiment.options);
+  const Violation& violation = run.world->violation();
+  run.does_harm = !violation.empty() && does_harm(current_invocation().rules.kind_of(violation));
   return run;
 }
 
 /// After a harmless failure, we go on to look for a harmful one. Otherwise, a missed deadline could
 /// hide a safety violation, and fixing the former would lower the score.
 bool looks_for_harm() {
-  return !current_invocation().verdict_only && !current_invocation().safety_rules.empty();
+  return !current_invocation().rules.safety.empty();
 }
 
 /// Counts a scenario, and returns whether to run it.
@@ -113,8 +99,7 @@ void report_harm_in_later_scenarios() {
   try {
     // Whatever the test logs or expects between its scenarios may depend on those that we skip.
     const LogRedirect ignored_steps([](const std::string&) {});
-    testing::TestPartResultArray expectations;
-    const testing::ScopedFakeTestPartResultReporter ignored_expectations(&expectations);
+    const ExpectationRedirect ignored_expectations([](const Violation&) {});
     test->body();
   } catch (const Failed&) {
     if (pass.has_found_harm) throw;
@@ -133,7 +118,6 @@ void end_scenario(const Run& failed, std::uint64_t failed_events,
   if (!failed.does_harm && looks_for_harm()) report_harm_in_later_scenarios();
 
   const LogRedirect to_report(nullptr);
-  sim::has_timed_out = failed.has_timed_out;
   report_run(failed);
 }
 

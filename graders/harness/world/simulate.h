@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 
+#include "graders/harness/graded_test.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/sim/world.h"
 
@@ -16,7 +17,7 @@ struct Trial {
 
 /// Runs a scenario in the simulator, and fails the test if any run fails:
 ///
-///     GRADED_TEST(Locks, OneInside, 4, "at most one process is inside (X1)") {
+///     GRADED_TEST(Locks, OneInside, 4, "at most one process is inside" + cite("2d.5")) {
 ///       simulate({.runs = 50}, [](sim::World& world) {
 ///         for (const NodeId id : {1, 2, 3}) world.add(id, [] { return audited<make_lock>(...); });
 ///         world.always("at most one is inside", [&] { return ... });

@@ -1,6 +1,5 @@
 #include "graders/harness/world/steps.h"
 
-#include "runtime/sim/timeout.h"
 #include "runtime/sim/work.h"
 
 namespace octet::grading {
@@ -11,7 +10,7 @@ bool run_in_steps(sim::World& world, const std::function<bool()>& condition, Dur
   while (!condition()) {
     if (!world.failure().empty()) return false;
     if (world.now() >= begin + within) {
-      sim::has_timed_out = true;
+      world.note_timeout();
       return false;
     }
     world.run_for(step);

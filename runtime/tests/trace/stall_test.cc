@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "runtime/sim/timeout.h"
 #include "runtime/sim/world.h"
 
 namespace octet::trace::stall_test {

@@ -13,12 +13,13 @@ namespace octet::lab {
 NLOHMANN_JSON_SERIALIZE_ENUM(PartState, {{PartState::compiled, "compiled"},
                                          {PartState::not_begun, "not begun"},
                                          {PartState::broken, "does not compile"}})
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Violation, rule, property)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Violation, rule, rules, kind, property)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TestResult, name, part, passed, challenge, earlier,
                                                 part_state, claim, seed, fingerprint, seconds, work,
                                                 output, messages, trace, steps, violation,
                                                 missing_code, exhausted, suspects_memory, printed,
-                                                trace_file, triggers_cap)
+                                                trace_file, triggers_cap, claimed_rules,
+                                                later_violations)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PartWeights, id, points, weights, hidden_weight, challenge)
 
 namespace {

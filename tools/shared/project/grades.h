@@ -20,9 +20,12 @@ using grading::Points;
 
 enum class PartState { compiled, not_begun, broken };
 
+/// The fields of a failure (runtime/violation.h) that our tools use.
 struct Violation {
-  std::string rule = {};      // "4b.3"; empty if the failure cites none
-  std::string property = {};  // violated property; the same for runs that fail alike
+  std::string rule = {};                // "4b.3"; empty if the failure cites none
+  std::vector<std::string> rules = {};  // `rule`, followed by related ones
+  std::string kind = {};                // "safety", "progress", "cost" or "crash"
+  std::string property = {};            // violated property; the same for runs that fail alike
 };
 
 struct TestResult {
@@ -33,15 +36,17 @@ struct TestResult {
   bool earlier = false;    // carried over from an earlier run (see merged())
   PartState part_state = PartState::compiled;
   std::string claim = {};
-  std::uint64_t seed = 1;        // first failing seed
-  std::string fingerprint = {};  // hash of the seed's random choices
+  std::vector<std::string> claimed_rules = {};  // the rules that the test is about
+  std::uint64_t seed = 1;                       // first failing seed
+  std::string fingerprint = {};                 // hash of the seed's random choices
   double seconds = 0;
   sim::Work work = {};
   std::string output = {};                 // the whole failure report
   std::vector<std::string> messages = {};  // failure messages
   std::vector<std::string> trace = {};     // the call stack of a crash
   std::vector<std::string> steps = {};     // the counterexample
-  Violation violation = {};
+  Violation violation = {};                // the first failure
+  std::vector<Violation> later_violations = {};
   std::string missing_code = {};  // location of the YOUR_CODE_HERE reached, if any
   std::string exhausted = {};     // resource limit reached, if any
   bool suspects_memory = false;

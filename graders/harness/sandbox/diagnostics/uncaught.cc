@@ -8,6 +8,10 @@
 #include <new>
 #include <typeinfo>
 
+#include "graders/harness/sandbox/report.h"
+#include "runtime/check.h"
+#include "runtime/support/missing_code.h"
+
 namespace octet::grading {
 namespace {
 
@@ -18,6 +22,12 @@ std::string type_name() {
   const std::unique_ptr<char, void (*)(void*)> name(
       abi::__cxa_demangle(type->name(), nullptr, nullptr, &status), &std::free);
   return name ? name.get() : type->name();
+}
+
+/// Returns a remark such as ": a process may use 512 MiB", or "" without a supervisor.
+std::string memory_limit() {
+  if (report() == nullptr || report()->limits.memory == 0) return {};
+  return ": a process may use " + std::to_string(report()->limits.memory >> 20) + " MiB";
 }
 
 }  // namespace
@@ -32,11 +42,23 @@ std::string describe_current_exception() {
   } catch (const RemoteUnknownException& thrown) {
     return thrown.description;
   } catch (const std::bad_alloc&) {
-    return std::string(out_of_memory) + ", uncaught " + type_name();
+    return "out of memory, uncaught " + type_name() + memory_limit();
   } catch (const std::exception& exception) {
     return "uncaught exception " + type_name() + ": " + exception.what();
   } catch (...) {
     return "uncaught exception of type " + type_name();
+  }
+}
+
+void note_cause_of_current_exception() {
+  if (report() == nullptr || !std::current_exception()) return;
+  try {
+    throw;
+  } catch (const NotWritten& unwritten) {
+    report()->missing_code.set(missing_code_in(unwritten.what()));
+  } catch (const std::bad_alloc&) {
+    report()->exhausted.set(describe_current_exception());
+  } catch (...) {  // NOLINT(bugprone-empty-catch): other exceptions have no special cause
   }
 }
 

@@ -18,10 +18,10 @@ struct RemoteUnknownException {
   std::string description;
 };
 
-/// Prefix used in the description of a std::bad_alloc.
-inline constexpr const char* out_of_memory = "out of memory";
-
 /// Describes the current exception, as in "uncaught exception std::out_of_range: vector::at".
 std::string describe_current_exception();
+
+/// Tells the report if the current exception comes from unwritten code or from a lack of memory.
+void note_cause_of_current_exception();
 
 }  // namespace octet::grading

@@ -1,0 +1,16 @@
+#include "graders/harness/sandbox/rule_kinds.h"
+
+#include "runtime/contains.h"
+
+namespace octet::grading {
+
+FailureKind RuleKinds::kind_of(const Violation& violation) const {
+  if (violation.kind) return *violation.kind;
+  if (violation.is_timeout) return FailureKind::progress;
+  if (violation.rules.empty()) return of_claim;
+
+  if (contains(safety, violation.rule())) return FailureKind::safety;
+  return contains(cost, violation.rule()) ? FailureKind::cost : FailureKind::progress;
+}
+
+}  // namespace octet::grading
