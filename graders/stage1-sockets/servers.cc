@@ -57,20 +57,20 @@ void expect_lingering_close(grading::ServerProcess& server, const std::string& r
 
   const std::string received = slow.receive_all().substr(0, replies.size());
   if (received != replies) {
-    grading::fail("expected all replies before the server closes (1a.2): " +
+    grading::fail("expected all replies before the server closes" + cite("1a.2") + ": " +
                   grading::difference(received, replies));
   }
 
   constexpr std::chrono::seconds max_linger{10};  // as 1a.2 states
   server.advance(max_linger);
   EXPECT_LE(server.open_descriptors(), descriptors)
-      << "the server must close at most 10 seconds after its last reply (1a.2)";
+      << "the server must close at most 10 seconds after its last reply" << cite("1a.2");
 }
 
 void expect_no_connection_leak(const grading::StartServer& start_server, const std::string& request,
                                const std::string& reply) {
   grading::ServerProcess server(start_server, {.name = "a server with many clients"});
-  grading::expect_no_leak(server, "ended connections (1a.7)", [&] {
+  grading::expect_no_leak(server, "ended connections" + cite("1a.7"), [&] {
     grading::Wire resetting(server, {.name = "client that resets"});
     grading::Wire closing(server, {.name = "client that half-closes"});
     for (grading::Wire* const client : {&resetting, &closing}) {

@@ -30,7 +30,8 @@ void measure_timeouts(World& world) {
   const auto heartbeats = measure(world, cluster.servers(), leader);
   world.run_for(cluster.heartbeats(intervals));
   EXPECT_GE(heartbeats->messages, (cluster.servers().size() - 1) * (intervals - 1))
-      << "the leader sent its 6 followers too few heartbeats during 40 heartbeat intervals (4a.7)";
+      << "the leader sent its 6 followers too few heartbeats during 40 heartbeat intervals"
+      << cite("4a.7");
 
   const Term first = cluster.view(leader).term;
   const std::vector<NodeId> followers = cluster.others({leader});
@@ -47,7 +48,7 @@ void measure_timeouts(World& world) {
     const Duration waited = world.now() - since[id].time;
     ASSERT_TRUE(min_wait <= waited && waited <= max_wait)
         << "expected an election after 1000 to 2000 ms, because election_timeout is 1000 ms; "
-        << name(id) << " waited " << waited / 1ms << " ms (4a.6)";
+        << name(id) << " waited " << waited / 1ms << " ms" << cite("4a.6");
     if (since[id].term != first) retries[id].insert(waited);
     since[id] = {cluster.view(id).term, world.now()};
   }
@@ -55,7 +56,8 @@ void measure_timeouts(World& world) {
   const auto varies = [](const auto& each) { return each.second.size() > 1; };
   EXPECT_TRUE(retries.empty() || std::ranges::any_of(retries, varies))
       << "expected a new random time for each election; every candidate always waits for the same "
-         "time (4a.6)";
+         "time"
+      << cite("4a.6");
 }
 
 }  // namespace
@@ -71,7 +73,7 @@ void expect_one_vote_of_each_server() {
       world.run_for(20s);
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although only " << together << " of " << size
-          << " servers reached each other (4a.4)";
+          << " servers reached each other" << cite("4a.4");
 
       world.heal();
       cluster.wait_for_stable_leader();

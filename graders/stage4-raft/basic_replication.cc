@@ -33,8 +33,8 @@ void lead_twice(World& world, Duration replies_late_by) {
   // first reply before sending more.
   EXPECT_TRUE(has_arrived || replies_late_by > 0s)
       << name(two)
-      << " is still missing entries after ten heartbeats, although it is connected to the leader "
-         "(4b.6)";
+      << " is still missing entries after ten heartbeats, although it is connected to the leader"
+      << cite("4b.6");
 
   world.run_for(50ms);
   is_late = false;
@@ -46,7 +46,7 @@ void lead_twice(World& world, Duration replies_late_by) {
 
   EXPECT_FALSE(cluster.has_in_log(one, last))
       << name(one) << " still has " << quote(last)
-      << ", which the new leader did not have and should have overwritten (4b.2)";
+      << ", which the new leader did not have and should have overwritten" << cite("4b.2");
 
   // 3. `one` is re-elected and reuses the indexes, but reaches just one follower. The old
   //    acknowledgments from `two` must not complete a majority.
@@ -57,7 +57,7 @@ void lead_twice(World& world, Duration replies_late_by) {
   const std::string here = cluster.propose(one);
   world.run_for(std::max<Duration>(acknowledged - world.now(), 500ms));
   EXPECT_FALSE(cluster.is_committed(here))
-      << quote(here) << " is committed, although only two of five servers have it (4b.5)";
+      << quote(here) << " is committed, although only two of five servers have it" << cite("4b.5");
 
   cluster.connect_all();
   cluster.expect_agreement();
@@ -73,9 +73,10 @@ void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t
     if (step.cause != AnyStep::Cause::message || step.bytes.size() <= limit) return;
     world.fail("messages are small",
                describe("{} sent {} a message of {} bytes, but max_bytes = {} leaves room for only "
-                        "{} of {} bytes, or {} bytes with overhead (4b.7)",
+                        "{} of {} bytes, or {} bytes with overhead",
                         name(step.from), name(step.id), step.bytes.size(), max_bytes,
-                        count_of(commands, "command"), size, limit));
+                        count_of(commands, "command"), size, limit) +
+                   cite("4b.7"));
   };
 
   Cluster cluster(world, /*size=*/3, with_max_bytes(max_bytes), /*spares=*/0,
@@ -99,7 +100,8 @@ void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t
   cluster.connect_all();
   cluster.expect_agreement();
   EXPECT_GE(traffic->bytes, 2 * size * static_cast<std::size_t>(count))
-      << "the servers sent too few bytes to have copied every command to both followers (4b.6)";
+      << "the servers sent too few bytes to have copied every command to both followers"
+      << cite("4b.6");
 }
 
 }  // namespace
@@ -126,7 +128,7 @@ void expect_duplicates_to_cause_nothing() {
     // Slow messages can cause an election, in which a leader may lose two rounds of proposals.
     constexpr std::size_t min_committed = 15;
     EXPECT_GE(cluster.committed().size(), min_committed)
-        << "too few of 25 commands are committed, although no message was lost (4b.6)";
+        << "too few of 25 commands are committed, although no message was lost" << cite("4b.6");
   });
 }
 
@@ -153,7 +155,7 @@ void expect_followers_to_refuse_proposals() {
       const auto refused = refusals(world, id);
       EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
           << "a proposal at " << name(id)
-          << ", which does not lead, must be either rejected once or committed (4b.8)";
+          << ", which does not lead, must be either rejected once or committed" << cite("4b.8");
     }
 
     cluster.expect_agreement();

@@ -16,11 +16,12 @@ std::size_t common_length(std::span<const Entry> one, std::span<const Entry> oth
   return static_cast<std::size_t>(differ.in1 - one.begin());
 }
 
-Description lost_on_disk(NodeId id, const Committed& committed) {
+Violation lost_on_disk(NodeId id, const Committed& committed) {
   return describe(
-      "{} restarted without {}, which is committed, and now fewer than a majority of the servers "
-      "have it (4c.1, 4c.3, Figure 2)",
-      name(id), entry_at(committed));
+             "{} restarted without {}, which is committed, and now fewer than a majority of the "
+             "servers have it",
+             name(id), entry_at(committed)) +
+         cite("4c.1", "4c.3").see("Figure 2");
 }
 
 }  // namespace
@@ -50,7 +51,7 @@ Figure3Checker::Observed& Figure3Checker::known(NodeId id) {
 Description Figure3Checker::check() {
   for (const auto& [id, server] : servers_) {
     if (!world_.is_up(id) || world_.handled(id) == server.handled) continue;
-    if (Description violation = check_node(id); !violation.empty()) return violation;
+    if (Violation violation = check_node(id); !violation.empty()) return violation;
   }
   return "";
 }
@@ -62,7 +63,7 @@ Description Figure3Checker::check_node(NodeId id) {
   const std::size_t common_prefix =
       known.first == now.first ? common_length(known.log, now.log) : std::size_t{0};
 
-  Description violation = check_term(id, known, now);
+  Violation violation = check_term(id, known, now);
   if (violation.empty()) violation = check_commit_index(id, known, now);
   if (violation.empty()) violation = check_truncation(id, known, now, common_prefix);
   if (violation.empty()) violation = check_leader(id, now);
@@ -97,104 +98,108 @@ void Figure3Checker::update(Observed& known, const View& view, std::size_t commo
   std::ranges::copy(view.log.subspan(common_prefix), std::back_inserter(known.log));
 }
 
-Description Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
+Violation Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
   if (!known.is_new && now.term < known.term) {
-    return describe("terms never decrease, but {} went back from term {} to term {} (4a.2, §5.1)",
-                    name(id), number(known.term), number(now.term));
+    return describe("terms never decrease, but {} went back from term {} to term {}", name(id),
+                    number(known.term), number(now.term)) +
+           cite("4a.2").see("§5.1");
   }
   if (!now.log.empty() && now.log.back().term > now.term) {
-    return describe("{} is in term {}, but its last log entry is of the later term {} (4a.2, §5.1)",
-                    name(id), number(now.term), number(now.log.back().term));
+    return describe("{} is in term {}, but its last log entry is of the later term {}", name(id),
+                    number(now.term), number(now.log.back().term)) +
+           cite("4a.2").see("§5.1");
   }
   return "";
 }
 
-Description Figure3Checker::check_commit_index(NodeId id, const Observed& known,
-                                               const View& now) const {
+Violation Figure3Checker::check_commit_index(NodeId id, const Observed& known,
+                                             const View& now) const {
   if (!known.is_new && now.commit_index < known.commit_index) {
-    return describe(
-        "the commit index never decreases, but that of {} went back from {} to {} "
-        "(4b.5, Figure 2)",
-        name(id), number(known.commit_index), number(now.commit_index));
+    return describe("the commit index never decreases, but that of {} went back from {} to {}",
+                    name(id), number(known.commit_index), number(now.commit_index)) +
+           cite("4b.5").see("Figure 2");
   }
   if (now.commit_index >= now.first + now.log.size()) {
-    return describe("the commit index of {} is {}, which is past the end of its log (4b.5)",
-                    name(id), number(now.commit_index));
+    return describe("the commit index of {} is {}, which is past the end of its log", name(id),
+                    number(now.commit_index)) +
+           cite("4b.5");
   }
   return "";
 }
 
-Description Figure3Checker::check_truncation(NodeId id, const Observed& known, const View& now,
-                                             std::size_t common_prefix) const {
+Violation Figure3Checker::check_truncation(NodeId id, const Observed& known, const View& now,
+                                           std::size_t common_prefix) const {
   if (known.is_new || known.first != now.first) return "";
   if (common_prefix == known.log.size()) return check_term_order(id, now, common_prefix);
 
   const Description entry = describe("{} at index {}", to_string(known.log[common_prefix]),
                                      number(known.first + common_prefix));
   if (known.first + common_prefix <= known.commit_index) {
-    return describe(
-        "{} removed {} from its log, although it knew that the entry is committed "
-        "(4b.2, §5.4)",
-        name(id), entry);
+    return describe("{} removed {} from its log, although it knew that the entry is committed",
+                    name(id), entry) +
+           cite("4b.2").see("§5.4");
   }
 
   const bool has_led = known.role == Role::leader && now.role == Role::leader;
   if (has_led && known.term == now.term) {
-    return describe(
-        "{} leads in term {} and removed {} from its own log (4b.1, Leader Append-Only, §5.3)",
-        name(id), number(now.term), entry);
+    return describe("{} leads in term {} and removed {} from its own log", name(id),
+                    number(now.term), entry) +
+           cite("4b.1").see("Leader Append-Only, §5.3");
   }
   return check_term_order(id, now, common_prefix);
 }
 
 /// Checks that terms never decrease along the log, which holds because a leader never has entries
 /// from a term later than its own. Positions before `from` have already been checked.
-Description Figure3Checker::check_term_order(NodeId id, const View& now, std::size_t from) const {
+Violation Figure3Checker::check_term_order(NodeId id, const View& now, std::size_t from) const {
   for (std::size_t at = std::max<std::size_t>(from, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].term <= now.log[at].term) continue;
     return describe(
-        "terms never decrease along a log, but {} has {} at index {} after an entry of "
-        "term {} (4b.2, §5.3)",
-        name(id), to_string(now.log[at]), number(now.first + at), number(now.log[at - 1].term));
+               "terms never decrease along a log, but {} has {} at index {} after an entry of term "
+               "{}",
+               name(id), to_string(now.log[at]), number(now.first + at),
+               number(now.log[at - 1].term)) +
+           cite("4b.2").see("§5.3");
   }
   return "";
 }
 
-Description Figure3Checker::check_leader(NodeId id, const View& now) {
+Violation Figure3Checker::check_leader(NodeId id, const View& now) {
   if (now.role != Role::leader) return "";
 
   const auto [leader, is_new] = leaders_.emplace(now.term, id);
   if (leader->second != id) {
-    return describe("{} and {} both lead in term {} (4a.1, Election Safety, §5.2)",
-                    name(leader->second), name(id), number(now.term));
+    return describe("{} and {} both lead in term {}", name(leader->second), name(id),
+                    number(now.term)) +
+           cite("4a.1").see("Election Safety, §5.2");
   }
 
   if (!is_new) return "";
   const auto missing =
       agreement_.first_missing(now.term, [&](const Committed& each) { return has(now, each); });
   if (!missing) return check_voters(id, now);
-  return describe(
-      "{} leads in term {}, but its log lacks {}, which is committed (4b.3, Leader Completeness, "
-      "§5.4)",
-      name(id), number(now.term), entry_at(*missing));
+  return describe("{} leads in term {}, but its log lacks {}, which is committed", name(id),
+                  number(now.term), entry_at(*missing)) +
+         cite("4b.3").see("Leader Completeness, §5.4");
 }
 
 /// Since a View can claim anything, we verify that the leader really heard from enough servers.
-Description Figure3Checker::check_voters(NodeId id, const View& now) const {
+Violation Figure3Checker::check_voters(NodeId id, const View& now) const {
   const Observed& known = servers_.at(id);
   const std::size_t others =
       known.term == now.term ? known.senders.size() - known.senders.count(id) : 0;
   if (others + 1 >= min_votes_ || !agreement_.has_fixed_members()) return "";
   return describe(
-      "{} became leader of term {} after hearing from only {}, which is too few for a majority "
-      "(4a.4, §5.2)",
-      name(id), number(now.term), count_of(others, "other server"));
+             "{} became leader of term {} after hearing from only {}, which is too few for a "
+             "majority",
+             name(id), number(now.term), count_of(others, "other server")) +
+         cite("4a.4").see("§5.2");
 }
 
 /// Checks that any two entries with the same index and term are equal and follow entries with the
 /// same term. By induction, the two logs are identical up to that point.
-Description Figure3Checker::check_log_matching(NodeId id, const View& now,
-                                               std::size_t common_prefix) {
+Violation Figure3Checker::check_log_matching(NodeId id, const View& now,
+                                             std::size_t common_prefix) {
   // We skip single-server clusters, where a crash can legitimately lead to reusing a term.
   if (servers_.size() == 1) return "";
   for (std::size_t at = common_prefix; at < now.log.size(); ++at) {
@@ -210,18 +215,20 @@ Description Figure3Checker::check_log_matching(NodeId id, const View& now,
     if (seen.entry != entry) {
       const auto differ = std::ranges::mismatch(entry.command, seen.entry.command).in1;
       return describe(
-          "entries with the same index and term must be equal, but at index {}, {} has {} and {} "
-          "has {}, which differ after {} (4b.2, Log Matching, §5.3)",
-          number(index), name(seen.at), to_string(seen.entry), name(id), to_string(entry),
-          count_of(static_cast<std::size_t>(differ - entry.command.begin()), "byte"));
+                 "entries with the same index and term must be equal, but at index {}, {} has {} "
+                 "and {} has {}, which differ after {}",
+                 number(index), name(seen.at), to_string(seen.entry), name(id), to_string(entry),
+                 count_of(static_cast<std::size_t>(differ - entry.command.begin()), "byte")) +
+             cite("4b.2").see("Log Matching, §5.3");
     }
 
     return describe(
-        "{} has an entry of term {} at index {}, where {} had one of term {}; the two logs must "
-        "match there, because both have {} at index {} (4b.2, Log Matching, §5.3)",
-        name(id), number(*before), number(index - 1),
-        seen.at == id ? "its earlier log" : name(seen.at), number(*seen.before), to_string(entry),
-        number(index));
+               "{} has an entry of term {} at index {}, where {} had one of term {}; the two logs "
+               "must match there, because both have {} at index {}",
+               name(id), number(*before), number(index - 1),
+               seen.at == id ? "its earlier log" : name(seen.at), number(*seen.before),
+               to_string(entry), number(index)) +
+           cite("4b.2").see("Log Matching, §5.3");
   }
   return "";
 }

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/any-log/agreement.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 
 namespace octet::raft::grader {
 
@@ -65,14 +65,14 @@ class Figure3Checker {
 
   // Each check describes a violation in the server's new View, or returns "" if there is none.
   // `common_prefix` is the number of leading log entries that are unchanged.
-  Description check_term(NodeId id, const Observed& known, const View& now) const;
-  Description check_commit_index(NodeId id, const Observed& known, const View& now) const;
-  Description check_truncation(NodeId id, const Observed& known, const View& now,
-                               std::size_t common_prefix) const;
-  Description check_term_order(NodeId id, const View& now, std::size_t from) const;
-  Description check_leader(NodeId id, const View& now);
-  Description check_voters(NodeId id, const View& now) const;
-  Description check_log_matching(NodeId id, const View& now, std::size_t common_prefix);
+  Violation check_term(NodeId id, const Observed& known, const View& now) const;
+  Violation check_commit_index(NodeId id, const Observed& known, const View& now) const;
+  Violation check_truncation(NodeId id, const Observed& known, const View& now,
+                             std::size_t common_prefix) const;
+  Violation check_term_order(NodeId id, const View& now, std::size_t from) const;
+  Violation check_leader(NodeId id, const View& now);
+  Violation check_voters(NodeId id, const View& now) const;
+  Violation check_log_matching(NodeId id, const View& now, std::size_t common_prefix);
 
   std::optional<Term> committed_term_at(Index index) const;
 

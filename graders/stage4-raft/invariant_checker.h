@@ -188,7 +188,7 @@ class InvariantChecker {
   World& world_;
   Config config_;
   ExtraRules extra_;
-  Description violation_;
+  Violation violation_;
   std::uint64_t steps_ = 0;
   std::map<NodeId, Server> servers_;
   std::unordered_map<std::uint64_t, Message> messages_;  // keyed by sender, receiver and bytes

@@ -44,7 +44,7 @@ void InvariantChecker::check_restart(const Change& step) {
   Server& server = step.server;
   const HardState promised = server.durable;
   const State& now = step.after;
-  const auto rule = "a server keeps its promises after a restart (4c.1 to 4c.3)";
+  const auto rule = "a server keeps its promises after a restart" + cite("4c.1", "4c.2", "4c.3");
 
   expect(now.term >= promised.term, step, rule,
          "restarts in an earlier term than one in which it has sent messages");
@@ -54,7 +54,8 @@ void InvariantChecker::check_restart(const Change& step) {
   expect(step.kept >= promised.entries, step, rule,
          "has lost an entry that it had acknowledged or counted");
   expect(ExtraRule::durable_votes, !now.vote || voters_[{now.term, *now.vote}].contains(step.id),
-         step, "a restarted server recovers the vote that it cast in its current term (4c.3)",
+         step,
+         "a restarted server recovers the vote that it cast in its current term" + cite("4c.3"),
          "shows a vote that it never gave");
 
   const bool may_have_followed = !leaders_.empty() && now.term >= leaders_.begin()->first;
@@ -100,7 +101,7 @@ void InvariantChecker::check_recovery(const Change& step, const HardState& promi
   const auto view = std::any_cast<View>(host.node->view());
 
   const auto rule =
-      "a server keeps its promises even if it crashes in or after this handler (4c.1)";
+      "a server keeps its promises even if it crashes in or after this handler" + cite("4c.1");
   expect(view.term >= promised.term, step, rule, "would restart in an earlier term");
   expect(ExtraRule::durable_votes,
          view.term != promised.term || !promised.vote || view.voted_for == promised.vote, step,
@@ -114,24 +115,24 @@ void InvariantChecker::check_terms(const Change& step) {
   const State& sender = message.sender;
   const State& before = step.server.state;
 
-  expect(step.after.term >= before.term, step, "terms never decrease (4a.2)",
+  expect(step.after.term >= before.term, step, "terms never decrease" + cite("4a.2"),
          "goes back to an earlier term");
   expect(!step.is_from_leader() || sender.term >= before.term || step.after == before, step,
-         "messages of an earlier term change nothing (4a.2, 4g.3)",
+         "messages of an earlier term change nothing" + cite("4a.2", "4g.3"),
          "changes its role, its term, its vote or its log");
 
   const Time ignores_until =
       step.server.leader_seen_at + max_timeouts_ignoring_candidates * config_.election_timeout;
   const bool may_ignore = before.role == Role::leader || step.now <= ignores_until;
   expect(!message.is_vote_request || may_ignore || step.after.term >= sender.term, step,
-         "a server without a leader adopts the later term of a candidate (4a.2)",
+         "a server without a leader adopts the later term of a candidate" + cite("4a.2"),
          "stays in its earlier term");
 
   if (!only_replicates_) return;
   if (before.role == Role::leader && step.is_reply_to_leader() &&
       message.request->sender.term == before.term) {
     expect(ExtraRule::terms_of_replies, step.after.term >= sender.term, step,
-           "a reply carries the term of its sender, and a leader adopts a later one (4a.2)",
+           "a reply carries the term of its sender, and a leader adopts a later one" + cite("4a.2"),
            "stays in an earlier term than the server that replied");
   }
 
@@ -141,15 +142,15 @@ void InvariantChecker::check_terms(const Change& step) {
     // Allow a lag of one term, since a server that is already in the next term can grant the
     // pre-vote.
     expect(ExtraRule::pre_vote, step.after.term + 1 >= sender.term, step,
-           "a pre-candidate learns the current term from the responses (4f.3)",
+           "a pre-candidate learns the current term from the responses" + cite("4f.3"),
            "stays in its earlier term");
   }
 
   if (!message.is_request || sender.term < before.term) return;
-  expect(step.after.term >= sender.term, step, "a server adopts the later term of a leader (4a.2)",
-         "stays in its earlier term");
+  expect(step.after.term >= sender.term, step,
+         "a server adopts the later term of a leader" + cite("4a.2"), "stays in its earlier term");
   expect(step.after.role == Role::follower, step,
-         "a server follows when it sees a later term, or the leader of its term (4a.2)",
+         "a server follows when it sees a later term, or the leader of its term" + cite("4a.2"),
          "is not a follower");
 }
 
@@ -159,14 +160,15 @@ void InvariantChecker::check_votes(const Change& step) {
   const bool is_ahead = is_pre_vote_without_leader(step) && server.state.term > sender.term + 1;
   expect(ExtraRule::pre_vote, step.sends > 0 || !(is_ahead || must_grant(step)), step,
          "a server without a leader must answer a pre-vote request if it can grant it or is in a "
-         "later term (4f.2, 4f.3)",
+         "later term" +
+             cite("4f.2", "4f.3"),
          "does not answer");
 
   if (!step.votes) return;
   expect(sender.term >= step.after.term, step,
-         "a server rejects a candidate of an earlier term (4a.2)", "votes for it");
+         "a server rejects a candidate of an earlier term" + cite("4a.2"), "votes for it");
   expect(step.after.end <= sender.end, step,
-         "a server votes only for a log that is at least as up to date as its own (4a.5)",
+         "a server votes only for a log that is at least as up to date as its own" + cite("4a.5"),
          "votes for an older log");
 
   if (transfers_.contains(server.lease_term) ||
@@ -177,7 +179,8 @@ void InvariantChecker::check_votes(const Change& step) {
   const bool is_other = leader == leaders_.end() || leader->second.id != step.from;
   expect(config_.reads != Reads::lease || !is_other || step.now >= server.lease_until, step,
          "a server votes for no other server within election_timeout after a leader's request or a "
-         "restart (4e.4)",
+         "restart" +
+             cite("4e.4"),
          "votes before that time has passed");
 }
 
@@ -193,7 +196,7 @@ void InvariantChecker::check_vote_lasts(const Change& step) {
   if (now.role == Role::leader) winner = step.id;
 
   expect(ExtraRule::lasting_votes, now.vote.value_or(step.id) == winner, step,
-         "a server keeps its one vote for the whole term (4a.3)",
+         "a server keeps its one vote for the whole term" + cite("4a.3"),
          describe("voted for {} and now {}", name(*step.server.state.vote),
                   now.vote ? "votes for " + name(*now.vote) : "shows no vote"));
 }
@@ -209,7 +212,8 @@ void InvariantChecker::check_election(const Change& step) {
     voters.erase(step.id);
     expect(before.role == Role::candidate && !step.campaigns &&
                (!shows_votes_ || is_majority(voters.size())),
-           step, "only a candidate with a majority of this term's votes becomes leader (4a.4)",
+           step,
+           "only a candidate with a majority of this term's votes becomes leader" + cite("4a.4"),
            "became leader without such a majority");
   }
 
@@ -232,14 +236,14 @@ void InvariantChecker::check_election(const Change& step) {
   if (transfers_.contains(before.term)) {
     expect(ExtraRule::transfer,
            !step.is_from_leader() || step.after.end >= step.message->sender.end, step,
-           "a leader brings its target up to date first (4g.1)",
+           "a leader brings its target up to date first" + cite("4g.1"),
            "is told to start an election while it lacks entries");
     return;
   }
 
   expect(ExtraRule::heartbeats,
          !role_state.leader_contact || step.now >= *role_state.leader_contact + min_timeout(), step,
-         "a follower waits for election_timeout after each request of its leader (4a.6)",
+         "a follower waits for election_timeout after each request of its leader" + cite("4a.6"),
          "starts an election earlier");
 
   std::set<NodeId> granted;
@@ -248,21 +252,22 @@ void InvariantChecker::check_election(const Change& step) {
   }
   expect(ExtraRule::pre_vote, !config_.pre_vote || is_majority(granted.size()), step,
          "a server may start an election only if a majority granted its latest pre-vote request "
-         "and it has seen no leader or later term since (4f.2, 4f.3)",
+         "and it has seen no leader or later term since" +
+             cite("4f.2", "4f.3"),
          "starts an election anyway");
 }
 
 void InvariantChecker::check_log(const Change& step) {
   const Server& server = step.server;
   if (step.kept < server.log.size() && step.cause != Step::Cause::start) {
-    expect(step.after.role != Role::leader, step, "a leader only appends to its log (4b.1)",
+    expect(step.after.role != Role::leader, step, "a leader only appends to its log" + cite("4b.1"),
            "removes an entry");
     const auto leader = leaders_.find(step.after.term);
     const bool is_requested = step.is_from_leader() && leader != leaders_.end();
     const bool conflicts = is_requested && (step.kept >= leader->second.log.size() ||
                                             leader->second.log[step.kept] != server.log[step.kept]);
     expect(conflicts, step,
-           "a server removes entries only if they conflict with its leader's (4b.2)",
+           "a server removes entries only if they conflict with its leader's" + cite("4b.2"),
            "removes an entry without such a conflict");
   }
 
@@ -271,7 +276,8 @@ void InvariantChecker::check_log(const Change& step) {
   // We skip entries that no leader appended, which some solutions use to initialize the log.
   if (!leaders_.contains(term) || config_.servers.size() == 1) return;
 
-  const auto rule = "a leader commits an entry of its own term when a majority has it (4b.5)";
+  const auto rule =
+      "a leader commits an entry of its own term when a majority has it" + cite("4b.5");
   const bool is_safe =
       copies(step) + 1 == config_.servers.size() && !extra_.contains(ExtraRule::commits_own_term);
   expect(term == step.after.term || is_safe, step, rule,
@@ -281,7 +287,8 @@ void InvariantChecker::check_log(const Change& step) {
   if (step.message && step.message->sender.term == step.after.term) {
     const std::vector<Term>& log = servers_.at(step.from).log;
     expect(log.size() < step.committed || log[step.committed - 1] == term, step,
-           "a reply acknowledges only entries that the follower has compared with a request (4b.5)",
+           "a reply acknowledges only entries that the follower has compared with a request" +
+               cite("4b.5"),
            "commits an entry that conflicts with the log of the follower that has replied");
   }
   expect(/*holds=*/false, step, rule, "commits an entry that only a minority has");
@@ -297,7 +304,7 @@ void InvariantChecker::check_input(const Change& step) {
   if (std::holds_alternative<Propose>(input)) {
     expect(ExtraRule::transfer,
            step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
-           "a leader rejects proposals during a transfer (4g.1)", "appends one");
+           "a leader rejects proposals during a transfer" + cite("4g.1"), "appends one");
     return;
   }
 
@@ -310,7 +317,7 @@ void InvariantChecker::check_input(const Change& step) {
   const NodeId to = std::get<Transfer>(input).to;
   if (!leads || to == step.id || !contains(config_.servers, to)) {
     expect(ExtraRule::transfer, step.sends == 0 && step.after == server.state, step,
-           "only a leader acts on a Transfer, and only to another member (4g.2)",
+           "only a leader acts on a Transfer, and only to another member" + cite("4g.2"),
            "acts on a Transfer that it should ignore");
     return;
   }
@@ -331,15 +338,15 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
     expect(transfers_.empty() ? ExtraRule::refused_proposals : ExtraRule::transfer,
            step.cause != Step::Cause::input || step.after.role != Role::leader || is_transferring,
            step,
-           transfers_.empty()
-               ? "a leader accepts every proposal (4b.8)"
-               : "a leader rejects proposals only during a transfer of its term (4g.1, 4g.2)",
+           transfers_.empty() ? "a leader accepts every proposal" + cite("4b.8")
+                              : "a leader rejects proposals only during a transfer of its term" +
+                                    cite("4g.1", "4g.2"),
            "rejects one");
     // After a transfer, NotLeader may name the target instead of the leader.
     if (!refused->leader || !transfers_.empty()) return;
     expect(ExtraRule::refused_proposals,
            leaders_.contains(term) && leaders_[term].id == refused->leader, step,
-           "NotLeader names only the leader of the current term (4b.8)",
+           "NotLeader names only the leader of the current term" + cite("4b.8"),
            "names " + name(*refused->leader));
   }
 
@@ -355,7 +362,8 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
     confirmed += id != step.id && (answered.step >= arrived.step || is_leased);
   }
 
-  const auto rule = "a leader needs a lease, or a majority's replies after the read (4e.1, 4e.4)";
+  const auto rule =
+      "a leader needs a lease, or a majority's replies after the read" + cite("4e.1", "4e.4");
   expect(is_majority(confirmed), step, rule, "answers a read with fewer replies");
   expect(latest_term <= server.state.term, step, rule,
          "answers a read that arrived when another server already led in a later term");
@@ -367,17 +375,18 @@ void InvariantChecker::check_timers(const Change& step) {
   if (step.after.role != Role::leader) {
     const bool has_time =
         server.active_time <= server.active_time_as_leader + config_.election_timeout + slack();
-    expect(ExtraRule::refused_reads, server.reads.empty() || has_time, step,
-           "a leader that steps down rejects all waiting reads within election_timeout (4e.5)",
-           "still has a read waiting");
+    expect(
+        ExtraRule::refused_reads, server.reads.empty() || has_time, step,
+        "a leader that steps down rejects all waiting reads within election_timeout" + cite("4e.5"),
+        "still has a read waiting");
 
-    expect(!server.timers.empty(), step, "a server without a leader starts an election (4a.6)",
-           "has no timer");
+    expect(!server.timers.empty(), step,
+           "a server without a leader starts an election" + cite("4a.6"), "has no timer");
     const auto is_in_time = [&](const auto& timer) {
       return timer.second.longest <= 2 * config_.election_timeout + slack();
     };
     expect(ExtraRule::election_timer, std::ranges::any_of(server.timers, is_in_time), step,
-           "a server starts an election within twice election_timeout (4a.6)",
+           "a server starts an election within twice election_timeout" + cite("4a.6"),
            "has no timer that is sure to fire by then");
     return;
   }
@@ -386,7 +395,7 @@ void InvariantChecker::check_timers(const Change& step) {
     const Duration sent = server.role_state.sent.try_emplace(id, server.active_time).first->second;
     const Duration deadline = sent + max_silent_intervals * config_.heartbeat_interval;
     expect(ExtraRule::heartbeats, id == step.id || server.active_time <= deadline, step,
-           "a leader sends to each server in every heartbeat_interval (4a.7, 4b.7)",
+           "a leader sends to each server in every heartbeat_interval" + cite("4a.7", "4b.7"),
            "has skipped a server for three intervals");
   }
 }

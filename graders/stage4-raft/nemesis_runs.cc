@@ -47,10 +47,10 @@ void expect_a_lasting_leader(World& world, Cluster& cluster, const std::vector<N
     if (cluster.is_committed(command)) return;
   }
 
-  grading::fail(
-      describe("expected a leader that stays in office and commits, because a majority ({}) is "
-               "connected; there was none within 40 election timeouts (4f.5)",
-               names({healthy.begin(), healthy.end()})));
+  grading::fail(describe("expected a leader that stays in office and commits, because a majority "
+                         "({}) is connected; there was none within 40 election timeouts",
+                         names({healthy.begin(), healthy.end()})) +
+                cite("4f.5"));
 }
 
 Config draw_config(const World& world, const NemesisRuns& options, Random& random) {
@@ -178,10 +178,11 @@ void expect_the_log_to_spread(World& world, Cluster& cluster, const std::vector<
   if (world.run_until(is_over, cluster.election_bound() + time_for_the_backlog(cluster, leader)))
     return;
 
-  grading::fail(
-      describe("{} leads a connected majority ({}), but has not replicated and committed its log "
-               "up to index {} (4b.6)",
-               name(leader), names({healthy.begin(), healthy.end()}), number(before.last_index)));
+  grading::fail(describe("{} leads a connected majority ({}), but has not replicated and committed "
+                         "its log up to index {}",
+                         name(leader), names({healthy.begin(), healthy.end()}),
+                         number(before.last_index)) +
+                cite("4b.6"));
 }
 
 /// Gives the current leader time to copy a long log, even if it sends one entry per heartbeat.

@@ -17,20 +17,21 @@ namespace {
 
 using model_checker::Snapshot;
 
-Description check_election_safety(const Snapshot& at) {
+Violation check_election_safety(const Snapshot& at) {
   std::map<Term, NodeId> leaders;
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->role != Role::leader) continue;
     const auto [leader, is_new] = leaders.emplace(view->term, id);
     if (is_new) continue;
-    return describe("{} and {} both lead in term {} (4a.1, Election Safety, §5.2)",
-                    name(leader->second), name(id), number(view->term));
+    return describe("{} and {} both lead in term {}", name(leader->second), name(id),
+                    number(view->term)) +
+           cite("4a.1").see("Election Safety, §5.2");
   }
   return "";
 }
 
-Description check_state_machine_safety(const Snapshot& at) {
+Violation check_state_machine_safety(const Snapshot& at) {
   std::map<Index, std::pair<NodeId, Committed>> applied;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
@@ -39,9 +40,10 @@ Description check_state_machine_safety(const Snapshot& at) {
       const auto [known, is_new] = applied.try_emplace(committed->index, id, *committed);
       const auto& [other, same] = known->second;
       if (is_new || same == *committed) continue;
-      return describe("{} applies {} at index {}, and {} {} (4b.4, State Machine Safety, §5.4)",
-                      name(other), to_string({same.term, same.command}), number(same.index),
-                      name(id), to_string({committed->term, committed->command}));
+      return describe("{} applies {} at index {}, and {} {}", name(other),
+                      to_string({same.term, same.command}), number(same.index), name(id),
+                      to_string({committed->term, committed->command})) +
+             cite("4b.4").see("State Machine Safety, §5.4");
     }
   }
   return "";
@@ -113,20 +115,21 @@ model_checker::Model replicating_servers(std::vector<model_checker::GivenInput> 
   return model.invariant("committed entries stay", committed_without_quorum);
 }
 
-Description leader_without_quorum(const Snapshot& at) {
+Violation leader_without_quorum(const Snapshot& at) {
   for (const NodeId leader : at.nodes()) {
     if (!at.is_up(leader) || at.view<View>(leader)->role != Role::leader) continue;
     const Term term = at.view<View>(leader)->term;
     const auto are_in_it = std::ranges::count_if(
         at.nodes(), [&](NodeId id) { return !at.is_up(id) || at.view<View>(id)->term >= term; });
     if (static_cast<std::size_t>(are_in_it) > at.nodes().size() / 2) continue;
-    return describe("{} leads in term {}, which only {} of {} servers have reached (4a.4, §5.2)",
-                    name(leader), number(term), are_in_it, at.nodes().size());
+    return describe("{} leads in term {}, which only {} of {} servers have reached", name(leader),
+                    number(term), are_in_it, at.nodes().size()) +
+           cite("4a.4").see("§5.2");
   }
   return "";
 }
 
-Description committed_without_quorum(const Snapshot& at) {
+Violation committed_without_quorum(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const auto* const committed = std::get_if<Committed>(&output);
@@ -135,8 +138,9 @@ Description committed_without_quorum(const Snapshot& at) {
         return !at.is_up(holder) || holds_entry(*at.view<View>(holder), *committed);
       });
       if (static_cast<std::size_t>(copies) > at.nodes().size() / 2) continue;
-      return describe("{} has committed {}, which is now on only {} of {} servers (4b.3, 4b.5)",
-                      name(id), entry_at(*committed), copies, at.nodes().size());
+      return describe("{} has committed {}, which is now on only {} of {} servers", name(id),
+                      entry_at(*committed), copies, at.nodes().size()) +
+             cite("4b.3", "4b.5");
     }
   }
   return "";

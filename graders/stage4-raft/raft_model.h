@@ -33,11 +33,11 @@ model_checker::Model replicating_servers(std::vector<model_checker::GivenInput> 
 
 /// Invariant: a majority has reached each leader's term, since voters adopt the candidate's term
 /// and terms never decrease. We can't see a crashed server's term, so we count it as high enough.
-Description leader_without_quorum(const model_checker::Snapshot& at);
+Violation leader_without_quorum(const model_checker::Snapshot& at);
 
 /// Invariant: a majority stores each committed entry. We assume that crashed servers have it on
 /// disk.
-Description committed_without_quorum(const model_checker::Snapshot& at);
+Violation committed_without_quorum(const model_checker::Snapshot& at);
 
 using Predicate = std::function<bool(const model_checker::Snapshot&)>;
 
@@ -59,22 +59,24 @@ std::size_t count_committed(const model_checker::Snapshot& at, NodeId id);
 
 /// Rules that a test relies on to reach a goal, which we quote when the goal is unreachable.
 namespace rules {
-inline constexpr auto campaign = "a server without a leader starts an election (4a.6)";
-inline constexpr auto vote =
-    "a server adopts the later term of a candidate, and votes for it (4a.6, 4a.2, 4a.3)";
+inline constexpr auto campaign = "a server without a leader starts an election" + cite("4a.6");
+inline constexpr auto vote = "a server adopts the later term of a candidate, and votes for it" +
+                             cite("4a.6", "4a.2", "4a.3");
 inline constexpr auto election =
     "a server without a leader starts an election (4a.6), and a majority elects it (4a.4)";
-inline constexpr auto heartbeat = "a leader sends heartbeats to all other servers (4a.7)";
-inline constexpr auto append = "a leader appends every proposal to its log (4b.8)";
+inline constexpr auto heartbeat = "a leader sends heartbeats to all other servers" + cite("4a.7");
+inline constexpr auto append = "a leader appends every proposal to its log" + cite("4b.8");
 inline constexpr auto repeat =
-    "a leader resends lost entries, even if nobody proposes another command (4b.6)";
+    "a leader resends lost entries, even if nobody proposes another command" + cite("4b.6");
 inline constexpr auto repair =
     "a leader resends lost entries (4b.6), and they replace conflicting ones (4b.2)";
 inline constexpr auto commit =
-    "a leader sends its entries, and commits them when a majority has them (4b.6, 4b.5)";
+    "a leader sends its entries, and commits them when a majority has them" + cite("4b.6", "4b.5");
 inline constexpr auto max_bytes =
-    "a command longer than max_bytes is sent alone, without even a no-op entry beside it (4b.7)";
-inline constexpr auto restart = "a server restarts as a follower, with its term and its log (4c.3)";
+    "a command longer than max_bytes is sent alone, without even a no-op entry beside it" +
+    cite("4b.7");
+inline constexpr auto restart =
+    "a server restarts as a follower, with its term and its log" + cite("4c.3");
 }  // namespace rules
 
 /// Fails the test, citing `rule`, if the search missed a goal. The counterexample shows the run up

@@ -80,9 +80,10 @@ std::size_t commit_burst(World& world, Cluster& cluster, grading::DrawnWorkload&
   const auto committed = [&] { return cluster.committed_at(leader) - before; };
   const Duration limit = cluster.heartbeats(heartbeats_per_command * static_cast<int>(count));
   if (world.run_until([&] { return committed() >= count; }, limit)) return bytes;
-  grading::fail(describe(
-      "{} leads, and all faults have ended, but it reports only {} of {} new commands (4b.6, 4b.8)",
-      name(leader), committed(), count));
+  grading::fail(
+      describe("{} leads, and all faults have ended, but it reports only {} of {} new commands",
+               name(leader), committed(), count) +
+      cite("4b.6", "4b.8"));
 }
 
 void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
@@ -97,7 +98,7 @@ void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
     world.run_for(cluster.heartbeats(1));
   }
   EXPECT_TRUE(is_answered()) << "a proposal at " << name(at)
-                             << " must be either rejected or committed (4b.8)";
+                             << " must be either rejected or committed" << cite("4b.8");
 }
 
 }  // namespace
@@ -153,10 +154,10 @@ sim::Observation check_message_sizes(World& world, const Cluster& cluster) {
     std::size_t bytes = 0;
     for (const std::size_t length : paddings) bytes += length;
     if (paddings.size() < 2 || bytes <= max_bytes) return;
-    world.fail("messages are small",
-               describe("{} sends {} several commands with at least {} bytes in one message, but "
-                        "max_bytes is {} (4b.7)",
-                        name(sent.from), name(sent.to), bytes, max_bytes));
+    world.fail("messages are small", describe("{} sends {} several commands with at least {} bytes "
+                                              "in one message, but max_bytes is {}",
+                                              name(sent.from), name(sent.to), bytes, max_bytes) +
+                                         cite("4b.7"));
   });
 }
 
@@ -173,16 +174,19 @@ void expect_a_quiet_cluster(World& world, Cluster& cluster) {
 
   EXPECT_TRUE(cluster.status(leader).role == Role::leader && cluster.status(leader).term == term)
       << name(leader) << " must remain the leader of term " << number(term)
-      << ", because all faults have ended (4a.7)";
+      << ", because all faults have ended" << cite("4a.7");
   EXPECT_GE(requests->messages, followers.size() * (intervals - max_missed_intervals))
-      << name(leader) << " sent too few heartbeats during " << intervals << " intervals (4a.7)";
+      << name(leader) << " sent too few heartbeats during " << intervals << " intervals"
+      << cite("4a.7");
 
   if (cluster.committed().empty()) return;
   EXPECT_LE(traffic->messages,
             max_messages_per_exchange * cluster.servers().size() * (intervals + 1))
-      << "idle servers sent too many messages in " << intervals << " heartbeat intervals (4b.7)";
+      << "idle servers sent too many messages in " << intervals << " heartbeat intervals"
+      << cite("4b.7");
   EXPECT_LE(traffic->bytes, overhead * traffic->messages)
-      << "too many bytes in " << traffic->messages << " messages between idle servers (4b.7)";
+      << "too many bytes in " << traffic->messages << " messages between idle servers"
+      << cite("4b.7");
 }
 
 void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWorkload& workload) {
@@ -202,7 +206,7 @@ void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWor
   // With so few commands, we allow twice what 4b.7 allows on average.
   const std::uint64_t max_command_bytes = 2 * max_traffic_factor * servers * bytes;
   EXPECT_LE(traffic->bytes, max_command_bytes + max_messages * overhead)
-      << "the servers sent too many bytes for " << commands << " commands (4b.7)";
+      << "the servers sent too many bytes for " << commands << " commands" << cite("4b.7");
 
   commit_burst(world, cluster, workload, workload.magnitudes().burst, random);
   expect_an_answer_to_a_proposal(world, cluster, grading::one_of(random, cluster.servers()));

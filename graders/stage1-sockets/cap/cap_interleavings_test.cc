@@ -136,7 +136,7 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
   }
   grading::fail(scenario.name +
                 ": expected the responses of a single register, but no order of these " +
-                "operations explains them (1e.1)" + lines);
+                "operations explains them" + cite("1e.1") + lines);
 }
 
 void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair::Options options) {
@@ -162,7 +162,8 @@ void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair:
 }
 
 GRADED_TEST(Cap, EveryOrderOfMessagesIsLinearizable, 3,
-            "with consistency, the register is linearizable for every order of messages (1e.1)") {
+            "with consistency, the register is linearizable for every order of messages" +
+                cite("1e.1")) {
   const std::vector<Scenario> scenarios = {
       {"a write on each side", {{left, Kind::write}, {right, Kind::write}}},
       {"two writes on one side", {{right, Kind::write}, {right, Kind::write}}},

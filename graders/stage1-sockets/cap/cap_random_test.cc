@@ -52,14 +52,14 @@ void expect_linearizable(RegisterPair& pair, Random& random) {
   const Side first = any_side(random);
   for (const Side at : {first, other(first)}) {
     if (!pair.read(at).available) {
-      fail("expected a value; the replica rejects the read although there is no partition (1e.3)");
+      fail("expected a value; the replica rejects the read although there is no partition" +
+           cite("1e.3"));
     }
   }
 
   if (pair.is_linearizable()) return;
-  fail(
-      "expected the responses of a single register, but no order of the requests explains them "
-      "(1e.1)");
+  fail("expected the responses of a single register, but no order of the requests explains them" +
+       cite("1e.1"));
 }
 
 /// True if `read` returned a value that an acknowledged write at the same replica had already
@@ -77,10 +77,10 @@ bool is_stale(const RegisterPair& pair, const Operation& read) {
 void expect_agreement(RegisterPair& pair, Random& random) {
   for (const Operation& each : pair.history()) {
     if (each.written || !is_stale(pair, each)) continue;
-    fail(
-        fmt::format("expected the {} replica to return its last write or a newer one, but request "
-                    "{} returned \"{}\" (1e.2)",
-                    name(each.request.at), each.request.number, each.answer->value));
+    fail(fmt::format("expected the {} replica to return its last write or a newer one, but request "
+                     "{} returned \"{}\"",
+                     name(each.request.at), each.request.number, each.answer->value) +
+         cite("1e.2"));
   }
 
   pair.exchange();
@@ -88,10 +88,10 @@ void expect_agreement(RegisterPair& pair, Random& random) {
   const Versioned one = pair.stored(left);
   const Versioned another = pair.stored(right);
   if (one == another && one.version >= pair.newest_sent()) return;
-  fail(
-      fmt::format("expected both replicas to hold the newest version after exchange(); they hold "
-                  "\"{}\" and \"{}\" (1e.2)",
-                  one.value, another.value));
+  fail(fmt::format("expected both replicas to hold the newest version after exchange(); they hold "
+                   "\"{}\" and \"{}\"",
+                   one.value, another.value) +
+       cite("1e.2"));
 }
 
 /// Cycles through a minority, a tie and a majority for the left replica, and through unusual IDs.
@@ -119,10 +119,10 @@ void expect_random_runs_to_hold(Choice choice) {
       const bool is_majority = each.request.at == left ? options.left_votes > options.right_votes
                                                        : options.right_votes > options.left_votes;
       if (each.has_succeeded() || (choice == Choice::consistency && !is_majority)) continue;
-      fail(
-          fmt::format("expected the {} replica to proceed without its peer, but it rejected "
-                      "request {} (1e.1, 1e.2)",
-                      name(each.request.at), each.request.number));
+      fail(fmt::format(
+               "expected the {} replica to proceed without its peer, but it rejected request {}",
+               name(each.request.at), each.request.number) +
+           cite("1e.1", "1e.2"));
     }
 
     if (choice == Choice::consistency) expect_linearizable(pair, random);
@@ -131,12 +131,13 @@ void expect_random_runs_to_hold(Choice choice) {
 }
 
 GRADED_TEST(Cap, RandomRunsWithAvailability, 1,
-            "with availability, the guarantees hold in random runs (1e.2, 1e.4, 1e.5)") {
+            "with availability, the guarantees hold in random runs" +
+                cite("1e.2", "1e.4", "1e.5")) {
   expect_random_runs_to_hold(Choice::availability);
 }
 
 GRADED_TEST(Cap, RandomRunsWithConsistency, 1,
-            "with consistency, the guarantees hold in random runs (1e.1, 1e.4, 1e.5)") {
+            "with consistency, the guarantees hold in random runs" + cite("1e.1", "1e.4", "1e.5")) {
   expect_random_runs_to_hold(Choice::consistency);
 }
 

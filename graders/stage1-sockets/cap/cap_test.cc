@@ -45,7 +45,7 @@ std::vector<Response> answers_to_script(RegisterPair::Options options, std::uint
           << "a write at the " << name(at) << " without a partition";
     } else {
       answers.push_back(pair.read(at));
-      EXPECT_EQ(answers.back(), read_ok(last)) << "a read at the " << name(at) << " (1e.3)";
+      EXPECT_EQ(answers.back(), read_ok(last)) << "a read at the " << name(at) << cite("1e.3");
     }
     if (testing::Test::HasFailure()) break;
   }
@@ -53,32 +53,33 @@ std::vector<Response> answers_to_script(RegisterPair::Options options, std::uint
 }
 
 GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 2,
-            "both choices give the same responses until there is a network partition (1e.3)") {
+            "both choices give the same responses until there is a network partition" +
+                cite("1e.3")) {
   const RegisterPair::Options available = {.choice = Choice::availability};
   log_step("60 reads and writes at both replicas, one after the other, nothing lost");
   const auto expected = answers_to_script(available, grading::seed());
   EXPECT_EQ(answers_to_script({}, grading::seed()), expected)
-      << "without a partition, both choices must give the same responses (1e.3)";
+      << "without a partition, both choices must give the same responses" << cite("1e.3");
   EXPECT_EQ(answers_to_script(consistent_with_majority(left), grading::seed()), expected)
-      << "without a partition, both choices must give the same responses (1e.3)";
+      << "without a partition, both choices must give the same responses" << cite("1e.3");
   EXPECT_EQ(answers_to_script(consistent_with_majority(right), grading::seed()), expected)
-      << "without a partition, both choices must give the same responses (1e.3)";
+      << "without a partition, both choices must give the same responses" << cite("1e.3");
   EXPECT_EQ(answers_to_script({.choice = Choice::availability, .left_votes = 2}, grading::seed()),
             expected)
-      << "without a partition, both choices must give the same responses (1e.3)";
+      << "without a partition, both choices must give the same responses" << cite("1e.3");
 
   for (const Side side : {left, right}) {
     for (const RegisterPair::Options& options : {available, RegisterPair::Options{}}) {
       RegisterPair pair(options);
       EXPECT_EQ(pair.write(side, "before"), write_ok)
-          << "a write must succeed without a partition (1e.3)";
+          << "a write must succeed without a partition" << cite("1e.3");
 
       pair.cut();
       const bool stays_available = options.choice == Choice::availability;
       EXPECT_EQ(pair.read(other(side)), stays_available ? read_ok("before") : not_available)
-          << "in a partition, a read succeeds only with availability (1e.1, 1e.2)";
+          << "in a partition, a read succeeds only with availability" << cite("1e.1", "1e.2");
       EXPECT_EQ(pair.write(side, "during"), stays_available ? write_ok : not_available)
-          << "in a partition, a write succeeds only with availability (1e.1, 1e.2)";
+          << "in a partition, a write succeeds only with availability" << cite("1e.1", "1e.2");
       EXPECT_NE(pair.read(other(side)).value, "during")
           << "a write made during the partition must not be visible on the other side";
     }
@@ -100,12 +101,12 @@ void expect_all_to_succeed(RegisterPair::Options options, Random& random) {
   for (const Operation& each : pair.history()) {
     EXPECT_TRUE(each.has_succeeded())
         << "every message was delivered, so request " << each.request.number << " at the "
-        << name(each.request.at) << " must succeed (1e.4)";
+        << name(each.request.at) << " must succeed" << cite("1e.4");
   }
 }
 
 GRADED_TEST(Cap, ConcurrentRequestsSucceed, 1,
-            "concurrent requests all succeed as long as no message is lost (1e.4)") {
+            "concurrent requests all succeed as long as no message is lost" + cite("1e.4")) {
   const RegisterPair::Options available = {.choice = Choice::availability};
   Random random(grading::seed(), "concurrent requests");
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
@@ -115,25 +116,25 @@ GRADED_TEST(Cap, ConcurrentRequestsSucceed, 1,
   }
 }
 
-GRADED_TEST(
-    Cap, OnlyTheMajorityIsAvailable, 3,
-    "with consistency, a partitioned replica without a majority rejects reads and writes (1e.1)") {
+GRADED_TEST(Cap, OnlyTheMajorityIsAvailable, 3,
+            "with consistency, a partitioned replica without a majority rejects reads and writes" +
+                cite("1e.1")) {
   for (const Side majority : {left, right}) {
     const Side minority = other(majority);
     RegisterPair pair(consistent_with_majority(majority));
     EXPECT_EQ(pair.write(minority, "before"), write_ok)
-        << "a write must succeed without a partition (1e.3)";
+        << "a write must succeed without a partition" << cite("1e.3");
 
     pair.cut();
     for (const std::string value : {"first", "second"}) {
       EXPECT_EQ(pair.write(majority, value), write_ok)
           << "a replica with a majority of the votes must accept writes";
       EXPECT_EQ(pair.read(majority), read_ok(value))
-          << "a majority must return the last write (1e.1)";
+          << "a majority must return the last write" << cite("1e.1");
       EXPECT_EQ(pair.read(minority), not_available)
-          << "a minority cannot know the newest value (1e.1)";
+          << "a minority cannot know the newest value" << cite("1e.1");
       EXPECT_EQ(pair.write(minority, "refused " + value), not_available)
-          << "a minority must reject writes (1e.1)";
+          << "a minority must reject writes" << cite("1e.1");
     }
 
     pair.heal();
@@ -141,22 +142,23 @@ GRADED_TEST(
       EXPECT_TRUE(pair.read(side).available) << "reads must succeed once the partition has healed";
     }
     EXPECT_EQ(pair.write(minority, "after"), write_ok)
-        << "a write must succeed without a partition (1e.3)";
+        << "a write must succeed without a partition" << cite("1e.3");
     for (const Side side : {majority, minority}) pair.read(side);
     EXPECT_TRUE(pair.is_linearizable()) << "each read must return the last write that was "
-                                           "acknowledged, or a rejected one that took "
-                                           "effect later (1e.1)";
+                                           "acknowledged, or a rejected one that took effect later"
+                                        << cite("1e.1");
   }
 
   // With equal votes, neither side is a majority.
   RegisterPair tied({.left_votes = 2, .right_votes = 2});
   EXPECT_EQ(tied.write(left, "before"), write_ok)
-      << "a write must succeed without a partition (1e.3)";
+      << "a write must succeed without a partition" << cite("1e.3");
   tied.cut();
   for (const Side side : {left, right}) {
-    EXPECT_EQ(tied.read(side), not_available) << "half of the votes is not a majority (1e.1)";
+    EXPECT_EQ(tied.read(side), not_available)
+        << "half of the votes is not a majority" << cite("1e.1");
     EXPECT_EQ(tied.write(side, "refused"), not_available)
-        << "a partitioned replica with only half of the votes must reject writes (1e.1)";
+        << "a partitioned replica with only half of the votes must reject writes" << cite("1e.1");
   }
 }
 
@@ -184,9 +186,10 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
   return one.version < another.version ? another : one;
 }
 
-GRADED_TEST(Cap, BothSidesStayAvailableAndConverge, 2,
-            "with availability, both sides respond during a partition and converge after "
-            "exchange() (1e.2)") {
+GRADED_TEST(
+    Cap, BothSidesStayAvailableAndConverge, 2,
+    "with availability, both sides respond during a partition and converge after exchange()" +
+        cite("1e.2")) {
   Random random(grading::seed(), "partitions");
   for (const bool left_is_higher : {false, true}) {
     RegisterPair pair({.choice = Choice::availability,
@@ -201,17 +204,18 @@ GRADED_TEST(Cap, BothSidesStayAvailableAndConverge, 2,
       pair.exchange();
       pair.deliver_shuffled(random);
       for (const Side side : {left, right}) {
-        ASSERT_EQ(pair.stored(side), newest) << "after the partition and exchange() the "
-                                             << name(side) << " must hold the newest write (1e.2)";
+        ASSERT_EQ(pair.stored(side), newest)
+            << "after the partition and exchange() the " << name(side)
+            << " must hold the newest write" << cite("1e.2");
         EXPECT_EQ(pair.read(side), read_ok(newest.value))
-            << "after exchange(), a read must return the newest write (1e.2)";
+            << "after exchange(), a read must return the newest write" << cite("1e.2");
       }
     }
 
     EXPECT_EQ(pair.write(left, "whole"), write_ok)
-        << "a write must succeed without a partition (1e.3)";
+        << "a write must succeed without a partition" << cite("1e.3");
     EXPECT_EQ(pair.read(right), read_ok("whole"))
-        << "a read must return the last write at the peer (1e.3)";
+        << "a read must return the last write at the peer" << cite("1e.3");
   }
 }
 
@@ -220,7 +224,7 @@ GRADED_TEST(Cap, BothSidesStayAvailableAndConverge, 2,
 void expect_a_write_to_outlast_a_partition(Side side, int messages) {
   RegisterPair pair({.choice = Choice::availability, .left_votes = 2});  // votes are irrelevant
   EXPECT_EQ(pair.write(other(side), "old"), write_ok)
-      << "a write must succeed without a partition (1e.3)";
+      << "a write must succeed without a partition" << cite("1e.3");
 
   const Request write = pair.begin(side, "new");
   for (int i = 0; i < messages && !pair.answer(write); ++i) {
@@ -242,9 +246,9 @@ void expect_a_write_to_outlast_a_partition(Side side, int messages) {
   EXPECT_EQ(pair.read(side), read_ok("new")) << "a replica must return its own last write";
 }
 
-GRADED_TEST(
-    Cap, WritesOutlastAPartition, 1,
-    "with availability, a write survives a partition that starts at any point during it (1e.2)") {
+GRADED_TEST(Cap, WritesOutlastAPartition, 1,
+            "with availability, a write survives a partition that starts at any point during it" +
+                cite("1e.2")) {
   for (const Side side : {left, right}) {
     constexpr int until_acknowledged = 100;  // more messages than any write needs
     for (const int messages : {0, 1, 2, 3, 4, until_acknowledged}) {
@@ -255,30 +259,32 @@ GRADED_TEST(
 
 /// Heals the partition while a read is pending on each side.
 GRADED_TEST(Cap, ExchangeWhileRequestsWait, 1,
-            "exchange() makes the replicas converge even while requests are pending (1e.2)") {
+            "exchange() makes the replicas converge even while requests are pending" +
+                cite("1e.2")) {
   for (const Side newer : {left, right}) {
     RegisterPair pair({.choice = Choice::availability});
     pair.cut();
     EXPECT_EQ(pair.write(newer, "new"), write_ok)
-        << "with availability, each side accepts writes (1e.2)";
+        << "with availability, each side accepts writes" << cite("1e.2");
     for (const Side side : {left, right}) pair.begin(side);
 
     pair.heal();
     pair.exchange();
     pair.deliver_all();
     EXPECT_EQ(pair.stored(other(newer)).value, "new")
-        << "after exchange() both must hold the newest version, even while requests wait "
-           "(1e.2)";
+        << "after exchange() both must hold the newest version, even while requests wait"
+        << cite("1e.2");
   }
 }
 
 GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
-            "a late message is not mistaken for the response to another request (1e.1, 1e.5)") {
+            "a late message is not mistaken for the response to another request" +
+                cite("1e.1", "1e.5")) {
   const Side majority = right;
   const Side minority = left;
   RegisterPair pair(consistent_with_majority(majority));
   EXPECT_EQ(pair.write(minority, "old"), write_ok)
-      << "a write must succeed without a partition (1e.3)";
+      << "a write must succeed without a partition" << cite("1e.3");
 
   // 1. The minority's read times out while the QueryReply carrying "old" is still in flight.
   const Request slow = pair.begin(minority);
@@ -288,12 +294,12 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   log_step("the peer's answer to request " + std::to_string(slow.number) + " is delayed");
   pair.report_timeout(slow);
   EXPECT_EQ(*pair.answer(slow), not_available)
-      << "a minority must reject the request when its peer times out (1e.1, 1e.5)";
+      << "a minority must reject the request when its peer times out" << cite("1e.1", "1e.5");
 
   pair.cut();
   // 2. The majority overwrites the value without the minority's knowledge.
   EXPECT_EQ(pair.write(majority, "new"), write_ok)
-      << "a replica with a majority of the votes must accept writes (1e.1)";
+      << "a replica with a majority of the votes must accept writes" << cite("1e.1");
   pair.heal();
 
   // 3. The stale QueryReply arrives during a second read, which must not use it.
@@ -304,7 +310,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   pair.deliver_all();
   ASSERT_TRUE(pair.answer(next)) << "every message was delivered, so the request must be answered";
   EXPECT_EQ(*pair.answer(next), read_ok("new"))
-      << "a read must return the last write, not a late answer (1e.1, 1e.5)";
+      << "a read must return the last write, not a late answer" << cite("1e.1", "1e.5");
 
   log_step("late timeouts are reported, then messages are reordered and duplicated");
   pair.report_timeout(next);
@@ -318,7 +324,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
     ASSERT_TRUE(pair.answer(write) && pair.answer(read))
         << "every message was delivered, so both requests must be answered";
     EXPECT_EQ(pair.read(majority), read_ok("write " + std::to_string(i)))
-        << "a read must return the last write (1e.1)";
+        << "a read must return the last write" << cite("1e.1");
   }
 }
 
@@ -338,16 +344,17 @@ void expect_the_newer_write_to_stay(Random& random) {
 
   pair.cut();
   EXPECT_EQ(pair.write(left, "newer"), write_ok)
-      << "a replica with a majority of the votes must accept writes (1e.1)";
+      << "a replica with a majority of the votes must accept writes" << cite("1e.1");
 
   pair.heal();
   pair.deliver_all();
   EXPECT_EQ(pair.read(left), read_ok("newer"))
-      << "late messages of the older write must not undo the newer one (1e.1)";
+      << "late messages of the older write must not undo the newer one" << cite("1e.1");
 }
 
 GRADED_TEST(Cap, DuplicatesUndoNoNewerWrite, 1,
-            "duplicated and delayed messages of an older write do not undo a newer one (1e.1)") {
+            "duplicated and delayed messages of an older write do not undo a newer one" +
+                cite("1e.1")) {
   Random random(grading::seed(), "duplicates");
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
     expect_the_newer_write_to_stay(random);
@@ -357,7 +364,7 @@ GRADED_TEST(Cap, DuplicatesUndoNoNewerWrite, 1,
 /// Delays the QueryReply to a first read until the value has changed, then delivers it during a
 /// second read.
 GRADED_TEST(Cap, AReplyMatchesOnlyItsQuery, 1,
-            "a QueryReply completes only the request that it belongs to (1e.5)") {
+            "a QueryReply completes only the request that it belongs to" + cite("1e.5")) {
   for (const bool descending_ids : {false, true}) {
     RegisterPair pair({.left_votes = 2, .descending_ids = descending_ids});
     pair.begin(right);
@@ -365,7 +372,7 @@ GRADED_TEST(Cap, AReplyMatchesOnlyItsQuery, 1,
 
     pair.cut();
     EXPECT_EQ(pair.write(left, "new"), write_ok)
-        << "a replica with a majority of the votes must accept writes (1e.1)";
+        << "a replica with a majority of the votes must accept writes" << cite("1e.1");
     pair.heal();
     EXPECT_EQ(pair.read(right), read_ok("new"))
         << "the second read must ignore the stale QueryReply to the first read";
@@ -383,14 +390,16 @@ void expect_a_write_to_replace_a_partial_one(Side side, int messages) {
 
   pair.read(side);
   EXPECT_EQ(pair.write(side, "whole"), write_ok)
-      << "a write must succeed without a partition (1e.3)";
+      << "a write must succeed without a partition" << cite("1e.3");
   pair.read(side);
   EXPECT_TRUE(pair.is_linearizable())
-      << "once clients have read a value, a later write must replace that value (1e.1, 1e.4)";
+      << "once clients have read a value, a later write must replace that value"
+      << cite("1e.1", "1e.4");
 }
 
 GRADED_TEST(Cap, AWriteReplacesAPartialOne, 1,
-            "a write supersedes an earlier one that reached only one replica (1e.1, 1e.4)") {
+            "a write supersedes an earlier one that reached only one replica" +
+                cite("1e.1", "1e.4")) {
   for (const Side side : {left, right}) {
     for (const int messages : {1, 2, 3, 4}) expect_a_write_to_replace_a_partial_one(side, messages);
   }

@@ -19,7 +19,8 @@ void expect_termination(int delivered) {
   if (delivered < max_deliveries) return;
   fail(
       "expected the replicas to finish the request, but they were still sending after 1000 "
-      "messages (1e.5)");
+      "messages" +
+      cite("1e.5"));
 }
 
 std::string text(Request request) {
@@ -49,8 +50,9 @@ void expect_response(Side at, const PeerMessage& message, const RegisterEffects&
     const auto* response = std::get_if<Acknowledgement>(&sent);
     if (response && response->request == query->request) return;
   }
-  fail(fmt::format("expected the {} replica to respond to {} immediately, but it did not (1e.4)",
-                   name(at), text(message)));
+  fail(fmt::format("expected the {} replica to respond to {} immediately, but it did not", name(at),
+                   text(message)) +
+       cite("1e.4"));
 }
 
 /// True if the `open` operations can be linearized, starting from a register that holds `value`.
@@ -121,8 +123,8 @@ void RegisterPair::report_timeout(Request request) {
   apply_effects(request.at, effects);
 
   if (answer(request)) return;
-  fail("expected a response to " + text(request) +
-       " in on_peer_timeout(); none has arrived (1e.5)");
+  fail("expected a response to " + text(request) + " in on_peer_timeout(); none has arrived" +
+       cite("1e.5"));
 }
 
 void RegisterPair::deliver(std::size_t index) {
@@ -198,10 +200,10 @@ Versioned RegisterPair::stored(Side at) {
     const auto* reply = std::get_if<QueryReply>(&message);
     if (reply && reply->request == query) return reply->stored;
   }
-  fail(
-      fmt::format("expected the {} replica to respond to Query with QueryReply immediately, but it "
-                  "sent none (1e.4)",
-                  name(at)));
+  fail(fmt::format("expected the {} replica to respond to Query with QueryReply immediately, but "
+                   "it sent none",
+                   name(at)) +
+       cite("1e.4"));
 }
 
 bool RegisterPair::is_linearizable() const {
@@ -215,7 +217,7 @@ Response RegisterPair::finish(Request request) {
   if (cut_ && !answer(request)) report_timeout(request);
   if (answer(request)) return *answer(request);
   fail("expected a response to " + text(request) +
-       ", since every message was delivered; none has arrived (1e.5)");
+       ", since every message was delivered; none has arrived" + cite("1e.5"));
 }
 
 void RegisterPair::apply_effects(Side from, const RegisterEffects& effects) {
@@ -231,10 +233,10 @@ void RegisterPair::apply_effects(Side from, const RegisterEffects& effects) {
 void RegisterPair::record_version(const Versioned& sent) {
   const std::string& known = sent_.try_emplace(sent.version, sent.value).first->second;
   if (known == sent.value) return;
-  fail(
-      fmt::format("expected a unique version per write, but \"{}\" and \"{}\" both have counter {} "
-                  "and writer {} (1e.4)",
-                  known, sent.value, sent.version.counter, sent.version.writer));
+  fail(fmt::format("expected a unique version per write, but \"{}\" and \"{}\" both have counter "
+                   "{} and writer {}",
+                   known, sent.value, sent.version.counter, sent.version.writer) +
+       cite("1e.4"));
 }
 
 void RegisterPair::record(Request request, const Response& answer) {
@@ -243,14 +245,14 @@ void RegisterPair::record(Request request, const Response& answer) {
   const auto operation = std::ranges::find(history_, request, &Operation::request);
   if (operation == history_.end()) {
     fail("expected responses to clients' requests only; no client has made " + text(request) +
-         " (1e.5)");
+         cite("1e.5"));
   }
   if (operation->answer) {
-    fail("expected one answer; " + text(request) + " is answered a second time (1e.5)");
+    fail("expected one answer; " + text(request) + " is answered a second time" + cite("1e.5"));
   }
   if ((operation->written || !answer.available) && !answer.value.empty()) {
     fail("expected an empty value for a write or a rejected request; " + text(request) +
-         " gets \"" + answer.value + "\" (1e.5)");
+         " gets \"" + answer.value + "\"" + cite("1e.5"));
   }
 
   operation->answer = answer;

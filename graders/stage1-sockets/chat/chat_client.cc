@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "graders/harness/claim.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/net/bytes.h"
 
 namespace octet::sockets::grader {
@@ -92,7 +92,7 @@ std::vector<std::string> lines_of(std::string_view text) {
   while (!text.empty()) {
     const std::size_t end = text.find('\n');
     if (end == text.npos)
-      fail("expected whole lines; this one has no ending: " + show(text) + " (1c.4)");
+      fail("expected whole lines; this one has no ending: " + show(text) + cite("1c.4"));
     lines.emplace_back(text.substr(0, end));
     text.remove_prefix(end + 1);
   }

@@ -50,8 +50,8 @@ void expect_every_line(const ChatClient& listener, std::string_view received,
     }
 
     if (who == senders.size()) {
-      fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) +
-           "\" (1c.4)");
+      fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) + "\"" +
+           cite("1c.4"));
     }
 
     const auto& lines = sent_lines[who];
@@ -61,12 +61,14 @@ void expect_every_line(const ChatClient& listener, std::string_view received,
     }
     fail(listener.name() + " expected line " + std::to_string(next[who]) + " of " +
          senders[who]->name() + " and received \"" + line.substr(0, 60) + "\" (" +
-         std::to_string(line.size()) + " bytes): reordered, duplicated, or damaged (1c.1, 1c.4)");
+         std::to_string(line.size()) + " bytes): reordered, duplicated, or damaged" +
+         cite("1c.1", "1c.4"));
   }
 }
 
 GRADED_TEST(Chat, LinesStayWholeAndInOrder, 1,
-            "each member receives every sender's lines intact, once and in order (1c.1, 1c.4)") {
+            "each member receives every sender's lines intact, once and in order" +
+                cite("1c.1", "1c.4")) {
   Random random(grading::seed(), "crowd");
   ServerProcess server(chat_server({.max_line = 1 << 20, .max_queued_bytes = 64 << 20}));
   ChatClients users;
@@ -110,7 +112,8 @@ GRADED_TEST(Chat, LinesStayWholeAndInOrder, 1,
 /// Catches servers that queue lines in a vector of strings. Short strings store their bytes inline,
 /// so growing the vector can move the buffer of a write in flight.
 GRADED_TEST(Chat, ShortLinesStayWhole, 1,
-            "thousands of short lines reach a slow reader intact and in order (1c.1, 1c.4)") {
+            "thousands of short lines reach a slow reader intact and in order" +
+                cite("1c.1", "1c.4")) {
   log_step("user a sends very short lines, which user b reads only at the end");
   ServerProcess server(chat_server({.max_queued_bytes = 4 << 20}));
   ChatClient ann(server, "a");
@@ -138,7 +141,7 @@ GRADED_TEST(Chat, ShortLinesStayWhole, 1,
 
   if (bob.wire().receive(received.size()) == received) return;
   fail("b expected all " + std::to_string(line) +
-       " short lines whole and in order; some are lost or damaged (1c.1, 1c.4)");
+       " short lines whole and in order; some are lost or damaged" + cite("1c.1", "1c.4"));
 }
 
 /// Fails the test unless the user has received all of ann's lines in order, and each LEFT once.
@@ -155,17 +158,17 @@ void expect_messages_and_leaves(ChatClient& user, std::vector<std::string> sent_
   if (messages != sent_lines) {
     fail(user.name() + " expected the " + std::to_string(sent_lines.size()) +
          " lines of m0-ann in order, and received " + std::to_string(messages.size()) +
-         " lines, or another order (1c.2)");
+         " lines, or another order" + cite("1c.2"));
   }
   if (left != leaves) {
     fail(user.name() + " expected one LEFT for each of " + std::to_string(leaves.size()) +
-         " disconnected members, and received " + std::to_string(left.size()) + " (1c.5)");
+         " disconnected members, and received " + std::to_string(left.size()) + cite("1c.5"));
   }
 }
 
-GRADED_TEST(
-    Chat, DisconnectDuringABroadcast, 4,
-    "if members disconnect during a broadcast, the others still receive every line (1c.2, 1a.7)") {
+GRADED_TEST(Chat, DisconnectDuringABroadcast, 4,
+            "if members disconnect during a broadcast, the others still receive every line" +
+                cite("1c.2", "1a.7")) {
   Random random(grading::seed(), "victims");
   ServerProcess server(chat_server({.max_queued_bytes = 1 << 20}));
   ChatClient ann(server, "m0-ann");

@@ -54,8 +54,8 @@ std::vector<Disconnect> disconnect_kinds() {
 }
 
 GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 4,
-            "no matter how a member disconnects, the others see one LEFT for each shared room "
-            "(1c.5, 1a.5)") {
+            "no matter how a member disconnects, the others see one LEFT for each shared room" +
+                cite("1c.5", "1a.5")) {
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ann.join("den");
@@ -73,7 +73,7 @@ GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 4,
     std::ranges::sort(received);
     ASSERT_EQ(received, (std::vector<std::string>{"LEFT den bob", "LEFT two bob"}))
         << "ann must see bob leave both rooms after he disconnects by " << disconnect.name
-        << " (1c.5)";
+        << cite("1c.5");
 
     ann.expect_only("den", "ann");
     ann.expect_only("two", "ann");
@@ -82,7 +82,7 @@ GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 4,
 }
 
 GRADED_TEST(Chat, ANameHasOneOwner, 1,
-            "if two clients request the same name at once, exactly one gets it (1c.5)") {
+            "if two clients request the same name at once, exactly one gets it" + cite("1c.5")) {
   ServerProcess server(chat_server());
   log_step("two clients ask for the same name at the same time");
   ChatClient first = ChatClient::without_name(server, "first client");
@@ -97,11 +97,12 @@ GRADED_TEST(Chat, ANameHasOneOwner, 1,
   std::ranges::sort(received);
   if (received[0].starts_with("ERROR ") && received[1] == "WELCOME dan") return;
   fail("expected one WELCOME and one ERROR for the same name; the clients received \"" +
-       received[0] + "\" and \"" + received[1] + "\" (1c.5)");
+       received[0] + "\" and \"" + received[1] + "\"" + cite("1c.5"));
 }
 
 GRADED_TEST(Chat, ANameStaysWithItsOwner, 1,
-            "only a disconnect releases a name, and a rejected NAME reserves none (1c.5, 1c.7)") {
+            "only a disconnect releases a name, and a rejected NAME reserves none" +
+                cite("1c.5", "1c.7")) {
   ServerProcess server(chat_server());
   ChatClient eve(server, "eve");
   eve.join("attic");
@@ -138,7 +139,8 @@ void fill_send_buffer(ChatClient& ann) {
 
 GRADED_TEST(Chat, ANameIsFreeAfterADisconnect, 2,
             "a name can be reused as soon as its owner has left, and the old connection does not "
-            "affect the new owner (1c.5)") {
+            "affect the new owner" +
+                cite("1c.5")) {
   ServerProcess server(chat_server({.max_line = 70'000, .max_queued_bytes = 32 << 20}));
   ChatClient ann(server, "ann");
   ann.join("den");
@@ -177,7 +179,7 @@ GRADED_TEST(Chat, ANameIsFreeAfterADisconnect, 2,
 }
 
 GRADED_TEST(Chat, NoLeaks, 2,
-            "clients that sent long lines leave no descriptors or buffers behind (1a.7)") {
+            "clients that sent long lines leave no descriptors or buffers behind" + cite("1a.7")) {
   ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
   const std::string text(200'000, 'x');
   const auto churn_clients = [&](int count) {
@@ -204,22 +206,23 @@ GRADED_TEST(Chat, NoLeaks, 2,
   const std::size_t descriptors = server.open_descriptors();
   for (int batch = 0; batch < 3; ++batch) churn_clients(20);
   EXPECT_EQ(server.open_descriptors(), descriptors)
-      << "the server must close connections that have ended (1a.7)";
+      << "the server must close connections that have ended" << cite("1a.7");
 
   constexpr std::size_t limit_after_churn = memory_limit / 2;  // the 8 MB that the lesson allows
   EXPECT_LT(server.memory(), limit_after_churn)
-      << "the server must free the lines of the 80 clients that have disconnected (1a.7)";
+      << "the server must free the lines of the 80 clients that have disconnected" << cite("1a.7");
   server.expect_idle();
 }
 
 /// Each user takes a fresh name and room before quitting, closing or resetting.
-GRADED_TEST(Chat, EndedConnectionsAreFreed, 2,
-            "the server keeps no memory for the connection, name or room of a client that has left "
-            "(1a.7)") {
+GRADED_TEST(
+    Chat, EndedConnectionsAreFreed, 2,
+    "the server keeps no memory for the connection, name or room of a client that has left" +
+        cite("1a.7")) {
   ServerProcess server(chat_server(), {.name = "a server with many users"});
   const std::vector<Disconnect> all = disconnect_kinds();
   int users = 0;
-  grading::expect_no_leak(server, "ended connections (1a.7)", [&] {
+  grading::expect_no_leak(server, "ended connections" + cite("1a.7"), [&] {
     for (const Disconnect& disconnect : all | std::views::take(3)) {
       ChatClient user(server, "guest" + std::to_string(++users));
       user.join("room" + std::to_string(users));
@@ -231,11 +234,11 @@ GRADED_TEST(Chat, EndedConnectionsAreFreed, 2,
 /// Joins and leaves a series of rooms, then mentions each in commands that must not recreate it,
 /// such as WHO and a rejected JOIN.
 GRADED_TEST(Chat, EmptyRoomsAreFreed, 1,
-            "the server keeps no memory for rooms without members (1a.7)") {
+            "the server keeps no memory for rooms without members" + cite("1a.7")) {
   ServerProcess server(chat_server({.max_rooms = 1}), {.name = "a server with many rooms"});
   ChatClient user(server, "walker");
   int rooms = 0;
-  grading::expect_no_leak(server, "empty rooms (1a.7)", [&] {
+  grading::expect_no_leak(server, "empty rooms" + cite("1a.7"), [&] {
     const std::string room = "room-with-a-long-name-" + std::to_string(++rooms);
     const std::string join_and_leave = "JOIN " + room + "\nLEAVE " + room + "\n";
     user.wire().send(join_and_leave + "JOIN only\nWHO " + room + "\nSAY " + room + " x\n" +
@@ -247,7 +250,8 @@ GRADED_TEST(Chat, EmptyRoomsAreFreed, 1,
 
 GRADED_TEST(Chat, LingeringClose, 1,
             "after QUIT or an oversized line, the server delivers the queued lines and closes "
-            "within 10 seconds (1a.2)") {
+            "within 10 seconds" +
+                cite("1a.2")) {
   ServerProcess server(chat_server(), {.name = "a server whose clients never close"});
   ChatClient first(server, "first");  // lets the server open any lazily created descriptors
 
@@ -264,7 +268,8 @@ GRADED_TEST(Chat, LingeringClose, 1,
 }
 
 GRADED_TEST(Chat, StopWithOperationsPending, 1,
-            "stop() cancels every pending operation, so the event loop runs out of work (1a.7)") {
+            "stop() cancels every pending operation, so the event loop runs out of work" +
+                cite("1a.7")) {
   ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
   const std::string text(200'000, 'x');
   log_step("the server is stopped while clients are connected; bob does not read");

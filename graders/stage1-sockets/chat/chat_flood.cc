@@ -52,14 +52,14 @@ void Flood::expect_round(ChatClient& reader, std::string_view expected) {
   if (received == expected) return;
   fail("expected " + reader.name() + ", who reads all the time, to receive the lines of " +
        sender_->name() + " whole and in order; line " + std::to_string(lines_ - lines_per_round) +
-       " or a later one is lost or damaged (1c.2)");
+       " or a later one is lost or damaged" + cite("1c.2"));
 }
 
 void Flood::record_leave(const ChatClient& reader, const std::string& line, std::size_t position) {
   leaves_.push_back(line);
   if (positions_.try_emplace(line, position).first->second == position) return;
   fail("all members must see \"" + line + "\" at the same position among the lines of " +
-       sender_->name() + "; " + reader.name() + " sees it at another position (1c.2)");
+       sender_->name() + "; " + reader.name() + " sees it at another position" + cite("1c.2"));
 }
 
 std::size_t Flood::backlog_of(const ChatClient& slow) const {
@@ -89,7 +89,8 @@ std::vector<int> Flood::numbers_of(const ChatClient& user, std::string_view rece
     const bool is_next = number > (numbers.empty() ? no_number : numbers.back()) && number < lines_;
     if (!is_next || line != start + line_text(number)) {
       fail("expected whole lines in order, each once; " + user.name() + " received \"" +
-           line.substr(0, 40) + "\" (" + std::to_string(line.size()) + " bytes) (1c.4, 1c.1)");
+           line.substr(0, 40) + "\" (" + std::to_string(line.size()) + " bytes)" +
+           cite("1c.4", "1c.1"));
     }
     numbers.push_back(number);
   }

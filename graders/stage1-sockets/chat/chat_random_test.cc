@@ -104,7 +104,7 @@ class ChatModel {
       const std::string received = user.receive();
       if (missing.erase(received) > 0) continue;
       fail(user.name() + " expected \"" + *missing.begin() + "\" and received \"" + received +
-           "\" (1c.5)");
+           "\"" + cite("1c.5"));
     }
   }
 
@@ -113,9 +113,9 @@ class ChatModel {
   std::map<std::string, std::set<std::string>> rooms_;
 };
 
-GRADED_TEST(
-    Chat, RandomClientsFollowTheModel, 4,
-    "in random runs, each member receives exactly the lines that it should (1c.2, 1c.5, 1c.6)") {
+GRADED_TEST(Chat, RandomClientsFollowTheModel, 4,
+            "in random runs, each member receives exactly the lines that it should" +
+                cite("1c.2", "1c.5", "1c.6")) {
   Random random(grading::seed(), "party");
   // Some outgoing lines will exceed max_line, which applies only to input.
   ServerProcess server(chat_server({.max_line = 48, .max_rooms = all_rooms.size()}));

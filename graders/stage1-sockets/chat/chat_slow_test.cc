@@ -38,14 +38,14 @@ std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string&
   for (const std::string& line : slow.receive_pending("den", members)) received += line + '\n';
   EXPECT_LT(received.size(), kernel_bytes + overflow_bytes)
       << "bytes pending for " << slow.name() << "; the system holds " << kernel_bytes
-      << " of them, and the server must not queue more than max_queued_bytes (1c.3)";
+      << " of them, and the server must not queue more than max_queued_bytes" << cite("1c.3");
   return received;
 }
 
 void expect_whole_flood(const Flood& flood, ChatClient& user) {
   if (user.wire().receive(flood.text().size()) == flood.text()) return;
   fail(user.name() + " expected all " + std::to_string(flood.lines()) +
-       " lines whole and in order; some are lost or damaged (1c.3, 1c.8)");
+       " lines whole and in order; some are lost or damaged" + cite("1c.3", "1c.8"));
 }
 
 /// Checks the lines that a slow member received before being reset, allowing the last to be
@@ -57,7 +57,7 @@ void expect_prefix(const Flood& flood, ChatClient& user) {
   constexpr std::size_t min_send_buffer = 16 << 10;
   EXPECT_LT(received.size(), min_send_buffer)
       << "the server must reset the connection of " << user.name()
-      << "; it closed the connection gracefully instead (1c.3)";
+      << "; it closed the connection gracefully instead" << cite("1c.3");
 
   received.erase(received.rfind('\n') + 1);
   flood.numbers_of(user, received);  // called for its checks
@@ -77,10 +77,10 @@ void expect_drops_match_policy(const Flood& flood, ChatClient& slow, std::string
       std::ranges::count_if(numbers, [&](int number) { return number >= flood.lines() - last; });
   if (chat_slow_consumer_policy() == SlowConsumer::drop_oldest) {
     EXPECT_EQ(newest, last) << "with drop_oldest " << slow.name() << " must get the last " << last
-                            << " lines (1c.3)";
+                            << " lines" << cite("1c.3");
   } else {
     EXPECT_LT(newest, last) << "with drop_newest a full queue takes no new lines, but "
-                            << slow.name() << " got all of the last " << last << " (1c.3)";
+                            << slow.name() << " got all of the last " << last << cite("1c.3");
   }
 }
 
@@ -106,7 +106,7 @@ void expect_several_to_be_disconnected_at_once() {
 
   std::ranges::sort(leaves);
   EXPECT_EQ(leaves, (std::vector<std::string>{"LEFT den bob", "LEFT den cat", "LEFT den dan"}))
-      << "ann must receive one LEFT for each member that does not read (1c.5)";
+      << "ann must receive one LEFT for each member that does not read" << cite("1c.5");
   ann.expect_only("den", "ann");
 }
 
@@ -134,12 +134,13 @@ void expect_a_chain_of_leaves_to_be_announced() {
   const std::string received = ann.receive();
   if (received == "LEFT den cat" || received == "MEMBERS den ann cat") return;
   fail("cat must either stay in the room or be announced with LEFT, but ann received \"" +
-       received + "\" (1c.5)");
+       received + "\"" + cite("1c.5"));
 }
 
 GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
             "a member that does not read uses bounded memory and is handled according to the "
-            "declared policy (1c.3)") {
+            "declared policy" +
+                cite("1c.3")) {
   const bool disconnects = chat_slow_consumer_policy() == SlowConsumer::disconnect;
   log_step(disconnects ? "the declared policy: disconnect" : "the declared policy: drop lines");
   ServerProcess server(chat_server());
@@ -169,14 +170,16 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
   const std::vector<std::string> seen = {"LEFT den bob", "LEFT den bob", "LEFT den cat",
                                          "LEFT den cat", "LEFT two bob"};
   EXPECT_EQ(leaves, disconnects ? seen : std::vector<std::string>())
-      << "ann and dan saw the wrong LEFT lines after the queues of bob and cat overflowed (1c.3)";
+      << "ann and dan saw the wrong LEFT lines after the queues of bob and cat overflowed"
+      << cite("1c.3");
 
   // 3. Keep flooding to verify that the server's memory remains bounded.
   constexpr int more_rounds = 170;  // 19 MB per slow member
   for (int round = 0; round < more_rounds; ++round) flood.send_round({&ann, &dan});
   EXPECT_LT(server.memory(), memory_limit)
-      << "the server must not keep all lines for two members that do not read (1c.3)";
-  EXPECT_EQ(flood.leaves().size(), leaves.size()) << "no other member may leave later (1c.3)";
+      << "the server must not keep all lines for two members that do not read" << cite("1c.3");
+  EXPECT_EQ(flood.leaves().size(), leaves.size())
+      << "no other member may leave later" << cite("1c.3");
   if (testing::Test::HasFailure()) return;
 
   // 4. Compare what the slow members received with the declared policy.
@@ -198,9 +201,9 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 6,
   }
 }
 
-GRADED_TEST(
-    Chat, SlowWithinTheLimitLosesNothing, 1,
-    "a slow reader loses nothing while at most `max_queued_bytes` are queued for it (1c.3)") {
+GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
+            "a slow reader loses nothing while at most `max_queued_bytes` are queued for it" +
+                cite("1c.3")) {
   ServerProcess server(chat_server({.max_queued_bytes = large_queue_bytes}));
   ChatClient ann(server, "ann");
   ann.join("den");
@@ -210,7 +213,7 @@ GRADED_TEST(
   Flood flood(ann);
   flood.build_backlog(server, bob, tolerated_backlog, {&ann});
   EXPECT_EQ(flood.leaves(), std::vector<std::string>())
-      << "bob's backlog is within max_queued_bytes, so he must stay connected (1c.3)";
+      << "bob's backlog is within max_queued_bytes, so he must stay connected" << cite("1c.3");
 
   server.advance(almost_a_minute);
   expect_whole_flood(flood, bob);
@@ -219,7 +222,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Chat, ALineMayFillTheQueue, 1,
-            "a line that fills a queue exactly is still delivered (1c.3)") {
+            "a line that fills a queue exactly is still delivered" + cite("1c.3")) {
   const std::string text(1000, 'x');
   const std::string line = "MSG den ann " + text;
   ServerProcess server(chat_server({.max_queued_bytes = line.size() + 1}),
@@ -234,9 +237,10 @@ GRADED_TEST(Chat, ALineMayFillTheQueue, 1,
   for (ChatClient* member : {&ann, &bob}) member->expect(line);
 }
 
-GRADED_TEST(Chat, ASlowMemberMayDisconnect, 3,
-            "a slow member that disconnects leaves immediately and still receives its queued lines "
-            "(1c.5, 1c.8)") {
+GRADED_TEST(
+    Chat, ASlowMemberMayDisconnect, 3,
+    "a slow member that disconnects leaves immediately and still receives its queued lines" +
+        cite("1c.5", "1c.8")) {
   struct LateDisconnect {
     std::string name;
     std::function<void(ChatClient&)> perform;
@@ -286,7 +290,8 @@ GRADED_TEST(Chat, ASlowMemberMayDisconnect, 3,
 }
 
 GRADED_TEST(Chat, RepliesAreBoundedToo, 2,
-            "the replies to a client that does not read use bounded memory (1c.3, 1a.6)") {
+            "the replies to a client that does not read use bounded memory" +
+                cite("1c.3", "1a.6")) {
   ServerProcess server(chat_server());
   ChatClients many_clients;
   std::string members;
@@ -301,10 +306,10 @@ GRADED_TEST(Chat, RepliesAreBoundedToo, 2,
   const std::size_t sent = non_reader.wire().send_until_full(requests);
 
   server.settle();
-  EXPECT_GT(sent, 0u) << "the server must read a new client's requests (1a.6)";
+  EXPECT_GT(sent, 0u) << "the server must read a new client's requests" << cite("1a.6");
   EXPECT_LT(server.memory(), memory_limit)
-      << "the server must not keep the replies, of 660 bytes each, to " << sent / 8
-      << " requests (1c.3)";
+      << "the server must not keep the replies, of 660 bytes each, to " << sent / 8 << " requests"
+      << cite("1c.3");
 
   many_clients.front()->send_line("SAY den and me?");
   for (auto& member : many_clients) {
@@ -359,7 +364,7 @@ void cause_notices(ServerProcess&, ChatClient& ann, ChatClient& bob) {
 }
 
 GRADED_TEST(Chat, ErrorsAndNoticesAreBounded, 2,
-            "ERROR, JOINED and LEFT lines count toward `max_queued_bytes` (1c.3)") {
+            "ERROR, JOINED and LEFT lines count toward `max_queued_bytes`" + cite("1c.3")) {
   expect_the_limit_to_count("ERROR lines", cause_errors);
   expect_the_limit_to_count("JOINED and LEFT lines", cause_notices);
 }

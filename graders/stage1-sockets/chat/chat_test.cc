@@ -15,7 +15,7 @@ namespace octet::sockets::grader {
 namespace {
 
 GRADED_TEST(Chat, BroadcastReachesEveryMember, 1,
-            "JOIN, SAY and LEAVE reach every member, including the sender (1c.2)") {
+            "JOIN, SAY and LEAVE reach every member, including the sender" + cite("1c.2")) {
   ServerProcess server(chat_server());
   ChatClient cat(server, "cat");
   ChatClient ann(server, "ann");
@@ -57,7 +57,7 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 1,
 }
 
 GRADED_TEST(Chat, TextsAreAnyBytes, 1,
-            "a text can contain zero bytes, or consist of a single space (1c.4, 1c.7)") {
+            "a text can contain zero bytes, or consist of a single space" + cite("1c.4", "1c.7")) {
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ChatClient bob(server, "bob");
@@ -73,7 +73,7 @@ GRADED_TEST(Chat, TextsAreAnyBytes, 1,
 }
 
 GRADED_TEST(Chat, LinesDoNotDependOnReads, 1,
-            "the server finds the same lines no matter how TCP splits the stream (1a.1)") {
+            "the server finds the same lines no matter how TCP splits the stream" + cite("1a.1")) {
   ServerProcess server(chat_server({.max_line = 100}));
   ChatClient ann = ChatClient::without_name(server, "ann");
   ann.wire().send_in_pieces("NAME ann\r\nJOIN den\n", 1);
@@ -102,7 +102,8 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 1,
 }
 
 GRADED_TEST(Chat, TheLineLimitIsExact, 1,
-            "`max_line` excludes the line ending, even if a read ends between CR and LF (1c.3)") {
+            "`max_line` excludes the line ending, even if a read ends between CR and LF" +
+                cite("1c.3")) {
   ServerProcess server(chat_server({.max_line = 100}));
   ChatClient ann(server, "ann");
   ann.join("den");
@@ -137,7 +138,7 @@ void expect_other_bytes_to_be_refused(ServerProcess& server, ChatClient& member)
 }
 
 GRADED_TEST(Chat, InvalidCommandsChangeNothing, 1,
-            "an invalid line gets ERROR and changes nothing (1c.7)") {
+            "an invalid line gets ERROR and changes nothing" + cite("1c.7")) {
   ServerProcess server(chat_server());
   const std::string longest(32, 'n');
   const std::vector<std::string> without_name = {
@@ -193,7 +194,7 @@ GRADED_TEST(Chat, InvalidCommandsChangeNothing, 1,
 }
 
 GRADED_TEST(Chat, RoomsPerClientAreLimited, 1,
-            "a client can be in at most `max_rooms` rooms at a time (1c.7)") {
+            "a client can be in at most `max_rooms` rooms at a time" + cite("1c.7")) {
   ServerProcess server(chat_server({.max_rooms = 2}));
   ChatClient cat(server, "cat");
   cat.join("one");
@@ -215,7 +216,7 @@ GRADED_TEST(Chat, RoomsPerClientAreLimited, 1,
 }
 
 GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
-            "a line longer than `max_line` gets ERROR and closes the connection (1c.3)") {
+            "a line longer than `max_line` gets ERROR and closes the connection" + cite("1c.3")) {
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ann.join("den");
@@ -238,7 +239,7 @@ GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
   flood.wire().send_until_full(std::string(64 << 20, 'x'));
   server.settle();
   EXPECT_LT(server.memory(), memory_limit)
-      << "the server must not keep a line that is too long (1c.3)";
+      << "the server must not keep a line that is too long" << cite("1c.3");
 
   ann.expect_only("den", "ann");
   ChatClient again(server, "bob");
@@ -249,13 +250,13 @@ GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
 void expect_nothing_overheard(ChatClient& user, const std::string& members) {
   for (const std::string& line : user.receive_pending("den", members)) {
     fail(user.name() + " expected no line and received " + quote(line) +
-         (line.starts_with("MSG ") ? " (1c.6)" : " (1c.2)"));
+         (line.starts_with("MSG ") ? cite("1c.6") : cite("1c.2")));
   }
 }
 
-GRADED_TEST(
-    Chat, NothingBeforeJoinOrAfterLeave, 1,
-    "a member receives the lines between its JOINED and its LEFT, and no others (1c.2, 1c.6)") {
+GRADED_TEST(Chat, NothingBeforeJoinOrAfterLeave, 1,
+            "a member receives the lines between its JOINED and its LEFT, and no others" +
+                cite("1c.2", "1c.6")) {
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ChatClient bob(server, "bob");
@@ -300,19 +301,20 @@ void expect_no_gap(ServerProcess& server, ChatClient& ann, ChatClient& bob, bool
   std::vector<std::string> received = ann.receive_pending("den", "ann bob");
   received.erase(received.begin(), std::ranges::find(received, "JOINED den bob"));
   EXPECT_EQ(bob.receive_pending("den", "ann bob"), received)
-      << "from his JOINED on, bob must get the lines that ann gets (1c.2)";
+      << "from his JOINED on, bob must get the lines that ann gets" << cite("1c.2");
 
   log_step("ann's lines and bob's LEAVE reach the server at the same time");
   while_ann_talks("LEAVE den");
   received = ann.receive_pending("den", "ann");
   while (!received.empty() && received.back() != "LEFT den bob") received.pop_back();
   EXPECT_EQ(bob.receive_pending("den", "ann"), received)
-      << "until his LEFT, bob must get the lines that ann gets (1c.2)";
+      << "until his LEFT, bob must get the lines that ann gets" << cite("1c.2");
 }
 
 GRADED_TEST(Chat, NoGapAtJoinOrLeave, 1,
             "a member that joins or leaves while another is talking misses no line between its "
-            "JOINED and its LEFT (1c.2)") {
+            "JOINED and its LEFT" +
+                cite("1c.2")) {
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ChatClient bob(server, "bob");

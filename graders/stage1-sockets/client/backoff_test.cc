@@ -51,7 +51,7 @@ void expect_valid(DelayRange range, BackoffConfig config, std::uint64_t attempt)
 
   grading::fail("expected 0 <= min < max <= cap and max - min >= max / 10; range(" +
                 std::to_string(attempt) + ") is " + text(range) + " with base " +
-                in_ms(config.base) + " and cap " + in_ms(config.cap) + " (1d.4)");
+                in_ms(config.base) + " and cap " + in_ms(config.cap) + cite("1d.4"));
 }
 
 /// Simulates failed attempts 1 through `attempts`, checking that the ranges grow and contain each
@@ -63,22 +63,22 @@ void expect_delays_in_range(AnyBackoff& backoff, BackoffConfig config, std::uint
 
     const Clock::duration next_max = backoff.range(attempt + 1).max;
     if (next_max != config.cap && next_max / 2 < range.max) {
-      grading::fail(
-          fmt::format("expected range({}).max to be the cap, or twice {}; it is {} (1d.4)",
-                      attempt + 1, in_ms(range.max), in_ms(next_max)));
+      grading::fail(fmt::format("expected range({}).max to be the cap, or twice {}; it is {}",
+                                attempt + 1, in_ms(range.max), in_ms(next_max)) +
+                    cite("1d.4"));
     }
 
     const Clock::duration delay = backoff.next_delay();
     if (range.min <= delay && delay <= range.max) continue;
-    grading::fail(
-        fmt::format("expected a delay in range({0}) = {1} after failed attempt {0}; next_delay() "
-                    "returned {2} (1d.4)",
-                    attempt, text(range), in_ms(delay)));
+    grading::fail(fmt::format("expected a delay in range({0}) = {1} after failed attempt {0}; "
+                              "next_delay() returned {2}",
+                              attempt, text(range), in_ms(delay)) +
+                  cite("1d.4"));
   }
 }
 
 GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 2,
-            "the delays start small and grow to the cap (1d.4)") {
+            "the delays start small and grow to the cap" + cite("1d.4")) {
   const std::vector<BackoffConfig> configs = {
       {},
       drawn_config(),
@@ -104,7 +104,8 @@ GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 2,
   expect_delays_in_range(*make_backoff({}, random.next()), {}, /*attempts=*/70'000);
 }
 
-GRADED_TEST(Backoff, ResetStartsOver, 1, "after reset(), the delays start small again (1d.4)") {
+GRADED_TEST(Backoff, ResetStartsOver, 1,
+            "after reset(), the delays start small again" + cite("1d.4")) {
   Random random(grading::seed(), "backoff seeds");
   log_step(
       "20 clients with different seeds fail 15, 3, 1, 0, 9 and 2 times, with reset() in between");
@@ -118,7 +119,7 @@ GRADED_TEST(Backoff, ResetStartsOver, 1, "after reset(), the delays start small 
 }
 
 GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
-            "range() is correct for every 64-bit attempt number (1d.4)") {
+            "range() is correct for every 64-bit attempt number" + cite("1d.4")) {
   constexpr hours year{24 * 365};
   constexpr Clock::duration forever = Clock::duration::max();
   const std::vector<BackoffConfig> configs = {{},
@@ -147,7 +148,7 @@ GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
     expect_valid(backoff->range(UINT64_MAX), config, UINT64_MAX);
     const Clock::duration near_the_cap = config.cap / 2;  // within one doubling of it
     EXPECT_GE(backoff->range(UINT64_MAX).max, near_the_cap)
-        << "the delay must stay near the cap after any number of failures (1d.4)";
+        << "the delay must stay near the cap after any number of failures" << cite("1d.4");
     expect_delays_in_range(*make_backoff(config, grading::seed()), config, /*attempts=*/200);
   }
 }
@@ -166,7 +167,7 @@ void expect_reproducible(std::uint64_t seed, std::uint64_t attempts, AnyBackoff&
 }
 
 GRADED_TEST(Backoff, JitterSpreadsClients, 2,
-            "clients with different seeds wait for different times (1d.4)") {
+            "clients with different seeds wait for different times" + cite("1d.4")) {
   constexpr int clients = 100;
   constexpr int attempts = 260;  // enough to overflow an 8-bit counter
   Random random(grading::seed(), "clients");

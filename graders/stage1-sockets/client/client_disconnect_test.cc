@@ -48,9 +48,9 @@ std::vector<Disconnect> disconnect_kinds() {
   };
 }
 
-GRADED_TEST(
-    Client, EveryDisconnectLosesSentRequests, 2,
-    "when a connection ends, every request that was sent on it immediately ends as lost (1d.7)") {
+GRADED_TEST(Client, EveryDisconnectLosesSentRequests, 2,
+            "when a connection ends, every request that was sent on it immediately ends as lost" +
+                cite("1d.7")) {
   for (const Disconnect& disconnect : disconnect_kinds()) {
     log_step("the server reads and then " + disconnect.name);
     ClientFixture fixture;
@@ -100,7 +100,8 @@ void expect_the_last_reply_to_count(const Disconnect& disconnect) {
 
 GRADED_TEST(Client, RepliesCountUntilTheDisconnect, 1,
             "the client delivers the replies that precede the end of a connection, and none that "
-            "follow it (1d.7)") {
+            "follow it" +
+                cite("1d.7")) {
   for (const Disconnect& disconnect : disconnect_kinds()) {
     // A reset may discard a reply that the client hasn't read yet.
     if (disconnect.name != "resets") expect_the_last_reply_to_count(disconnect);
@@ -126,7 +127,8 @@ void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
   ClientFixture fixture({.max_payload = huge_payload});
   const std::size_t large = fixture.request_oversized(hours(1));
   fixture.settle();
-  ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+  ASSERT_EQ(fixture.peer.accepted(), 1u)
+      << "the client must connect when a request waits" << cite("1d.5");
 
   disconnect.perform(fixture.peer, 0);
   fixture.peer.resume_reading();
@@ -138,7 +140,7 @@ void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
 }
 
 GRADED_TEST(Client, NoRequestIsSentTwice, 2,
-            "the client never resends a request once any part of it has been sent (1d.6)") {
+            "the client never resends a request once any part of it has been sent" + cite("1d.6")) {
   constexpr std::size_t kinds_without_data = 3;  // close, reset and end of stream
   for (std::size_t i = 0; i < kinds_without_data; ++i) {
     expect_half_a_request_to_be_lost(disconnect_kinds()[i]);
@@ -192,8 +194,9 @@ void expect_closed(ClientFixture& fixture, std::size_t open_request, End how) {
 
   fixture.settle();
   EXPECT_EQ(fixture.outcome(open_request), lost)
-      << "closing must end a sent request as lost (1d.5)";
-  EXPECT_EQ(fixture.outcome(unsent), lost) << "closing must end a waiting request as lost (1d.5)";
+      << "closing must end a sent request as lost" << cite("1d.5");
+  EXPECT_EQ(fixture.outcome(unsent), lost)
+      << "closing must end a waiting request as lost" << cite("1d.5");
 
   fixture.expect_no_work_left();
   const std::size_t accepted = fixture.peer.accepted();
@@ -202,7 +205,8 @@ void expect_closed(ClientFixture& fixture, std::size_t open_request, End how) {
 }
 
 GRADED_TEST(Client, CloseEndsEverything, 1,
-            "close() ends every request as lost and leaves no work on the event loop (1d.5)") {
+            "close() ends every request as lost and leaves no work on the event loop" +
+                cite("1d.5")) {
   for (const End how : {End::close, End::destroy}) {
     // While a request awaits its reply.
     {
@@ -266,7 +270,7 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
 }
 
 GRADED_TEST(Client, HandlersMayReenter, 2,
-            "a handler can make a request, close the client or destroy it (1d.1)") {
+            "a handler can make a request, close the client or destroy it" + cite("1d.1")) {
   {
     ClientFixture fixture({.max_waiting = 1});  // the slot must be free before the handler runs
     std::size_t chained = 0;
@@ -275,12 +279,13 @@ GRADED_TEST(Client, HandlersMayReenter, 2,
     fixture.peer.reply(fixture.await_request(), "one");
     const ScriptedPeer::Request second = fixture.await_request();
     EXPECT_EQ(second.body, "from the handler")
-        << "the client must send a request that a handler makes (1d.1)";
+        << "the client must send a request that a handler makes" << cite("1d.1");
     fixture.peer.reply(second, "two");
     fixture.settle();
-    EXPECT_EQ(fixture.outcome(first), ok("one")) << "a request must end with its own reply (1d.1)";
+    EXPECT_EQ(fixture.outcome(first), ok("one"))
+        << "a request must end with its own reply" << cite("1d.1");
     EXPECT_EQ(fixture.outcome(chained), ok("two"))
-        << "a request must end with its own reply (1d.1)";
+        << "a request must end with its own reply" << cite("1d.1");
 
     log_step("the handler of a lost request makes another one");
     fixture.request("lost", hours(1), [&] { chained = fixture.request("once more", hours(1)); });
@@ -288,7 +293,7 @@ GRADED_TEST(Client, HandlersMayReenter, 2,
     fixture.peer.reply(fixture.await_request(), "three");
     fixture.settle();
     EXPECT_EQ(fixture.outcome(chained), ok("three"))
-        << "the handler of a lost request may make another request (1d.1)";
+        << "the handler of a lost request may make another request" << cite("1d.1");
   }
 
   for (const End how : {End::close, End::destroy}) {
@@ -311,7 +316,7 @@ GRADED_TEST(Client, HandlersMayReenter, 2,
       fixture.settle();
 
       ASSERT_TRUE(fixture.has_ended(last))
-          << "each request must end, whatever its handler does (1d.1)";
+          << "each request must end, whatever its handler does" << cite("1d.1");
       EXPECT_EQ(fixture.outcome(waiting), lost)
           << "the other request must end as lost after a handler closes or destroys the client";
       fixture.expect_no_work_left();

@@ -60,7 +60,7 @@ void ClientFixture::record(std::size_t request, Reply reply) {
   EXPECT_FALSE(outcomes_[request])
       << what << " must end once; it has ended a second time: " << reply;
   EXPECT_FALSE(reply == timed_out && time_left_[request] > Clock::duration::zero())
-      << what << " must not time out before its deadline (1d.2)";
+      << what << " must not time out before its deadline" << cite("1d.2");
   outcomes_[request] = std::move(reply);
 }
 
@@ -105,7 +105,7 @@ void ClientFixture::advance(Clock::duration by) {
   for (std::size_t request_id = 0; request_id < outcomes_.size(); ++request_id) {
     if (has_ended(request_id) || time_left_[request_id] > Clock::duration::zero()) continue;
     fail("expected request " + std::to_string(request_id) +
-         " to end at its deadline; it is still outstanding (1d.2)");
+         " to end at its deadline; it is still outstanding" + cite("1d.2"));
   }
 }
 
@@ -144,12 +144,12 @@ void ClientFixture::expect_round_trip(const std::string& body) {
   log_step("does the client still work?");
   const std::size_t probe = request(body, 10 * config_.backoff.cap);
   const auto received = await_request();
-  EXPECT_EQ(received.body, body)
-      << "the client must send the new request, and no earlier one (1d.6)";
+  EXPECT_EQ(received.body, body) << "the client must send the new request, and no earlier one"
+                                 << cite("1d.6");
   peer.reply(received, "answer to " + body);
   settle();
   EXPECT_EQ(outcome(probe), ok("answer to " + body))
-      << "a request must end with its own reply (1d.1)";
+      << "a request must end with its own reply" << cite("1d.1");
 }
 
 void ClientFixture::expect_no_work_left() {

@@ -11,7 +11,7 @@ namespace {
 
 /// Replies, timeouts and disconnects occur in random order.
 GRADED_TEST(Client, RandomRequests, 2,
-            "in random runs, every request ends once and with the correct outcome (1d.1)") {
+            "in random runs, every request ends once and with the correct outcome" + cite("1d.1")) {
   constexpr std::size_t max_waiting = 4;
   log_step("a client with a max_waiting of 4 runs through random events");
   grading::Random random(grading::seed(), "random requests");
@@ -63,8 +63,8 @@ GRADED_TEST(Client, RandomRequests, 2,
     for (const std::size_t request_id : open) {
       if (is_late(request_id) || (may_lose && fixture.outcome(request_id) == lost)) continue;
       ASSERT_EQ(fixture.outcome(request_id), expected[request_id])
-          << "wrong outcome for request " << request_id
-          << " after the last event (1d.1, 1d.3, 1d.7)";
+          << "wrong outcome for request " << request_id << " after the last event"
+          << cite("1d.1", "1d.3", "1d.7");
     }
 
     std::erase_if(open, [&](std::size_t request_id) { return fixture.has_ended(request_id); });

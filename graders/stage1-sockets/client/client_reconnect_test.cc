@@ -14,7 +14,7 @@ namespace {
 constexpr hours distant_timeout{1000};  // no test waits for it to pass
 
 GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
-            "unsent requests wait until the client can reconnect (1d.2, 1d.7)") {
+            "unsent requests wait until the client can reconnect" + cite("1d.2", "1d.7")) {
   ClientFixture fixture;
   fixture.peer.stop_listening();
   std::vector<std::size_t> request_ids;
@@ -26,7 +26,7 @@ GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
   const std::size_t short_deadline = fixture.request("impatient", seconds(1));
   fixture.advance(seconds(20));
   EXPECT_EQ(fixture.outcome(short_deadline), timed_out)
-      << "a request must end as timed_out at its deadline (1d.2)";
+      << "a request must end as timed_out at its deadline" << cite("1d.2");
   for (const std::size_t request_id : request_ids) {
     EXPECT_FALSE(fixture.has_ended(request_id))
         << "this request must wait: it was not sent, and its deadline has not come; it ended as "
@@ -40,13 +40,13 @@ GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
   fixture.answer_until_ended(request_ids);
   for (std::size_t i = 0; i < request_ids.size(); ++i) {
     EXPECT_EQ(fixture.outcome(request_ids[i]), ok("answer to patient " + std::to_string(i)))
-        << "a request that was not sent must wait for the next connection (1d.7)";
+        << "a request that was not sent must wait for the next connection" << cite("1d.7");
   }
 }
 
-GRADED_TEST(
-    Client, UnsentRequestsSurviveAReset, 1,
-    "a request that is queued behind a partly sent one waits for the next connection (1d.7)") {
+GRADED_TEST(Client, UnsentRequestsSurviveAReset, 1,
+            "a request that is queued behind a partly sent one waits for the next connection" +
+                cite("1d.7")) {
   log_step("the server does not read, and resets the connection in the middle of a request");
   ClientFixture fixture({.max_payload = huge_payload});
   fixture.request_oversized(hours(1));
@@ -57,7 +57,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Client, DeadlinesAreNeverExtended, 1,
-            "neither sending a request nor receiving part of a reply extends its deadline (1d.2)") {
+            "neither sending a request nor receiving part of a reply extends its deadline" +
+                cite("1d.2")) {
   log_step("a request waits for a connection, and then for its reply");
   ClientFixture fixture;
   fixture.peer.stop_listening();
@@ -100,14 +101,14 @@ void expect_delay_in_range(ClientFixture& fixture, DelayRange range, std::uint64
   const std::string after = "after failed attempt " + std::to_string(attempt);
   if (range.min > Clock::duration::zero() && fixture.peer.accepted() != accepted) {
     grading::fail(after + " the client must wait for range(" + std::to_string(attempt) +
-                  ").min; it reconnected sooner (1d.4)");
+                  ").min; it reconnected sooner" + cite("1d.4"));
   }
 
   fixture.advance(range.max - passed);
   if (fixture.peer.accepted() == accepted + 1) return;
   grading::fail(after + " the client must make 1 attempt by the time range(" +
                 std::to_string(attempt) + ").max has passed; it has made " +
-                std::to_string(fixture.peer.accepted() - accepted) + " (1d.4)");
+                std::to_string(fixture.peer.accepted() - accepted) + cite("1d.4"));
 }
 
 /// Refuses at least `count` connection attempts before accepting one.
@@ -123,7 +124,7 @@ void refuse_attempts(ClientFixture& fixture, int count) {
   fixture.advance(fixture.max_backoff());
   if (fixture.peer.accepted() == accepted + 1) return;
   grading::fail("the client must reconnect within the maximum backoff delay; after " +
-                std::to_string(count) + " more failures it is still disconnected (1d.4)");
+                std::to_string(count) + " more failures it is still disconnected" + cite("1d.4"));
 }
 
 ClientConfig short_delays() {
@@ -131,13 +132,15 @@ ClientConfig short_delays() {
 }
 
 GRADED_TEST(Client, ReconnectsBackOff, 2,
-            "the client waits within range(k) after failure k, and a reply resets k (1d.4)") {
+            "the client waits within range(k) after failure k, and a reply resets k" +
+                cite("1d.4")) {
   const ClientConfig config = short_delays();
   const auto backoff = make_backoff(config.backoff, config.seed);
   ClientFixture fixture(config);
   fixture.request("the first", distant_timeout);
   fixture.settle();
-  ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+  ASSERT_EQ(fixture.peer.accepted(), 1u)
+      << "the client must connect when a request waits" << cite("1d.5");
 
   for (std::uint64_t attempt = 1; attempt <= 6; ++attempt) {
     expect_delay_in_range(fixture, backoff->range(attempt), attempt);
@@ -153,8 +156,8 @@ GRADED_TEST(Client, ReconnectsBackOff, 2,
 
   log_step("the server sends one reply and then ends the connection");
   const auto requests = fixture.peer.take_requests();
-  ASSERT_FALSE(requests.empty())
-      << "the client must send a waiting request on its new connection (1d.7)";
+  ASSERT_FALSE(requests.empty()) << "the client must send a waiting request on its new connection"
+                                 << cite("1d.7");
   fixture.peer.reply(requests.back(), "hello");
   fixture.settle();
 
@@ -204,7 +207,7 @@ std::vector<InterveningEvent> intervening_events() {
 }
 
 GRADED_TEST(Client, OnlyAReplyResetsTheBackoff, 1,
-            "nothing but a reply resets the number of failures (1d.4)") {
+            "nothing but a reply resets the number of failures" + cite("1d.4")) {
   const ClientConfig config = short_delays();
   for (const InterveningEvent& event : intervening_events()) {
     const auto backoff = make_backoff(config.backoff, config.seed);
@@ -224,7 +227,8 @@ GRADED_TEST(Client, OnlyAReplyResetsTheBackoff, 1,
 /// Breaks each connection with both a read and a write pending. Although two operations report an
 /// error, this is a single failure.
 GRADED_TEST(Client, ABrokenWriteIsOneFailure, 1,
-            "a connection that breaks during a write counts as exactly one failure (1d.4)") {
+            "a connection that breaks during a write counts as exactly one failure" +
+                cite("1d.4")) {
   ClientConfig config = short_delays();
   log_step("the server does not read, and each connection ends in the middle of a request");
   config.max_payload = huge_payload;
@@ -232,7 +236,8 @@ GRADED_TEST(Client, ABrokenWriteIsOneFailure, 1,
   ClientFixture fixture(config);
   fixture.request_oversized(distant_timeout);
   fixture.settle();
-  ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+  ASSERT_EQ(fixture.peer.accepted(), 1u)
+      << "the client must connect when a request waits" << cite("1d.5");
 
   for (std::uint64_t attempt = 1; attempt <= 4; ++attempt) {
     expect_delay_in_range(fixture, backoff->range(attempt), attempt, oversized_body_bytes());
@@ -245,14 +250,16 @@ void expect_a_pause_after_a_timeout(const ClientConfig& config) {
   ClientFixture fixture(config);
   fixture.request("never answered", seconds(1));
   fixture.settle();
-  ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+  ASSERT_EQ(fixture.peer.accepted(), 1u)
+      << "the client must connect when a request waits" << cite("1d.5");
   fixture.advance(seconds(1));
   expect_delay_in_range(fixture, make_backoff(config.backoff, config.seed)->range(1), 1);
 }
 
-GRADED_TEST(Client, BacksOffAfterATimeout, 1,
-            "the client waits within range(1), to the nanosecond, when a connection ends after a "
-            "timeout (1d.4)") {
+GRADED_TEST(
+    Client, BacksOffAfterATimeout, 1,
+    "the client waits within range(1), to the nanosecond, when a connection ends after a timeout" +
+        cite("1d.4")) {
   expect_a_pause_after_a_timeout(short_delays());
   log_step("the delays are not whole milliseconds");
   expect_a_pause_after_a_timeout(
@@ -291,14 +298,16 @@ void expect_refusals_to_count(std::uint64_t failures, std::uint64_t seed) {
 }
 
 GRADED_TEST(Client, RefusedAttemptsBackOff, 1,
-            "each refused attempt counts as a failure, and no request shortens the pause (1d.4)") {
+            "each refused attempt counts as a failure, and no request shortens the pause" +
+                cite("1d.4")) {
   for (const std::uint64_t failures : {1, 2, 4})
     expect_refusals_to_count(failures, grading::seed());
 }
 
 /// Fails if all clients reconnect within the same eighth of the range of delays.
 GRADED_TEST(Client, NoThunderingHerd, 1,
-            "clients that are disconnected together do not all reconnect at the same time (1d.4)") {
+            "clients that are disconnected together do not all reconnect at the same time" +
+                cite("1d.4")) {
   constexpr std::size_t clients = 16;
   constexpr int slices = 8;
   log_step("the server resets the connections of 16 clients with different seeds");
@@ -320,7 +329,7 @@ GRADED_TEST(Client, NoThunderingHerd, 1,
   }
   advance(Clock::duration::zero());
   ASSERT_EQ(peer.accepted(), clients)
-      << "each client must connect once when a request waits (1d.5)";
+      << "each client must connect once when a request waits" << cite("1d.5");
 
   for (std::size_t i = 0; i < clients; ++i) peer.reset(i);
   advance(Clock::duration::zero());

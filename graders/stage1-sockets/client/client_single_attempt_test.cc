@@ -8,14 +8,14 @@ namespace octet::sockets::grader {
 namespace {
 
 GRADED_TEST(Client, OneAttemptAtATime, 1,
-            "the client makes one connection attempt at a time (1d.5)") {
+            "the client makes one connection attempt at a time" + cite("1d.5")) {
   ClientFixture fixture({}, /*backlog=*/0);
   fixture.peer.fill_accept_queue();
   for (int i = 1; i <= 10; ++i) {
     fixture.request("waits " + std::to_string(i), seconds(i));
     fixture.settle();
     EXPECT_LE(fixture.peer.attempts_in_flight(), 1u)
-        << "the client must make only one connection attempt at a time (1d.5)";
+        << "the client must make only one connection attempt at a time" << cite("1d.5");
   }
   EXPECT_EQ(fixture.peer.attempts_in_flight(), 1u)
       << "requests are waiting, so exactly one connection attempt must be in progress";
@@ -34,7 +34,7 @@ GRADED_TEST(Client, OneAttemptAtATime, 1,
 }
 
 GRADED_TEST(Client, ConnectsOnlyToSend, 1,
-            "the client connects only when it has a request to send (1d.5)") {
+            "the client connects only when it has a request to send" + cite("1d.5")) {
   ClientFixture fixture;
   fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u) << "the client must not connect before the first request";
@@ -57,7 +57,8 @@ GRADED_TEST(Client, ConnectsOnlyToSend, 1,
 }
 
 GRADED_TEST(Client, NoAttemptAfterATimeout, 1,
-            "the client does not reconnect if its only request times out during the pause (1d.5)") {
+            "the client does not reconnect if its only request times out during the pause" +
+                cite("1d.5")) {
   log_step("the server refuses a connection, and the request times out during the pause");
   ClientFixture fixture;
   fixture.peer.stop_listening();
@@ -65,7 +66,7 @@ GRADED_TEST(Client, NoAttemptAfterATimeout, 1,
   fixture.settle();
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(request_id), timed_out)
-      << "a request must end as timed_out at its deadline (1d.2)";
+      << "a request must end as timed_out at its deadline" << cite("1d.2");
 
   fixture.peer.resume_listening();
   for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());

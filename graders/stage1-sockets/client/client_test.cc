@@ -37,8 +37,8 @@ std::size_t answer_in_reverse(ClientFixture& fixture) {
 }
 
 GRADED_TEST(Client, EachRequestGetsItsOwnReply, 3,
-            "each request ends once, with its own reply, in whatever order the replies arrive "
-            "(1d.1, 1d.3)") {
+            "each request ends once, with its own reply, in whatever order the replies arrive" +
+                cite("1d.1", "1d.3")) {
   ClientFixture fixture;
   constexpr std::size_t count = 300;  // enough that request numbers need more than one byte
 
@@ -46,7 +46,7 @@ GRADED_TEST(Client, EachRequestGetsItsOwnReply, 3,
   answer_in_reverse(fixture);
   for (std::size_t i = 0; i < count; ++i)
     ASSERT_EQ(fixture.outcome(i), ok("answer to " + body(i)))
-        << "a request must end with its own reply (1d.1)";
+        << "a request must end with its own reply" << cite("1d.1");
 
   // Bodies can be empty, binary, or as long as the default limit allows.
   std::string all_bytes;
@@ -70,7 +70,7 @@ GRADED_TEST(Client, EachRequestGetsItsOwnReply, 3,
 /// Catches clients that queue requests in a vector of strings. Short strings store their bytes
 /// inline, so growing the vector can move the buffer of a write in flight.
 GRADED_TEST(Client, ShortRequestsStayWhole, 1,
-            "short requests that are queued behind a long one arrive intact (1d.1)") {
+            "short requests that are queued behind a long one arrive intact" + cite("1d.1")) {
   log_step("the server does not read yet, and short requests wait behind a long one");
   ClientFixture fixture({.max_payload = huge_payload});
   std::vector<std::size_t> request_ids = {fixture.request_oversized(hours(1))};
@@ -83,19 +83,21 @@ GRADED_TEST(Client, ShortRequestsStayWhole, 1,
   fixture.answer_until_ended(request_ids);
   for (std::size_t i = 1; i <= 50; ++i) {
     ASSERT_EQ(fixture.outcome(request_ids[i]), ok("answer to " + std::to_string(i)))
-        << "a request must end with its own reply (1d.1)";
+        << "a request must end with its own reply" << cite("1d.1");
   }
 }
 
 /// The server replies to a request that is only partly sent. The client is free to read this reply
 /// either before or after sending the rest.
 GRADED_TEST(Client, AnEarlyReplyLeavesFramesWhole, 1,
-            "a reply to a partly sent request does not leave half a frame in the stream (1d.1)") {
+            "a reply to a partly sent request does not leave half a frame in the stream" +
+                cite("1d.1")) {
   log_step("the server replies to a request of which it has read only the beginning");
   ClientFixture fixture({.max_payload = huge_payload});
   fixture.request_oversized(hours(1));
   fixture.settle();
-  ASSERT_EQ(fixture.peer.accepted(), 1u) << "the client must connect when a request waits (1d.5)";
+  ASSERT_EQ(fixture.peer.accepted(), 1u)
+      << "the client must connect when a request waits" << cite("1d.5");
   fixture.peer.reply(/*connection=*/0, fixture.peer.next_number(/*connection=*/0), "I know enough");
   fixture.settle();
   fixture.expect_next_request_succeeds(
@@ -124,7 +126,7 @@ void expect_exact_deadlines(ClientFixture& fixture) {
 }
 
 GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 3,
-            "a request ends exactly at its deadline, whatever it is waiting for (1d.2)") {
+            "a request ends exactly at its deadline, whatever it is waiting for" + cite("1d.2")) {
   {
     log_step("the server refuses connections");
     ClientFixture fixture;
@@ -146,10 +148,10 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 3,
   fixture.await_request();
   fixture.advance(seconds(2) - nanoseconds(1));
   EXPECT_FALSE(fixture.has_ended(unanswered))
-      << "a request must not end before its deadline (1d.2)";
+      << "a request must not end before its deadline" << cite("1d.2");
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(unanswered), timed_out)
-      << "a request must end as timed_out at its deadline (1d.2)";
+      << "a request must end as timed_out at its deadline" << cite("1d.2");
 
   const std::size_t no_deadline = fixture.request("no deadline", Clock::duration::max());
   fixture.advance(hours(1));
@@ -159,26 +161,27 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 3,
   const std::size_t at_once = fixture.request("no time at all", seconds(0));
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(at_once), timed_out)
-      << "a request must end as timed_out at its deadline (1d.2)";
+      << "a request must end as timed_out at its deadline" << cite("1d.2");
 }
 
-GRADED_TEST(
-    Client, ATimeoutLeavesFramesWhole, 1,
-    "a request that times out while being sent does not leave half a frame in the stream (1d.2)") {
+GRADED_TEST(Client, ATimeoutLeavesFramesWhole, 1,
+            "a request that times out while being sent does not leave half a frame in the stream" +
+                cite("1d.2")) {
   log_step("the server does not read, and a request times out after a part of it was sent");
   ClientFixture fixture({.max_payload = huge_payload});
   const std::size_t large = fixture.request_oversized(seconds(1));
   fixture.settle();
   fixture.advance(seconds(1));
   EXPECT_EQ(fixture.outcome(large), timed_out)
-      << "a request must end as timed_out at its deadline (1d.2)";
+      << "a request must end as timed_out at its deadline" << cite("1d.2");
   fixture.expect_next_request_succeeds(
       "the next request must arrive intact after one that timed out");
 }
 
-GRADED_TEST(Client, ALateReplyIsIgnored, 2,
-            "a reply that arrives after its request's deadline is not delivered to another request "
-            "(1d.3)") {
+GRADED_TEST(
+    Client, ALateReplyIsIgnored, 2,
+    "a reply that arrives after its request's deadline is not delivered to another request" +
+        cite("1d.3")) {
   ClientFixture fixture;
   for (const bool before_next_request : {true, false}) {
     const std::string first_body = before_next_request ? "slow" : "slow again";
@@ -186,7 +189,7 @@ GRADED_TEST(Client, ALateReplyIsIgnored, 2,
     const ScriptedPeer::Request first = fixture.await_request();
     fixture.advance(seconds(1));
     ASSERT_EQ(fixture.outcome(slow), timed_out)
-        << "a request must end as timed_out at its deadline (1d.2)";
+        << "a request must end as timed_out at its deadline" << cite("1d.2");
 
     if (before_next_request) fixture.peer.reply(first, "late");
     fixture.settle();
@@ -196,19 +199,19 @@ GRADED_TEST(Client, ALateReplyIsIgnored, 2,
     fixture.settle();
     ASSERT_FALSE(fixture.has_ended(next))
         << "the server has not replied to this request, and it has ended as "
-        << *fixture.outcome(next) << " (1d.3)";
+        << *fixture.outcome(next) << cite("1d.3");
 
     fixture.peer.reply(second, "in time");
     fixture.settle();
     EXPECT_EQ(fixture.outcome(next), ok("in time"))
-        << "a late reply must not affect another request (1d.3)";
-    EXPECT_EQ(fixture.outcome(slow), timed_out) << "a late reply must be ignored (1d.3)";
+        << "a late reply must not affect another request" << cite("1d.3");
+    EXPECT_EQ(fixture.outcome(slow), timed_out) << "a late reply must be ignored" << cite("1d.3");
   }
 }
 
-GRADED_TEST(
-    Client, UnknownNumbersAreIgnored, 1,
-    "a reply with an unknown number, or a second reply, is not delivered to any request (1d.3)") {
+GRADED_TEST(Client, UnknownNumbersAreIgnored, 1,
+            "a reply with an unknown number, or a second reply, is not delivered to any request" +
+                cite("1d.3")) {
   ClientFixture fixture;
   for (const std::uint64_t offset : {1ULL, 2ULL, 1000ULL, 1ULL << 32, 1ULL << 63}) {
     const std::size_t request_id = fixture.request("offset " + std::to_string(offset), hours(1));
@@ -219,22 +222,24 @@ GRADED_TEST(
     for (const char* text : {"right", "a second reply"}) fixture.peer.reply(received, text);
     fixture.settle();
 
-    ASSERT_TRUE(fixture.has_ended(request_id)) << "a request must end when its reply comes (1d.1)";
+    ASSERT_TRUE(fixture.has_ended(request_id))
+        << "a request must end when its reply comes" << cite("1d.1");
     EXPECT_TRUE(*fixture.outcome(request_id) == ok("right") || *fixture.outcome(request_id) == lost)
         << "the request must end as ok or lost; it has ended as " << *fixture.outcome(request_id)
-        << " (1d.3)";
+        << cite("1d.3");
     fixture.expect_round_trip("after number + " + std::to_string(offset));
   }
 }
 
 GRADED_TEST(Client, AReplyAtTheDeadlineCountsOnce, 1,
-            "a request ends once, even if its reply arrives exactly at the deadline (1d.1)") {
+            "a request ends once, even if its reply arrives exactly at the deadline" +
+                cite("1d.1")) {
   for (int i = 0; i < 4; ++i) {
     ClientFixture fixture;
     const std::size_t request_id = fixture.request("close call " + std::to_string(i), seconds(1));
     const ScriptedPeer::Request received = fixture.await_request();
     ASSERT_FALSE(fixture.has_ended(request_id))
-        << "a request must not end before its reply or its deadline (1d.2)";
+        << "a request must not end before its reply or its deadline" << cite("1d.2");
 
     const bool reply_first = i % 2 == 0;
     if (reply_first) fixture.peer.reply(received, "just in time");
@@ -269,22 +274,23 @@ void expect_a_reply_to_keep_the_connection(bool at_the_deadline) {
   if (at_the_deadline && fixture.outcome(quick) == timed_out) return;
 
   EXPECT_EQ(fixture.outcome(quick), ok("in time"))
-      << "a reply before the deadline must count (1d.1, 1d.2)";
+      << "a reply before the deadline must count" << cite("1d.1", "1d.2");
   fixture.answer_until_ended({slow});
   EXPECT_EQ(fixture.outcome(slow), ok("answer to slow"))
       << "no request has timed out, so the client must not end the connection";
 }
 
-GRADED_TEST(
-    Client, AReplyKeepsTheConnection, 1,
-    "the deadline of a request that already has its reply does not end the connection (1d.7)") {
+GRADED_TEST(Client, AReplyKeepsTheConnection, 1,
+            "the deadline of a request that already has its reply does not end the connection" +
+                cite("1d.7")) {
   for (const bool at_the_deadline : {false, true}) {
     expect_a_reply_to_keep_the_connection(at_the_deadline);
   }
 }
 
 GRADED_TEST(Client, HoldsNoMoreThanItsLimit, 1,
-            "a request beyond `max_waiting` ends as lost without affecting the others (1d.1)") {
+            "a request beyond `max_waiting` ends as lost without affecting the others" +
+                cite("1d.1")) {
   ClientFixture fixture({.max_payload = 1000, .max_waiting = 5});
   std::vector<std::size_t> held;
   for (std::size_t i = 0; i < 5; ++i) held.push_back(fixture.request(body(i), hours(1)));
@@ -302,7 +308,7 @@ GRADED_TEST(Client, HoldsNoMoreThanItsLimit, 1,
       << "the server must receive the five accepted requests and none of the rejected ones";
   for (const std::size_t i : held)
     EXPECT_EQ(fixture.outcome(i), ok("answer to " + body(i)))
-        << "a rejected request must not affect other requests (1d.1)";
+        << "a rejected request must not affect other requests" << cite("1d.1");
 
   log_step("five requests time out; they no longer count for max_waiting");
   for (std::size_t i = 0; i < 5; ++i) fixture.request("late " + body(i), seconds(1));
@@ -311,9 +317,9 @@ GRADED_TEST(Client, HoldsNoMoreThanItsLimit, 1,
   fixture.expect_round_trip("after five timeouts");
 }
 
-GRADED_TEST(
-    Client, PayloadsAreLimited, 1,
-    "a request or a reply that exceeds `max_payload` makes the request end as lost (1d.1, 1d.7)") {
+GRADED_TEST(Client, PayloadsAreLimited, 1,
+            "a request or a reply that exceeds `max_payload` makes the request end as lost" +
+                cite("1d.1", "1d.7")) {
   ClientFixture fixture({.max_payload = 1000, .max_waiting = 5});
   constexpr std::size_t max_body = 1000 - number_size;
   fixture.expect_round_trip("the first");
@@ -327,13 +333,13 @@ GRADED_TEST(
   fixture.peer.reply(fixture.await_request(), "fits");
   fixture.settle();
   EXPECT_EQ(fixture.outcome(longest), ok("fits"))
-      << "a payload may be as long as max_payload (1d.1)";
+      << "a payload may be as long as max_payload" << cite("1d.1");
 
   const std::size_t flooded = fixture.request("a short question", hours(1));
   fixture.peer.reply(fixture.await_request(), std::string(max_body + 1, 'z'));
   fixture.settle();
   EXPECT_EQ(fixture.outcome(flooded), lost)
-      << "a reply above max_payload ends its connection (1d.7)";
+      << "a reply above max_payload ends its connection" << cite("1d.7");
 }
 
 }  // namespace

@@ -200,7 +200,7 @@ void ScriptedPeer::parse_requests(std::size_t index) {
 
     if (std::exchange(next->is_received, true)) {
       fail("the client must not send a request twice; the server has received " +
-           shown(next->body) + " a second time (1d.6)");
+           shown(next->body) + " a second time" + cite("1d.6"));
     }
     if (!numbers_.emplace(index, number).second) {
       fail(fmt::format("expected a new number for each request; the client has used {} again",
@@ -251,7 +251,7 @@ void ScriptedPeer::expect_one_connection() const {
   if (!is_reading_) return;  // we can't see disconnects without reading
   const auto open = std::ranges::count_if(connections_, &Descriptor::is_open, &Connection::socket);
   if (open > 1)
-    fail(fmt::format("expected at most one connection; the client has {} (1d.5)", open));
+    fail(fmt::format("expected at most one connection; the client has {}", open) + cite("1d.5"));
 }
 
 std::uint64_t ScriptedPeer::next_number(std::size_t connection) const {

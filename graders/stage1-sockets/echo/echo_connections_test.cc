@@ -29,15 +29,16 @@ constexpr auto max_backoff = 10s;
 void expect_descriptors(ServerProcess& server, std::size_t at_most) {
   server.advance(max_backoff);
   EXPECT_LE(server.open_descriptors(), at_most)
-      << "the server keeps descriptors open, although every connection has ended (1a.7)";
+      << "the server keeps descriptors open, although every connection has ended" << cite("1a.7");
 }
 
 void expect_same(std::string_view received, std::string_view expected) {
   if (received != expected)
-    fail("the replies differ from the frames: " + difference(received, expected) + " (1a.3)");
+    fail("the replies differ from the frames: " + difference(received, expected) + cite("1a.3"));
 }
 
-GRADED_TEST(Echo, SlowReaders, 2, "large replies reach a slow reader intact and in order (1a.3)") {
+GRADED_TEST(Echo, SlowReaders, 2,
+            "large replies reach a slow reader intact and in order" + cite("1a.3")) {
   constexpr std::size_t count = 20;  // enough to overflow the kernel's buffers
   ServerProcess server(echo_server());
   expect_served(server, "first client");
@@ -59,7 +60,7 @@ GRADED_TEST(Echo, SlowReaders, 2, "large replies reach a slow reader intact and 
 /// Catches servers that queue replies in a vector of strings. Short strings store their bytes
 /// inline, so growing the vector can move the buffer of a write in flight.
 GRADED_TEST(Echo, ShortRepliesStayWhole, 1,
-            "thousands of short replies reach a slow reader intact and in order (1a.3)") {
+            "thousands of short replies reach a slow reader intact and in order" + cite("1a.3")) {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
 
@@ -94,7 +95,8 @@ std::string send_until_replies_queue(ServerProcess& server, Wire& wire) {
 }
 
 GRADED_TEST(Echo, HalfClose, 2,
-            "after a client half-closes, the server echoes every frame and then closes (1a.4)") {
+            "after a client half-closes, the server echoes every frame and then closes" +
+                cite("1a.4")) {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
   Wire brief(server, {.name = "brief client"});
@@ -122,9 +124,9 @@ GRADED_TEST(Echo, HalfClose, 2,
   server.expect_idle();
 }
 
-GRADED_TEST(
-    Echo, TheCloseTimeoutWaitsForReplies, 1,
-    "the timeout for closing a connection starts only after the last reply is written (1a.2)") {
+GRADED_TEST(Echo, TheCloseTimeoutWaitsForReplies, 1,
+            "the timeout for closing a connection starts only after the last reply is written" +
+                cite("1a.2")) {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
 
@@ -136,9 +138,9 @@ GRADED_TEST(
   server.expect_idle();
 }
 
-GRADED_TEST(
-    Echo, IncompleteFrameAtTheEnd, 1,
-    "an incomplete frame at the end of the stream gets no reply and leaks no memory (1a.5)") {
+GRADED_TEST(Echo, IncompleteFrameAtTheEnd, 1,
+            "an incomplete frame at the end of the stream gets no reply and leaks no memory" +
+                cite("1a.5")) {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
   server.settle();
@@ -171,8 +173,9 @@ GRADED_TEST(
     wire.expect_close();
   }
   expect_descriptors(server, at_start);
-  EXPECT_LT(server.memory(), memory_limit) << "the server must free the incomplete frames of the "
-                                              "100 clients that have disconnected (1a.5)";
+  EXPECT_LT(server.memory(), memory_limit)
+      << "the server must free the incomplete frames of the 100 clients that have disconnected"
+      << cite("1a.5");
   expect_served(server, "last client");
 }
 
@@ -196,7 +199,7 @@ struct StalledClients {
 };
 
 GRADED_TEST(Echo, OthersDoNotWait, 1,
-            "a stalled or slow client does not delay other clients (1a.6)") {
+            "a stalled or slow client does not delay other clients" + cite("1a.6")) {
   StalledClients clients;
   std::vector<Wire> many_clients;
   for (int i = 0; i < 100; ++i) many_clients.emplace_back(clients.server);
@@ -205,7 +208,8 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
 }
 
 GRADED_TEST(Echo, PausesEndNoConnection, 1,
-            "a client can pause for up to a minute at a time without being disconnected (1a.6)") {
+            "a client can pause for up to a minute at a time without being disconnected" +
+                cite("1a.6")) {
   StalledClients clients;
   auto& [server, stalled, silent, non_reader, ended, frames, sent] = clients;
 
@@ -247,7 +251,8 @@ void read_late(ServerProcess& server, Wire& wire) {
 }
 
 GRADED_TEST(Echo, RandomPauses, 1,
-            "a client stays connected as long as it either sends or reads once a minute (1a.6)") {
+            "a client stays connected as long as it either sends or reads once a minute" +
+                cite("1a.6")) {
   enum class Step { trickle_in, read_late };
   Random random(grading::seed(), "pauses");
   std::vector steps = {Step::trickle_in, Step::trickle_in, Step::read_late, Step::read_late};
@@ -269,7 +274,8 @@ GRADED_TEST(Echo, RandomPauses, 1,
 
 GRADED_TEST(Echo, SpuriousWakeups, 1,
             "a socket that is reported readable but has no data neither blocks the server nor ends "
-            "the connection (1a.6)") {
+            "the connection" +
+                cite("1a.6")) {
   StalledClients clients;
   auto& [server, stalled, silent, non_reader, ended, frames, sent] = clients;
 
@@ -292,7 +298,7 @@ void expect_reading_to_stop(std::size_t payload) {
   const std::string frames = numbered_frames(offered / payload, payload);
   const std::size_t sent = non_reader.send_until_full(frames);
   ASSERT_LE(server.memory(), memory_limit)
-      << "the server uses over 16 MB for one client that does not read (1a.6)";
+      << "the server uses over 16 MB for one client that does not read" << cite("1a.6");
   server.expect_idle();
 
   log_step("the client begins to read");
@@ -305,7 +311,8 @@ void expect_reading_to_stop(std::size_t payload) {
 }
 
 GRADED_TEST(Echo, Backpressure, 2,
-            "the server stops reading from a client that does not read its replies (1a.6)") {
+            "the server stops reading from a client that does not read its replies" +
+                cite("1a.6")) {
   expect_reading_to_stop(16 * kilobyte);
   expect_reading_to_stop(megabyte);  // catches servers that count queued replies, not bytes
 }
@@ -324,7 +331,8 @@ void reset_during_a_write(ServerProcess& server) {
   wire.reset();
 }
 
-GRADED_TEST(Echo, Resets, 1, "a reset at any moment ends only that connection (1a.7, 1a.8)") {
+GRADED_TEST(Echo, Resets, 1,
+            "a reset at any moment ends only that connection" + cite("1a.7", "1a.8")) {
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
   expect_echo(bystander, "here");
@@ -357,14 +365,15 @@ GRADED_TEST(Echo, Resets, 1, "a reset at any moment ends only that connection (1
 }
 
 GRADED_TEST(Echo, EndedConnectionsAreFreed, 1,
-            "the server keeps no memory for connections that have ended (1a.7)") {
+            "the server keeps no memory for connections that have ended" + cite("1a.7")) {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
   expect_no_connection_leak(echo_server(), frame("hello"), frame("hello"));
 }
 
 GRADED_TEST(Echo, StopWithOperationsPending, 1,
-            "stop() cancels every pending operation, so the event loop runs out of work (1a.7)") {
+            "stop() cancels every pending operation, so the event loop runs out of work" +
+                cite("1a.7")) {
   {
     ServerProcess fresh(echo_server(), {.name = "a server without clients"});
     fresh.stop();

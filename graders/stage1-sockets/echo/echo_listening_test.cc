@@ -22,7 +22,8 @@ using namespace std::chrono_literals;
 constexpr auto max_accept_backoff = 10s;  // after a failed accept
 
 GRADED_TEST(Echo, DescriptorExhaustion, 1,
-            "the server resumes accepting connections after running out of descriptors (1a.8)") {
+            "the server resumes accepting connections after running out of descriptors" +
+                cite("1a.8")) {
   ServerProcess server(echo_server());
   Wire early(server, {.name = "early client"});
   expect_echo(early, "before");
@@ -53,9 +54,9 @@ GRADED_TEST(Echo, DescriptorExhaustion, 1,
   expect_served(server, "client after that");
 }
 
-GRADED_TEST(
-    Echo, LongDescriptorExhaustion, 1,
-    "the server accepts again within 10 seconds, even after a day without descriptors (1a.8)") {
+GRADED_TEST(Echo, LongDescriptorExhaustion, 1,
+            "the server accepts again within 10 seconds, even after a day without descriptors" +
+                cite("1a.8")) {
   ServerProcess server(echo_server(), {.name = "a server that has no descriptor for a day"});
   server.settle();  // lets any other threads finish opening descriptors
   server.limit_descriptors(0);
@@ -84,11 +85,11 @@ std::uint16_t free_port() {
 }
 
 GRADED_TEST(Echo, ListensOnTheGivenPort, 1,
-            "the server listens on the port that it was given (1a.9)") {
+            "the server listens on the port that it was given" + cite("1a.9")) {
   const std::uint16_t port = free_port();
   ServerProcess server(echo_server({}, port), {.name = "a server with a given port"});
   ASSERT_TRUE(server.port() == port)
-      << "expected the given port; port() returns another one (1a.9)";
+      << "expected the given port; port() returns another one" << cite("1a.9");
   expect_served(server, "client");
 }
 

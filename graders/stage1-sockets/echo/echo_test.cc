@@ -28,7 +28,8 @@ constexpr std::size_t max_peak_memory = 32 * megabyte;
 constexpr std::size_t max_single_allocation = 16 * megabyte;
 
 GRADED_TEST(Echo, EveryFrameComesBack, 2,
-            "the server returns every frame unchanged and in order, even empty ones (1a.1, 1a.3)") {
+            "the server returns every frame unchanged and in order, even empty ones" +
+                cite("1a.1", "1a.3")) {
   ServerProcess server(echo_server());
   Wire wire(server);
   expect_echo(wire, "hello");
@@ -45,7 +46,7 @@ GRADED_TEST(Echo, EveryFrameComesBack, 2,
 }
 
 GRADED_TEST(Echo, EveryCut, 2,
-            "the replies are the same no matter how TCP splits the stream (1a.1)") {
+            "the replies are the same no matter how TCP splits the stream" + cite("1a.1")) {
   ServerProcess server(echo_server());
   Wire wire(server);
   const std::string bytes = frame("one") + frame("") + frame("three") + frame("four");
@@ -74,7 +75,8 @@ GRADED_TEST(Echo, EveryCut, 2,
 }
 
 GRADED_TEST(Echo, ManyFramesInOneRead, 2,
-            "the server echoes every complete frame without waiting for more bytes (1a.1)") {
+            "the server echoes every complete frame without waiting for more bytes" +
+                cite("1a.1")) {
   ServerProcess server(echo_server());
   Wire wire(server);
 
@@ -90,19 +92,20 @@ GRADED_TEST(Echo, ManyFramesInOneRead, 2,
 
   const std::string many = numbered_frames(10'000, 20);
   const std::string replies = wire.send_and_receive(many, many.size());
-  ASSERT_TRUE(replies == many) << "the replies differ from the frames (1a.1): "
+  ASSERT_TRUE(replies == many) << "the replies differ from the frames" << cite("1a.1") << ": "
                                << grading::difference(replies, many);
   wire.expect_silence();
 }
 
 GRADED_TEST(Echo, LongestFrameAndHostileLengths, 1,
-            "an oversized length closes only its own connection and allocates no memory (1a.2)") {
+            "an oversized length closes only its own connection and allocates no memory" +
+                cite("1a.2")) {
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
   const std::string longest = numbered_frame(7, default_max_payload);
   const std::string reply = bystander.send_and_receive(longest, longest.size());
-  ASSERT_TRUE(reply == longest) << "a frame of exactly the limit must come back unchanged (1a.2): "
-                                << grading::difference(reply, longest);
+  ASSERT_TRUE(reply == longest) << "a frame of exactly the limit must come back unchanged"
+                                << cite("1a.2") << ": " << grading::difference(reply, longest);
 
   // If a server writes its replies one by one, most are still queued when it sees the length.
   const std::string before = frame("one") + frame("two") + frame("three");
@@ -114,16 +117,17 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 1,
   }
 
   EXPECT_LT(server.peak_memory(), max_peak_memory)
-      << "the server must use less than 32 MB of memory (1a.2)";
+      << "the server must use less than 32 MB of memory" << cite("1a.2");
   EXPECT_LT(server.largest_allocation(), max_single_allocation)
-      << "the server must not request 16 MB of memory at once (1a.2)";
+      << "the server must not request 16 MB of memory at once" << cite("1a.2");
   expect_echo(bystander, "still here");
   expect_served(server, "newcomer");
 }
 
 GRADED_TEST(Echo, LingeringClose, 1,
             "after an oversized length, the server delivers earlier replies, discards further "
-            "input and closes within 10 seconds (1a.2)") {
+            "input and closes within 10 seconds" +
+                cite("1a.2")) {
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
   expect_echo(bystander, "here");
@@ -136,8 +140,8 @@ GRADED_TEST(Echo, LingeringClose, 1,
   server.settle();
 
   EXPECT_LT(server.peak_memory(), max_peak_memory)
-      << "the server must discard the bytes after an oversized length, but it used 32 MB or more "
-         "(1a.2)";
+      << "the server must discard the bytes after an oversized length, but it used 32 MB or more"
+      << cite("1a.2");
   expect_echo(bystander, "still here");
   expect_served(server, "newcomer");
 
@@ -149,7 +153,7 @@ GRADED_TEST(Echo, LingeringClose, 1,
   slow.send_until_full(before + header(0xffffffffU) + std::string(megabyte / 2, 'x'));
   server.settle();
   const std::string replies = slow.receive(before.size());
-  ASSERT_TRUE(replies == before) << "the replies differ from the frames (1a.2): "
+  ASSERT_TRUE(replies == before) << "the replies differ from the frames" << cite("1a.2") << ": "
                                  << grading::difference(replies, before);
   slow.expect_close();
 
@@ -159,14 +163,14 @@ GRADED_TEST(Echo, LingeringClose, 1,
     server.advance(1s);
   }
   EXPECT_LE(server.open_descriptors(), descriptors)
-      << "the server still holds connections that it should have closed (1a.2)";
+      << "the server still holds connections that it should have closed" << cite("1a.2");
 
   const std::string one = numbered_frame(0, 16 << 10);
   expect_lingering_close(server, one + header(50'000'000), one);
 }
 
 GRADED_TEST(Echo, TheLimitIsConfigurable, 1,
-            "the server enforces the configured `max_payload` (1a.2)") {
+            "the server enforces the configured `max_payload`" + cite("1a.2")) {
   ServerProcess server(echo_server({.max_payload = 10}), {.name = "a server with a limit of 10"});
   Wire wire(server);
   wire.send(frame("0123456789") + header(11));

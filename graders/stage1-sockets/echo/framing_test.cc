@@ -30,7 +30,7 @@ std::string encode(const Frames& frames) {
 void drain(AnyFrameDecoder& decoder, Frames& into) {
   while (auto payload = decoder.next()) into.push_back(std::move(*payload));
   if (decoder.next())
-    fail("next() returned nothing, and then a frame without any new bytes (1a.1)");
+    fail("next() returned nothing, and then a frame without any new bytes" + cite("1a.1"));
 }
 
 /// Feeds `bytes` to a new decoder, split at the offsets in `cuts`, and returns the decoded frames.
@@ -85,11 +85,13 @@ void expect_decoded(std::string_view bytes, const std::vector<std::size_t>& cuts
   const Frames decoded = decode(bytes, cuts);
   if (decoded == frames) return;
   log_step("the decoder is fed " + show(bytes) + ", cut after byte " + describe_cuts(cuts));
-  fail("expected " + describe(frames) + "\nbut next() returned " + describe(decoded) + " (1a.1)");
+  fail("expected " + describe(frames) + "\nbut next() returned " + describe(decoded) +
+       cite("1a.1"));
 }
 
 GRADED_TEST(Framing, LengthIsFourBytesMostSignificantFirst, 1,
-            "a frame consists of a four-byte big-endian length followed by the payload (1a.1)") {
+            "a frame consists of a four-byte big-endian length followed by the payload" +
+                cite("1a.1")) {
   const std::vector<std::pair<std::size_t, std::string>> lengths = {
       {0, "\0\0\0\0"s},         {1, "\0\0\0\1"s},     {127, "\0\0\0\x7f"s},
       {128, "\0\0\0\x80"s},     {255, "\0\0\0\xff"s}, {256, "\0\0\1\0"s},
@@ -99,18 +101,19 @@ GRADED_TEST(Framing, LengthIsFourBytesMostSignificantFirst, 1,
     log_step("a payload of " + std::to_string(size) + " bytes is encoded");
     const std::string encoded = encode_frame(payload);
     ASSERT_EQ(show(encoded.substr(0, 4)), show(length))
-        << "a frame begins with its length, most significant byte first (1a.1)";
+        << "a frame begins with its length, most significant byte first" << cite("1a.1");
     ASSERT_TRUE(std::string_view(encoded).substr(4) == payload)
-        << "the encoder has changed the payload (1a.1)";
+        << "the encoder has changed the payload" << cite("1a.1");
   }
 
   const std::string binary("\0\r\n\xff\0", 5);
   EXPECT_EQ(show(encode_frame(binary)), show(frame(binary)))
-      << "the encoder must keep every byte of the payload (1a.1)";
+      << "the encoder must keep every byte of the payload" << cite("1a.1");
 }
 
 GRADED_TEST(Framing, EveryCut, 2,
-            "the decoder returns the same frames no matter how TCP splits the stream (1a.1)") {
+            "the decoder returns the same frames no matter how TCP splits the stream" +
+                cite("1a.1")) {
   const Frames frames = edge_case_frames();
   const std::string bytes = encode(frames);
   expect_decoded(bytes, {}, frames);
@@ -136,7 +139,8 @@ GRADED_TEST(Framing, EveryCut, 2,
 }
 
 GRADED_TEST(Framing, BufferedFramesNeedNoMoreBytes, 1,
-            "the decoder returns every complete frame without waiting for more bytes (1a.1)") {
+            "the decoder returns every complete frame without waiting for more bytes" +
+                cite("1a.1")) {
   constexpr int count = 10'000;
   Frames frames;
   for (int i = 0; i < count; ++i) frames.push_back(drawn_payload(6) + std::to_string(i));
@@ -144,13 +148,14 @@ GRADED_TEST(Framing, BufferedFramesNeedNoMoreBytes, 1,
 
   log_step("the decoder is fed 10000 frames and the beginning of another at once");
   const Frames decoded = decode(bytes, {});
-  ASSERT_EQ(decoded.size(), frames.size()) << "the decoder must return every complete frame (1a.1)";
-  ASSERT_EQ(decoded.back(), frames.back()) << "the decoder must not change a frame (1a.1)";
-  EXPECT_TRUE(decoded == frames) << "the decoder has changed a frame (1a.1)";
+  ASSERT_EQ(decoded.size(), frames.size())
+      << "the decoder must return every complete frame" << cite("1a.1");
+  ASSERT_EQ(decoded.back(), frames.back()) << "the decoder must not change a frame" << cite("1a.1");
+  EXPECT_TRUE(decoded == frames) << "the decoder has changed a frame" << cite("1a.1");
 }
 
 GRADED_TEST(Framing, TwoStreamsDoNotMix, 1,
-            "two decoders share no state, and an empty frame counts as a frame (1a.1)") {
+            "two decoders share no state, and an empty frame counts as a frame" + cite("1a.1")) {
   const auto left = make_frame_decoder(default_max_payload);
   const auto right = make_frame_decoder(default_max_payload);
   Frames from_left;
@@ -167,13 +172,13 @@ GRADED_TEST(Framing, TwoStreamsDoNotMix, 1,
 
   const Frames expected{"", "left", ""};
   EXPECT_EQ(describe(from_left), describe(expected))
-      << "each decoder must return the frames of its own stream (1a.1)";
+      << "each decoder must return the frames of its own stream" << cite("1a.1");
   EXPECT_EQ(describe(from_right), describe(expected))
-      << "each decoder must return the frames of its own stream (1a.1)";
+      << "each decoder must return the frames of its own stream" << cite("1a.1");
 }
 
 GRADED_TEST(Framing, LimitIsExact, 1,
-            "a payload can be as long as the limit, but not one byte longer (1a.2)") {
+            "a payload can be as long as the limit, but not one byte longer" + cite("1a.2")) {
   for (const std::uint32_t limit : {0U, 1U, 7U, 300U, default_max_payload}) {
     const std::string longest = drawn_payload(limit);
     log_step("limit " + std::to_string(limit) +
@@ -182,32 +187,35 @@ GRADED_TEST(Framing, LimitIsExact, 1,
     decoder->feed(frame(longest));
     Frames frames;
     drain(*decoder, frames);
-    ASSERT_EQ(frames.size(), 1U) << "a payload may be as long as the limit (1a.2)";
-    ASSERT_TRUE(frames[0] == longest) << "the decoder has changed the payload (1a.2)";
-    ASSERT_FALSE(decoder->too_long()) << "a payload may be as long as the limit (1a.2)";
+    ASSERT_EQ(frames.size(), 1U) << "a payload may be as long as the limit" << cite("1a.2");
+    ASSERT_TRUE(frames[0] == longest) << "the decoder has changed the payload" << cite("1a.2");
+    ASSERT_FALSE(decoder->too_long()) << "a payload may be as long as the limit" << cite("1a.2");
 
     const std::string too_long = header(limit + 1);
     decoder->feed(too_long.substr(0, 3));
     drain(*decoder, frames);
     ASSERT_FALSE(decoder->too_long())
-        << "too_long() must be false while only three of the four length bytes have arrived (1a.2)";
+        << "too_long() must be false while only three of the four length bytes have arrived"
+        << cite("1a.2");
     decoder->feed(too_long.substr(3));
     drain(*decoder, frames);
     ASSERT_TRUE(decoder->too_long())
-        << "too_long() must be true once all four bytes of an oversized length have arrived (1a.2)";
+        << "too_long() must be true once all four bytes of an oversized length have arrived"
+        << cite("1a.2");
 
     for (const std::string& more : {frame(""), longest + "x" + frame("")}) {
       decoder->feed(more);
       drain(*decoder, frames);
     }
-    ASSERT_EQ(frames.size(), 1U)
-        << "next() must return nothing after a frame that is too long (1a.2)";
-    ASSERT_TRUE(decoder->too_long()) << "too_long() must stay true (1a.2)";
+    ASSERT_EQ(frames.size(), 1U) << "next() must return nothing after a frame that is too long"
+                                 << cite("1a.2");
+    ASSERT_TRUE(decoder->too_long()) << "too_long() must stay true" << cite("1a.2");
   }
 }
 
 GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
-            "the decoder rejects an oversized length before allocating memory for it (1a.2)") {
+            "the decoder rejects an oversized length before allocating memory for it" +
+                cite("1a.2")) {
   constexpr std::size_t max_allocation = 1 << 20;  // as the lesson states for 1a.2
   for (const std::uint32_t length :
        {default_max_payload + 1, 0x7fffffffU, 0x80000000U, 0x80000001U, 0xfffffffcU, 0xffffffffU}) {
@@ -221,11 +229,12 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
     decoder->feed(bytes);
     drain(*decoder, frames);
     ASSERT_EQ(describe(frames), describe({drawn_payload(4)}))
-        << "next() must return the frames before a length that is too large (1a.2)";
-    ASSERT_TRUE(decoder->too_long()) << "too_long() must be true: read as an unsigned number, this "
-                                        "length exceeds the limit (1a.2)";
+        << "next() must return the frames before a length that is too large" << cite("1a.2");
+    ASSERT_TRUE(decoder->too_long())
+        << "too_long() must be true: read as an unsigned number, this length exceeds the limit"
+        << cite("1a.2");
     ASSERT_LE(watch.largest(), max_allocation)
-        << "the decoder must not request more than 1 MB of memory at once (1a.2)";
+        << "the decoder must not request more than 1 MB of memory at once" << cite("1a.2");
   }
 
   log_step("the limit is 4294967295, and a frame of that length begins");
@@ -233,14 +242,14 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
   const AllocationWatch watch;
   decoder->feed(header(0xffffffffU) + "1234567890");
   EXPECT_FALSE(decoder->next().has_value())
-      << "next() returned an incomplete frame; did header size + length overflow? (1a.2)";
-  EXPECT_FALSE(decoder->too_long()) << "a length may be equal to the limit (1a.2)";
+      << "next() returned an incomplete frame; did header size + length overflow?" << cite("1a.2");
+  EXPECT_FALSE(decoder->too_long()) << "a length may be equal to the limit" << cite("1a.2");
   EXPECT_LE(watch.largest(), max_allocation)
-      << "the decoder must not allocate memory for a payload that has not arrived (1a.2)";
+      << "the decoder must not allocate memory for a payload that has not arrived" << cite("1a.2");
 }
 
 GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
-            "the decoder frees the bytes of frames that it has returned (1a.2)") {
+            "the decoder frees the bytes of frames that it has returned" + cite("1a.2")) {
   constexpr std::size_t max_allocation = 4 << 20;  // as the lesson states for 1a.2
   constexpr int chunks = 1024;
   const std::string payload(1000, 's');
@@ -258,9 +267,9 @@ GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
     while (decoder->next()) ++frames;
   }
 
-  EXPECT_EQ(frames, 30U * chunks) << "the decoder must return every complete frame (1a.1)";
+  EXPECT_EQ(frames, 30U * chunks) << "the decoder must return every complete frame" << cite("1a.1");
   EXPECT_LE(watch.largest(), max_allocation)
-      << "the decoder must not request more than 4 MB of memory at once (1a.2)";
+      << "the decoder must not request more than 4 MB of memory at once" << cite("1a.2");
 }
 
 }  // namespace

@@ -23,7 +23,8 @@ std::vector<std::string> not_integers() {
 }
 
 GRADED_TEST(Commands, IntegersHave64Bits, 1,
-            "INCR, DECR and INCRBY cover all 64-bit integers and reject an overflow (1b.6)") {
+            "INCR, DECR and INCRBY cover all 64-bit integers and reject an overflow" +
+                cite("1b.6")) {
   StoreFixture keys;
 
   keys.expect({"SET", "k", "9223372036854775806"}, ok());
@@ -55,7 +56,7 @@ GRADED_TEST(Commands, IntegersHave64Bits, 1,
 }
 
 GRADED_TEST(Commands, CountersAreStrings, 1,
-            "a counter starts at 0 and is stored as an ordinary string (1b.6)") {
+            "a counter starts at 0 and is stored as an ordinary string" + cite("1b.6")) {
   StoreFixture keys;
   keys.expect("INCR a", integer(1));
   keys.expect("DECR b", integer(-1));
@@ -74,7 +75,8 @@ GRADED_TEST(Commands, CountersAreStrings, 1,
 }
 
 GRADED_TEST(Commands, OnlyIntegersAreCounted, 1,
-            "INCR, DECR and INCRBY reject anything but an integer and change nothing (1b.6)") {
+            "INCR, DECR and INCRBY reject anything but an integer and change nothing" +
+                cite("1b.6")) {
   StoreFixture keys;
   for (const std::string& text : not_integers()) {
     keys.expect({"SET", "k", text}, ok());

@@ -26,7 +26,7 @@ void expect_gone(StoreFixture& keys, const std::string& key) {
 }
 
 GRADED_TEST(Commands, KeysExpireAtTheInstant, 2,
-            "a key exists until exactly its expiry time (1b.9)") {
+            "a key exists until exactly its expiry time" + cite("1b.9")) {
   for (const char* command : {"SET k v EX 2", "SET k v PX 2000", "EXPIRE k 2", "PEXPIRE k 2000"}) {
     for (const std::chrono::milliseconds wait : {2000ms, 2001ms, 3600000ms}) {
       StoreFixture keys;
@@ -90,16 +90,16 @@ void expect_each_command_to_notice_expiry(int others) {
   }
 }
 
-GRADED_TEST(
-    Commands, EveryCommandNoticesExpiry, 2,
-    "every command treats an expired key as absent, even if it is the first to touch it (1b.9)") {
+GRADED_TEST(Commands, EveryCommandNoticesExpiry, 2,
+            "every command treats an expired key as absent, even if it is the first to touch it" +
+                cite("1b.9")) {
   for (const int others : {0, 100}) expect_each_command_to_notice_expiry(others);
 }
 
 /// No command touches the expired keys before DBSIZE, which rules out relying on lazy deletion
 /// alone.
 GRADED_TEST(Commands, ManyKeysExpireAtOnce, 1,
-            "DBSIZE counts no expired keys, even if thousands expire at once (1b.9)") {
+            "DBSIZE counts no expired keys, even if thousands expire at once" + cite("1b.9")) {
   StoreFixture keys;
   for (int i = 0; i < 4400; ++i) {  // few enough to allow a linear scan per command
     const char* seconds = i % 40 == 0 ? "3" : i % 40 == 1 ? "2" : "1";
@@ -114,7 +114,7 @@ GRADED_TEST(Commands, ManyKeysExpireAtOnce, 1,
 }
 
 GRADED_TEST(Commands, SetClearsAnExpiry, 1,
-            "SET and MSET discard the previous expiry time (1b.9)") {
+            "SET and MSET discard the previous expiry time" + cite("1b.9")) {
   for (const char* command : {"SET k 5", "MSET x 1 k 5", "SET k 5 XX", "SET k 5 EX 100"}) {
     StoreFixture keys;
     keys.expect("SET k 4 EX 1", ok());
@@ -125,7 +125,7 @@ GRADED_TEST(Commands, SetClearsAnExpiry, 1,
 }
 
 GRADED_TEST(Commands, UpdatesKeepAnExpiry, 1,
-            "INCR, DECR, INCRBY and APPEND preserve the expiry time (1b.9)") {
+            "INCR, DECR, INCRBY and APPEND preserve the expiry time" + cite("1b.9")) {
   for (const char* command : {"INCR k", "DECR k", "INCRBY k 5", "APPEND k 0"}) {
     StoreFixture keys;
     keys.expect("SET k 4 EX 1", ok());
@@ -136,9 +136,9 @@ GRADED_TEST(Commands, UpdatesKeepAnExpiry, 1,
   }
 }
 
-GRADED_TEST(
-    Commands, AnExpiryEndsWithItsKey, 1,
-    "a key that is deleted or replaced does not pass its expiry time on to the new one (1b.9)") {
+GRADED_TEST(Commands, AnExpiryEndsWithItsKey, 1,
+            "a key that is deleted or replaced does not pass its expiry time on to the new one" +
+                cite("1b.9")) {
   for (const char* command : {"DEL k", "FLUSHALL", "EXPIRE k 0", "PEXPIRE k -5"}) {
     StoreFixture keys;
     keys.expect("SET k v EX 10", ok());
@@ -165,9 +165,9 @@ GRADED_TEST(
   keys.expect("DBSIZE", integer(2));
 }
 
-GRADED_TEST(
-    Commands, ExpireReplacesAnExpiry, 1,
-    "EXPIRE replaces the expiry time, and deletes the key if that time has already come (1b.9)") {
+GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
+            "EXPIRE replaces the expiry time, and deletes the key if that time has already come" +
+                cite("1b.9")) {
   StoreFixture keys;
 
   keys.expect("EXPIRE absent 10", integer(0));
@@ -198,9 +198,10 @@ GRADED_TEST(
   }
 }
 
-GRADED_TEST(Commands, TtlRoundsToTheNearestSecond, 1,
-            "TTL rounds the remaining time to the nearest second, and PTTL to the nearest "
-            "millisecond (1b.9)") {
+GRADED_TEST(
+    Commands, TtlRoundsToTheNearestSecond, 1,
+    "TTL rounds the remaining time to the nearest second, and PTTL to the nearest millisecond" +
+        cite("1b.9")) {
   StoreFixture keys;
   keys.expect({"SET", "k", drawn("v"), "PX", "2500"}, ok());
   keys.expect("TTL k", integer(3));
@@ -235,7 +236,7 @@ void expect_refused_or_honored(const std::string& command, const std::string& ti
   const RespValue reply = keys.run(words);
   if (!is_error(reply) && reply != ok() && reply != integer(1)) {
     fail("expected success or an error that starts with ERR; " + shown(words) + " replies " +
-         shown(reply) + " (1b.9)");
+         shown(reply) + cite("1b.9"));
   }
 
   const bool replaced = reply == ok();
@@ -243,7 +244,7 @@ void expect_refused_or_honored(const std::string& command, const std::string& ti
   constexpr std::int64_t min_seconds = std::int64_t{1000} * 3600;  // any clock can hold this (1b.9)
   if (left != integer(ttl_without_expiry) && left.integer < min_seconds) {
     fail("expected a TTL of at least 1000 hours, or -1 for no expiry, but TTL k returned " +
-         shown(left) + " (1b.9)");
+         shown(left) + cite("1b.9"));
   }
 
   keys.advance(1000h);
@@ -251,9 +252,9 @@ void expect_refused_or_honored(const std::string& command, const std::string& ti
   if (is_error(reply)) keys.expect("TTL k", integer(ttl_without_expiry));
 }
 
-GRADED_TEST(
-    Commands, HugeTimesDoNotWrapAround, 1,
-    "a time that is too long for the clock is rejected or honored, but never shortened (1b.9)") {
+GRADED_TEST(Commands, HugeTimesDoNotWrapAround, 1,
+            "a time that is too long for the clock is rejected or honored, but never shortened" +
+                cite("1b.9")) {
   // These times lie near the points where a conversion to a finer unit overflows 64 bits.
   for (const char* command : {"EXPIRE", "PEXPIRE", "SET EX", "SET PX"}) {
     for (const char* time : {"10000000000", "9223372037", "18446744074", "9223372036854",

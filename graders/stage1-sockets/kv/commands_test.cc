@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 using namespace std::string_literals;
 
 GRADED_TEST(Commands, StringsAreAnyBytes, 1,
-            "keys and values can contain any bytes or be empty (1b.1, 1b.6)") {
+            "keys and values can contain any bytes or be empty" + cite("1b.1", "1b.6")) {
   StoreFixture keys;
   keys.expect("PING", RespValue::make_simple("PONG"));
   keys.expect({"PING", drawn("a\r\nb")}, bulk(drawn("a\r\nb")));
@@ -36,7 +36,7 @@ GRADED_TEST(Commands, StringsAreAnyBytes, 1,
 }
 
 GRADED_TEST(Commands, RepliesHaveTheirExactType, 1,
-            "each reply has exactly the type that the specification lists (1b.7)") {
+            "each reply has exactly the type that the specification lists" + cite("1b.7")) {
   StoreFixture keys;
   keys.expect("GET a", null());
   keys.expect("MGET a b", list({null(), null()}));
@@ -75,12 +75,13 @@ GRADED_TEST(Commands, RepliesHaveTheirExactType, 1,
     const RespValue reply = keys.run(command);
     if (reply.kind != RespValue::Kind::array) {
       fail("expected an array with any content; " + shown(command) + " replies " + shown(reply) +
-           " (1b.6, 1b.7)");
+           cite("1b.6", "1b.7"));
     }
   }
 }
 
-GRADED_TEST(Commands, CountsAreTrue, 1, "DEL, EXISTS and DBSIZE return the right counts (1b.6)") {
+GRADED_TEST(Commands, CountsAreTrue, 1,
+            "DEL, EXISTS and DBSIZE return the right counts" + cite("1b.6")) {
   StoreFixture keys;
   keys.expect({"MSET", "a", "1", "b", drawn("2"), "a", "3"}, ok());
   keys.expect("GET a", bulk("3"));
@@ -106,7 +107,8 @@ GRADED_TEST(Commands, CountsAreTrue, 1, "DEL, EXISTS and DBSIZE return the right
 }
 
 GRADED_TEST(Commands, NamesAndOptionsIgnoreCase, 1,
-            "command names and options are case-insensitive, but keys and values are not (1b.6)") {
+            "command names and options are case-insensitive, but keys and values are not" +
+                cite("1b.6")) {
   StoreFixture keys;
   keys.expect({"set", "k", drawn("v")}, ok());
   keys.expect("Get k", bulk(drawn("v")));
@@ -138,11 +140,11 @@ GRADED_TEST(Commands, NamesAndOptionsIgnoreCase, 1,
   keys.expect("dbsize", integer(3));
   keys.expect("flushall", ok());
   if (const RespValue reply = keys.run("command"); reply.kind != RespValue::Kind::array)
-    fail("expected an array (1b.7); command replies " + shown(reply));
+    fail("expected an array" + cite("1b.7") + "; command replies " + shown(reply));
 }
 
 GRADED_TEST(Commands, WrongCommandsChangeNothing, 2,
-            "an invalid command returns an error and changes nothing (1b.4)") {
+            "an invalid command returns an error and changes nothing" + cite("1b.4")) {
   StoreFixture keys;
   keys.expect({"SET", "k", drawn("7"), "EX", "100"}, ok());
 
@@ -179,7 +181,8 @@ GRADED_TEST(Commands, WrongCommandsChangeNothing, 2,
 }
 
 GRADED_TEST(Commands, SetConditions, 1,
-            "SET with NX sets only absent keys, and SET with XX only existing ones (1b.6)") {
+            "SET with NX sets only absent keys, and SET with XX only existing ones" +
+                cite("1b.6")) {
   StoreFixture keys;
   keys.expect("SET k a XX", null());
   keys.expect("EXISTS k", integer(0));
@@ -216,7 +219,7 @@ GRADED_TEST(Commands, SetConditions, 1,
 
 /// Replays a random command sequence that was recorded against real Redis.
 GRADED_TEST(Commands, RandomCommandsAgreeWithRedis, 4,
-            "random commands get the same replies as they do from Redis (1b.6, 1b.7)") {
+            "random commands get the same replies as they do from Redis" + cite("1b.6", "1b.7")) {
   StoreFixture keys;
   std::istringstream lines(recorded_commands);
   for (std::string line; std::getline(lines, line);) {
@@ -234,7 +237,7 @@ GRADED_TEST(Commands, RandomCommandsAgreeWithRedis, 4,
     const RespValue reply = keys.run(command);
     if (expected == "error" ? is_error(reply) : expected == shown(reply)) continue;
     fail("expected " + expected + "; " + shown(command) + " replies " + shown(reply) +
-         " (1b.6, 1b.7)");
+         cite("1b.6", "1b.7"));
   }
 }
 

@@ -1,6 +1,6 @@
 #include "graders/stage1-sockets/kv/decoder_fixture.h"
 
-#include "graders/harness/claim.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::grading {
 
@@ -18,11 +18,12 @@ std::vector<RespValue> DecoderFixture::feed(std::string_view bytes) {
     if (values.size() <= fed_) continue;
     fail(
         "next() must return nullopt once the input is used up, but it returned more values than it "
-        "was fed bytes (1b.2)");
+        "was fed bytes" +
+        cite("1b.2"));
   }
 
   if (decoder_->next())
-    fail("next() returned nothing, and then a value without any new bytes (1b.2)");
+    fail("next() returned nothing, and then a value without any new bytes" + cite("1b.2"));
   read_buffer.assign(read_buffer.size(), '?');
   return values;
 }
@@ -49,10 +50,11 @@ void DecoderFixture::expect_refused(std::string_view bytes,
 
   const std::string error = *decoder_->error();
   const std::vector<RespValue> after = feed("+OK\r\n+OK\r\n+OK\r\n");
-  EXPECT_TRUE(after.empty()) << "next() returned " << shown(after) << " after an error (1b.8)";
+  EXPECT_TRUE(after.empty()) << "next() returned " << shown(after) << " after an error"
+                             << cite("1b.8");
   for (const char* more : {"", ":x\r\n", "$-2\r\n"}) {
     feed(more);
-    ASSERT_EQ(decoder_->error(), error) << "a later feed() must not change error() (1b.8)";
+    ASSERT_EQ(decoder_->error(), error) << "a later feed() must not change error()" << cite("1b.8");
   }
 }
 

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-#include "graders/harness/claim.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/net/server_process.h"
 #include "graders/harness/net/wire.h"
 #include "graders/stage1-sockets/kv/resp_text.h"
@@ -28,7 +28,7 @@ class KeyValueClient {
   void receive_error() {
     const std::string line = wire_.receive_until("\r\n");
     if (line.find_first_of("\r\n") != line.size() - 2) {
-      fail("expected a line without a CR or LF inside\n     got " + escaped(line) + " (1b.4)");
+      fail("expected a line without a CR or LF inside\n     got " + escaped(line) + cite("1b.4"));
     }
     if (line.starts_with("-ERR ")) return;
     fail_claim("expected an error reply, a line that starts with \"-ERR \"\n     got " +

@@ -23,9 +23,9 @@ void expect_error_then_close(ServerProcess& server, const std::string& malformed
   client.wire().expect_close();
 }
 
-GRADED_TEST(
-    KeyValue, MalformedBytesEndTheirConnection, 1,
-    "input that is not valid RESP gets an error and closes only that connection (1b.5, 1b.8)") {
+GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
+            "input that is not valid RESP gets an error and closes only that connection" +
+                cite("1b.5", "1b.8")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "bystander"});
   other.expect("SET k 1", "+OK\r\n");
@@ -55,13 +55,14 @@ void expect_error_or_silence(ServerProcess& server, const std::string& bytes) {
   const std::string replies = client.wire().receive_all();
   if (replies != "+PONG\r\n" && !replies.starts_with("-ERR ")) {
     fail("expected PONG or an error after " + escaped(bytes) + " and PING; the server sent " +
-         escaped(replies) + " (1b.4)");
+         escaped(replies) + cite("1b.4"));
   }
 }
 
-GRADED_TEST(KeyValue, NonCommandsAreRejected, 1,
-            "a value that is not an array of bulk strings gets an error and affects no other "
-            "client (1b.4)") {
+GRADED_TEST(
+    KeyValue, NonCommandsAreRejected, 1,
+    "a value that is not an array of bulk strings gets an error and affects no other client" +
+        cite("1b.4")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "bystander"});
   other.expect("SET k 1", "+OK\r\n");
@@ -82,7 +83,7 @@ GRADED_TEST(KeyValue, NonCommandsAreRejected, 1,
 }
 
 GRADED_TEST(KeyValue, LimitsAreConfigurable, 1,
-            "the server applies the configured limits to each command (1b.5)") {
+            "the server applies the configured limits to each command" + cite("1b.5")) {
   ServerProcess server(
       sockets::grader::kv_server(
           {.limits = {.max_bulk = 10, .max_items = 2000, .max_line = 100, .max_value = 4096}}),
@@ -110,7 +111,7 @@ void receive_large(KeyValueClient& client, const std::string& value) {
   const std::string expected = encode_bulk(value);
   const std::string received = client.wire().receive(expected.size());
   if (received != expected)
-    fail("expected the value unchanged: " + difference(received, expected) + " (1b.1)");
+    fail("expected the value unchanged: " + difference(received, expected) + cite("1b.1"));
 }
 
 /// Expects the reply to `last`, followed by end of stream.
@@ -163,7 +164,8 @@ void expect_all_replies_before_the_close(ServerProcess& server, const std::strin
 
 GRADED_TEST(KeyValue, RepliesArriveBeforeTheClose, 1,
             "a slow client receives all its replies before the server closes after QUIT or "
-            "malformed input (1b.8, 1a.2)") {
+            "malformed input" +
+                cite("1b.8", "1a.2")) {
   ServerProcess server(sockets::grader::kv_server());
   for (const std::string& last : {std::string("*abc\r\n"), encode_command("QUIT")}) {
     expect_all_replies_before_the_close(server, last);
@@ -171,9 +173,9 @@ GRADED_TEST(KeyValue, RepliesArriveBeforeTheClose, 1,
   }
 }
 
-GRADED_TEST(
-    KeyValue, LargeValuesAndSlowReaders, 2,
-    "large values arrive intact, and a slow reader does not delay other clients (1b.1, 1a.6)") {
+GRADED_TEST(KeyValue, LargeValuesAndSlowReaders, 2,
+            "large values arrive intact, and a slow reader does not delay other clients" +
+                cite("1b.1", "1a.6")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   const std::string largest(sockets::RespLimits().max_bulk, 'x');
@@ -197,7 +199,8 @@ GRADED_TEST(
 
 GRADED_TEST(KeyValue, DelayedCommandsSeeTheCurrentTime, 1,
             "commands that wait for a slow reader still run, and see the keys that have expired "
-            "since as absent (1b.3, 1b.9)") {
+            "since as absent" +
+                cite("1b.3", "1b.9")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   const std::string value(mebibyte, 'y');
@@ -224,9 +227,9 @@ GRADED_TEST(KeyValue, DelayedCommandsSeeTheCurrentTime, 1,
   slow.wire().expect_close_after(has_run ? ":5\r\n" : ":1\r\n");
 }
 
-GRADED_TEST(
-    KeyValue, QueuedRepliesAreBounded, 1,
-    "a short pipeline that requests huge replies without reading them uses bounded memory (1a.6)") {
+GRADED_TEST(KeyValue, QueuedRepliesAreBounded, 1,
+            "a short pipeline that requests huge replies without reading them uses bounded memory" +
+                cite("1a.6")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.expect({"SET", "largest", std::string(sockets::RespLimits().max_bulk, 'x')}, "+OK\r\n");
@@ -238,14 +241,16 @@ GRADED_TEST(
   server.settle();
 
   ASSERT_LE(server.memory(), max_memory_with_backlog)
-      << "the server uses over 100 MB for 9 MB of values and one client that does not read (1a.6)";
+      << "the server uses over 100 MB for 9 MB of values and one client that does not read"
+      << cite("1a.6");
   client.expect("PING", "+PONG\r\n");
 }
 
 /// The client sends many commands with small replies. To pass, a server has to limit its total
 /// queued output, not just the output that one read produces.
 GRADED_TEST(KeyValue, Backpressure, 1,
-            "the server stops reading from a client that does not read its replies (1a.6)") {
+            "the server stops reading from a client that does not read its replies" +
+                cite("1a.6")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.expect("PING", "+PONG\r\n");
@@ -258,7 +263,8 @@ GRADED_TEST(KeyValue, Backpressure, 1,
   server.settle();  // lets the server read whatever the kernel still holds
   EXPECT_LE(server.memory(), max_memory_with_backlog)
       << "the server uses over 100 MB; it must stop reading from a client that does not read its "
-         "replies (1a.6)";
+         "replies"
+      << cite("1a.6");
 }
 
 }  // namespace

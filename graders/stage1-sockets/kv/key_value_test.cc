@@ -58,9 +58,10 @@ std::vector<std::size_t> inside_line_ends(const std::string& bytes) {
   return positions;
 }
 
-GRADED_TEST(KeyValue, AWrongCommandHarmsNoOther, 1,
-            "each command in a pipeline gets one reply, which is an error if the command is "
-            "invalid (1b.3, 1b.4)") {
+GRADED_TEST(
+    KeyValue, AWrongCommandHarmsNoOther, 1,
+    "each command in a pipeline gets one reply, which is an error if the command is invalid" +
+        cite("1b.3", "1b.4")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.wire().send(pipeline({"PING", "NONSENSE a b", "ECHO one", "GET", "SET k 1 FOO", "INCR k",
@@ -80,9 +81,9 @@ GRADED_TEST(KeyValue, AWrongCommandHarmsNoOther, 1,
   client.wire().expect_silence();
 }
 
-GRADED_TEST(
-    KeyValue, ErrorsCannotForgeReplies, 1,
-    "an error is a single line, even if the command or an argument contains line breaks (1b.4)") {
+GRADED_TEST(KeyValue, ErrorsCannotForgeReplies, 1,
+            "an error is a single line, even if the command or an argument contains line breaks" +
+                cite("1b.4")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   const std::string forged = "NO\r\n+OK\r\n$1\r\nx\r\n";
@@ -97,9 +98,9 @@ GRADED_TEST(
   client.wire().expect_silence();
 }
 
-GRADED_TEST(
-    KeyValue, InlineCommandsGetAReply, 1,
-    "a line that starts with a letter is either executed or rejected, but never ignored (1b.4)") {
+GRADED_TEST(KeyValue, InlineCommandsGetAReply, 1,
+            "a line that starts with a letter is either executed or rejected, but never ignored" +
+                cite("1b.4")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
   client.expect("PING", "+PONG\r\n");
@@ -109,14 +110,14 @@ GRADED_TEST(
   const std::string reply = inline_client.receive_until("\r\n");
   if (reply.starts_with("-ERR ")) return;
   if (reply != "+PONG\r\n")
-    fail("expected PONG or an error; the server sent " + escaped(reply) + " (1b.4)");
+    fail("expected PONG or an error; the server sent " + escaped(reply) + cite("1b.4"));
 
   inline_client.send_cut("ECHO hello\r\n", {7});
   inline_client.expect("$5\r\nhello\r\n");
 }
 
 GRADED_TEST(KeyValue, ACutAnywhereChangesNothing, 4,
-            "the replies are the same no matter how TCP splits the commands (1b.3)") {
+            "the replies are the same no matter how TCP splits the commands" + cite("1b.3")) {
   const Conversation conversation;
   const std::string bytes = pipeline(conversation.commands);
   {
@@ -133,9 +134,9 @@ GRADED_TEST(KeyValue, ACutAnywhereChangesNothing, 4,
   wire.expect_silence();
 }
 
-GRADED_TEST(
-    KeyValue, TenThousandCommandsInOneWrite, 2,
-    "the server replies to all of a long pipeline, even after the client half-closes (1b.3)") {
+GRADED_TEST(KeyValue, TenThousandCommandsInOneWrite, 2,
+            "the server replies to all of a long pipeline, even after the client half-closes" +
+                cite("1b.3")) {
   ServerProcess server(sockets::grader::kv_server());
   Wire wire(server);
   std::string replies;
@@ -151,7 +152,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(KeyValue, APartialCommandDelaysNobody, 1,
-            "a partial command delays no other command, and can be completed later (1b.3, 1a.6)") {
+            "a partial command delays no other command, and can be completed later" +
+                cite("1b.3", "1a.6")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient half(server, {.name = "client with half a command"});
   KeyValueClient other(server, {.name = "other client"});
@@ -170,7 +172,8 @@ GRADED_TEST(KeyValue, APartialCommandDelaysNobody, 1,
 }
 
 GRADED_TEST(KeyValue, ALengthAloneTakesNoMemory, 1,
-            "the server allocates no memory for data that a client has only announced (1b.5)") {
+            "the server allocates no memory for data that a client has only announced" +
+                cite("1b.5")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient half(server, {.name = "client with half a command"});
   KeyValueClient other(server, {.name = "other client"});
@@ -180,21 +183,22 @@ GRADED_TEST(KeyValue, ALengthAloneTakesNoMemory, 1,
   half.wire().send("*2\r\n$4\r\nECHO\r\n$8000000\r\nab");
   other.expect("GET k", "$1\r\n2\r\n");
   EXPECT_LT(server.largest_allocation(), announced_bytes)
-      << "two of 8000000 bytes have come, and the server requested memory for all of them (1b.5)";
+      << "two of 8000000 bytes have come, and the server requested memory for all of them"
+      << cite("1b.5");
 
   Wire huge_array(server, {.name = "client that announces a million words"});
   huge_array.send("*1000000\r\n$3\r\nDEL\r\n");
   huge_array.expect_silence();
   EXPECT_LT(server.largest_allocation(), announced_bytes)
-      << "the server allocated memory for a million announced array items, but only one has "
-         "arrived (1b.5)";
+      << "the server allocated memory for a million announced array items, but only one has arrived"
+      << cite("1b.5");
 
   half.wire().reset();
   other.expect("GET k", "$1\r\n2\r\n");
 }
 
 GRADED_TEST(KeyValue, ConcurrentIncrements, 1,
-            "commands are atomic, so concurrent increments are never lost (1b.6)") {
+            "commands are atomic, so concurrent increments are never lost" + cite("1b.6")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient first(server, {.name = "first"});
   KeyValueClient second(server, {.name = "second"});
@@ -214,11 +218,12 @@ GRADED_TEST(KeyValue, ConcurrentIncrements, 1,
   first.expect("GET n", "$4\r\n2000\r\n");
   std::ranges::sort(replies);
   EXPECT_EQ(std::unique(replies.begin(), replies.end()), replies.end())
-      << "expected 2000 different results; two increments got the same one (1b.6)";
+      << "expected 2000 different results; two increments got the same one" << cite("1b.6");
 }
 
 GRADED_TEST(KeyValue, ExpiryNeedsNoTimer, 1,
-            "a key is gone at its expiry time, and stop() cancels every timer (1b.9, 1a.7)") {
+            "a key is gone at its expiry time, and stop() cancels every timer" +
+                cite("1b.9", "1a.7")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient client(server);
 
@@ -243,7 +248,7 @@ GRADED_TEST(KeyValue, ExpiryNeedsNoTimer, 1,
 }
 
 GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
-            "the server replies to QUIT with OK and closes only that connection (1b.6)") {
+            "the server replies to QUIT with OK and closes only that connection" + cite("1b.6")) {
   ServerProcess server(sockets::grader::kv_server());
   KeyValueClient other(server, {.name = "other client"});
   other.expect("SET k 1", "+OK\r\n");
@@ -266,7 +271,7 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
 }
 
 GRADED_TEST(KeyValue, EndedConnectionsAreFreed, 1,
-            "the server keeps no memory for connections that have ended (1a.7)") {
+            "the server keeps no memory for connections that have ended" + cite("1a.7")) {
   sockets::grader::expect_no_connection_leak(sockets::grader::kv_server(), encode_command("PING"),
                                              "+PONG\r\n");
 }

@@ -42,8 +42,9 @@ std::size_t largest_allocation(DecoderFixture& decoder, std::string_view bytes) 
   try {
     decoder.feed(bytes);
   } catch (const std::bad_alloc&) {
-    fail(fmt::format("fed {}, the decoder requested {} bytes of memory at once (1b.5)",
-                     escaped(bytes), watch.largest()));
+    fail(fmt::format("fed {}, the decoder requested {} bytes of memory at once", escaped(bytes),
+                     watch.largest()) +
+         cite("1b.5"));
   }
   return watch.largest();
 }
@@ -51,12 +52,13 @@ std::size_t largest_allocation(DecoderFixture& decoder, std::string_view bytes) 
 void expect_bounded_allocation(std::string_view bytes, std::size_t at_most) {
   DecoderFixture decoder;
   EXPECT_LE(largest_allocation(decoder, bytes), at_most)
-      << "the decoder requested too much memory at once for " << escaped(bytes) << " (1b.5)";
+      << "the decoder requested too much memory at once for " << escaped(bytes) << cite("1b.5");
 }
 
-GRADED_TEST(Resp, MalformedBytesAreRefused, 2,
-            "the decoder returns the values that precede malformed input and then reports an error "
-            "(1b.8)") {
+GRADED_TEST(
+    Resp, MalformedBytesAreRefused, 2,
+    "the decoder returns the values that precede malformed input and then reports an error" +
+        cite("1b.8")) {
   const std::vector<std::string> malformed = {
       // Integers.
       ":\r\n", ":abc\r\n", ":1 \r\n", ": 1\r\n", ":1.0\r\n", ":--1\r\n", ":0x1\r\n", ":1\rX\r\n",
@@ -77,7 +79,8 @@ GRADED_TEST(Resp, MalformedBytesAreRefused, 2,
     DecoderFixture in_pieces;
     for (const char byte : bytes.substr(0, bytes.size() - 1)) {
       ASSERT_TRUE(in_pieces.feed({&byte, 1}).empty())
-          << "fed " << escaped(bytes) << " byte by byte; expected an error, and got a value (1b.8)";
+          << "fed " << escaped(bytes) << " byte by byte; expected an error, and got a value"
+          << cite("1b.8");
     }
     log_step("the decoder was fed all bytes of " + escaped(bytes) + " but the last, one by one");
     in_pieces.expect_refused(bytes.substr(bytes.size() - 1));
@@ -86,7 +89,8 @@ GRADED_TEST(Resp, MalformedBytesAreRefused, 2,
 
 GRADED_TEST(Resp, LimitsHold, 1,
             "the decoder accepts strings, arrays and lines up to their limits and rejects larger "
-            "ones immediately (1b.5)") {
+            "ones immediately" +
+                cite("1b.5")) {
   const std::string ten = (drawn("x") + std::string(10, 'x')).substr(0, 10);
   const std::string line(36, 'x');
   const RespValue three = list({ok(), ok(), ok()});
@@ -128,7 +132,7 @@ GRADED_TEST(Resp, LimitsHold, 1,
 }
 
 GRADED_TEST(Resp, NestingIsLimited, 1,
-            "the decoder rejects arrays that are nested deeper than `max_depth` (1b.5)") {
+            "the decoder rejects arrays that are nested deeper than `max_depth`" + cite("1b.5")) {
   const RespLimits limits;
   DecoderFixture().expect(repeated("*1\r\n", limits.max_depth) + ":1\r\n",
                           {nested(limits.max_depth)});
@@ -138,7 +142,8 @@ GRADED_TEST(Resp, NestingIsLimited, 1,
 
 /// We avoid sizes near the limit, because solutions can account for memory differently.
 GRADED_TEST(Resp, ValueSizeIsLimited, 1,
-            "the decoder rejects a value that needs more than `max_value` bytes in total (1b.5)") {
+            "the decoder rejects a value that needs more than `max_value` bytes in total" +
+                cite("1b.5")) {
   const RespLimits limits = {.max_value = 4096};
   const std::string item = encode_bulk(std::string(100, 'x'));
   const std::string pair = "*2\r\n" + item + item;
@@ -161,7 +166,8 @@ GRADED_TEST(Resp, ValueSizeIsLimited, 1,
   in_pieces.expect("*9\r\n", {});
   for (int i = 0; i < 7; ++i) in_pieces.feed(encode_bulk(std::string(1000, 'x')));
   EXPECT_TRUE(in_pieces.in_error()) << "expected an error: max_value is 4096, but 7000 bytes of "
-                                       "one array have arrived in 7 pieces (1b.5)";
+                                       "one array have arrived in 7 pieces"
+                                    << cite("1b.5");
 
   DecoderFixture(limits).expect_refused("*2\r\n*1\r\n" + half + half);
   DecoderFixture(limits).expect_refused("*1000\r\n" + repeated(":1\r\n", 1000));
@@ -169,9 +175,10 @@ GRADED_TEST(Resp, ValueSizeIsLimited, 1,
                                         repeated("*0\r\n", 500));
 }
 
-GRADED_TEST(Resp, ALengthAloneTakesNoMemory, 1,
-            "the decoder allocates memory for bytes that have arrived, not for an announced length "
-            "(1b.5)") {
+GRADED_TEST(
+    Resp, ALengthAloneTakesNoMemory, 1,
+    "the decoder allocates memory for bytes that have arrived, not for an announced length" +
+        cite("1b.5")) {
   const std::size_t items = RespLimits().max_items;
   DecoderFixture().expect(encode_command({"GET", drawn("key")}),
                           {list({bulk("GET"), bulk(drawn("key"))})});
@@ -196,7 +203,7 @@ GRADED_TEST(Resp, ALengthAloneTakesNoMemory, 1,
 }
 
 GRADED_TEST(Resp, DecodedValuesAreFreed, 1,
-            "the decoder frees the bytes of values that it has returned (1b.5)") {
+            "the decoder frees the bytes of values that it has returned" + cite("1b.5")) {
   const std::string value = encode_bulk(std::string(8000, 'x'));
   const std::string stream = repeated(value, 2000);
 
@@ -207,11 +214,12 @@ GRADED_TEST(Resp, DecodedValuesAreFreed, 1,
     values += decoder.feed(std::string_view(stream).substr(begin, 9000)).size();
   }
 
-  EXPECT_EQ(values, 2000U) << "the decoder must return all 2000 values of 8000 bytes when fed in "
-                              "pieces of 9000 bytes (1b.5)";
+  EXPECT_EQ(values, 2000U)
+      << "the decoder must return all 2000 values of 8000 bytes when fed in pieces of 9000 bytes"
+      << cite("1b.5");
   EXPECT_LE(watch.largest(), mebibyte)
       << "the decoder was fed 16 MB in pieces of 9000 bytes and requested " << watch.largest()
-      << " bytes at once: does it keep values that it has returned? (1b.5)";
+      << " bytes at once: does it keep values that it has returned?" << cite("1b.5");
 }
 
 }  // namespace

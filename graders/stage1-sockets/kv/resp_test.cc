@@ -125,13 +125,14 @@ void expect_decoded_byte_by_byte(const Stream& stream) {
     const auto expected = stream.complete_between(i, i + 1);
     if (decoder.feed(std::string_view(stream.bytes).substr(i, 1)) == expected) continue;
     fail("fed byte by byte, after " + escaped(stream.bytes.substr(0, i + 1)) +
-         "\nexpected the last byte to complete " + shown(expected) + " (1b.3)");
+         "\nexpected the last byte to complete " + shown(expected) + cite("1b.3"));
   }
 }
 
-GRADED_TEST(Resp, EveryKindTakesExactlyItsOwnBytes, 1,
-            "the decoder distinguishes null from empty and consumes exactly the bytes of each "
-            "value (1b.2)") {
+GRADED_TEST(
+    Resp, EveryKindTakesExactlyItsOwnBytes, 1,
+    "the decoder distinguishes null from empty and consumes exactly the bytes of each value" +
+        cite("1b.2")) {
   for (const Encoded& first : confusable_values()) {
     for (const Encoded& second : confusable_values()) {
       DecoderFixture().expect(first.bytes + second.bytes + "+next\r\n",
@@ -141,7 +142,8 @@ GRADED_TEST(Resp, EveryKindTakesExactlyItsOwnBytes, 1,
 }
 
 GRADED_TEST(Resp, BulkStringsAreReadByLength, 3,
-            "the decoder reads a bulk string by its length, whatever bytes it contains (1b.1)") {
+            "the decoder reads a bulk string by its length, whatever bytes it contains" +
+                cite("1b.1")) {
   for (const auto& [text, bytes] : tricky_texts()) {
     DecoderFixture().expect(bytes + "*2\r\n$3\r\nGET\r\n" + bytes + "+OK\r\n",
                             {text, list({bulk("GET"), text}), ok()});
@@ -157,7 +159,8 @@ GRADED_TEST(Resp, BulkStringsAreReadByLength, 3,
 
 GRADED_TEST(Resp, ACutAnywhereChangesNothing, 4,
             "the decoder returns each value as soon as its last byte arrives, no matter how the "
-            "stream is split (1b.3)") {
+            "stream is split" +
+                cite("1b.3")) {
   const Stream stream(confusable_values());
   for (std::size_t cut = 0; cut <= stream.bytes.size(); ++cut) stream.expect_decoded({cut});
 
@@ -173,11 +176,11 @@ GRADED_TEST(Resp, ACutAnywhereChangesNothing, 4,
   expect_decoded_byte_by_byte(long_stream());
 }
 
-GRADED_TEST(Resp, EncodingIsExact, 1, "every value has exactly one encoding (1b.7)") {
+GRADED_TEST(Resp, EncodingIsExact, 1, "every value has exactly one encoding" + cite("1b.7")) {
   for (const auto& [value, bytes] : all_values()) {
     if (sockets::encode_resp(value) == bytes) continue;
     fail(shown(value) + " must be encoded as " + escaped(bytes) + "\n     got " +
-         escaped(sockets::encode_resp(value)) + " (1b.7)");
+         escaped(sockets::encode_resp(value)) + cite("1b.7"));
   }
 }
 

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "graders/harness/claim.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/kv/resp_text.h"
 #include "runtime/clock.h"
 #include "stage1-sockets/api/solution.h"

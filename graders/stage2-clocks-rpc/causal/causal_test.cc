@@ -33,8 +33,8 @@ const auto kind = BroadcastGroup::kind_of<Input, Output>(grading::audited<make_c
                                                          /*is_total_order=*/false);
 
 GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
-            "a member delivers its own broadcast at once, and the others deliver the same text "
-            "(2e.2, 2e.3)") {
+            "a member delivers its own broadcast at once, and the others deliver the same text" +
+                cite("2e.2", "2e.3")) {
   const std::vector<std::string> texts = {"", "a", std::string("\0\xff\n\0", 4), "a",
                                           std::string(20'000, 'x')};
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
@@ -51,7 +51,7 @@ GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
         EXPECT_TRUE(world.outputs<Output>(members.back()) == expected)
             << "a member must deliver its own broadcast immediately, but it did not deliver a "
                "broadcast of "
-            << text.size() << " bytes (2e.3)";
+            << text.size() << " bytes" << cite("2e.3");
         world.run_for(settle_time);
       }
 
@@ -59,7 +59,8 @@ GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
         EXPECT_TRUE(world.outputs<Output>(id) == expected)
             << "process " << mention(id) << " must deliver " << texts.size()
             << " texts unchanged and in order, but did not; they include repeated, empty, binary "
-               "and long texts (2e.2)";
+               "and long texts"
+            << cite("2e.2");
       }
     });
   }
@@ -83,27 +84,27 @@ void play_chain(World& world, const std::vector<int>& arrival_order) {
   }
 
   EXPECT_EQ(group.delivered(members[3]), 0U)
-      << "a member cannot deliver texts that have not arrived (2e.2)";
+      << "a member cannot deliver texts that have not arrived" << cite("2e.2");
 
   Duration due{};
   for (std::size_t i = 0; i < texts.size(); ++i) {
     due = std::max(due, arrivals[i]);  // when this text and its dependencies have arrived
     world.at(due, [&group, at = members[3], text = texts[i]] {
       EXPECT_TRUE(group.has_delivered(at, text))
-          << quote(text)
-          << " must be delivered by now, since it and its dependencies have arrived (2e.3)";
+          << quote(text) << " must be delivered by now, since it and its dependencies have arrived"
+          << cite("2e.3");
     });
   }
 
   world.run_for(2s);
   group.expect_all_delivered();
   EXPECT_EQ(group.longest_chain(), 3)
-      << "each answer must follow the delivery of the text before it (2e.3)";
+      << "each answer must follow the delivery of the text before it" << cite("2e.3");
 }
 
-GRADED_TEST(
-    Causal, CausalChainsInEveryOrder, 2,
-    "a question and its answers are delivered in causal order, however they arrive (2e.1, 2e.3)") {
+GRADED_TEST(Causal, CausalChainsInEveryOrder, 2,
+            "a question and its answers are delivered in causal order, however they arrive" +
+                cite("2e.1", "2e.3")) {
   std::vector<int> arrival_order = {0, 1, 2};
   do {
     simulate({}, [&](World& world) {
@@ -141,7 +142,8 @@ void play_long_sequence(World& world) {
 
 GRADED_TEST(Causal, FifoOrderPerSender, 1,
             "each member's broadcasts are delivered in the order in which it sent them, however "
-            "they arrive (2e.1, 2e.3)") {
+            "they arrive" +
+                cite("2e.1", "2e.3")) {
   std::vector<int> arrival_order = {0, 1, 2, 3};
   do {
     simulate({}, [&](World& world) { play_sequence(world, arrival_order); });
@@ -149,14 +151,15 @@ GRADED_TEST(Causal, FifoOrderPerSender, 1,
 }
 
 GRADED_TEST(Causal, ManyBroadcastsAreHeldBack, 1,
-            "a member holds back hundreds of early broadcasts without losing any (2e.2, 2e.3)") {
+            "a member holds back hundreds of early broadcasts without losing any" +
+                cite("2e.2", "2e.3")) {
   simulate({}, play_long_sequence);
   simulate({}, [](World& world) { overtake_by_many(world, kind); });
   simulate({.runs = 20}, grading::broadcast_drawn_texts, kind);
 }
 
 GRADED_TEST(Causal, DeliveriesAreNotCounted, 1,
-            "deliveries do not count as broadcasts that others must wait for (2e.3)") {
+            "deliveries do not count as broadcasts that others must wait for" + cite("2e.3")) {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({}, [&](World& world) {
       BroadcastGroup group(world, members_of_size(size), kind);
@@ -172,7 +175,7 @@ GRADED_TEST(Causal, DeliveriesAreNotCounted, 1,
 }
 
 GRADED_TEST(Causal, OthersDoNotWait, 1,
-            "a missing broadcast delays only those that depend on it (2e.3)") {
+            "a missing broadcast delays only those that depend on it" + cite("2e.3")) {
   const auto members = members_of_size(4);
   for (std::size_t i = 0; i < members.size(); ++i) {
     simulate({}, [&](World& world) {
@@ -191,8 +194,8 @@ GRADED_TEST(Causal, OthersDoNotWait, 1,
       world.run_for(settle_time);
 
       EXPECT_TRUE(group.has_delivered(at, "unrelated"))
-          << "\"unrelated\" must be delivered by now, since it has arrived and depends on nothing "
-             "(2e.3)";
+          << "\"unrelated\" must be delivered by now, since it has arrived and depends on nothing"
+          << cite("2e.3");
 
       world.run_for(10min);
       group.expect_all_delivered();
@@ -200,9 +203,10 @@ GRADED_TEST(Causal, OthersDoNotWait, 1,
   }
 }
 
-GRADED_TEST(Causal, HeldBackMessagesAreNoDependency, 1,
-            "a broadcast depends on what its sender has delivered, not on what the sender is "
-            "holding back (2e.3)") {
+GRADED_TEST(
+    Causal, HeldBackMessagesAreNoDependency, 1,
+    "a broadcast depends on what its sender has delivered, not on what the sender is holding back" +
+        cite("2e.3")) {
   const auto members = members_of_size(4);
   for (std::size_t i = 0; i < members.size(); ++i) {
     simulate({}, [&](World& world) {
@@ -221,8 +225,8 @@ GRADED_TEST(Causal, HeldBackMessagesAreNoDependency, 1,
 
       for (const NodeId id : members) {
         EXPECT_TRUE(group.has_delivered(id, "new"))
-            << "process " << mention(id)
-            << " must deliver \"new\" by now, which depends on nothing (2e.3)";
+            << "process " << mention(id) << " must deliver \"new\" by now, which depends on nothing"
+            << cite("2e.3");
       }
 
       world.run_for(1s);
@@ -266,7 +270,7 @@ std::size_t measure_state_bytes(World& world, bool duplicate_all) {
 }
 
 GRADED_TEST(Causal, DuplicatesAreDiscarded, 1,
-            "each broadcast is delivered once, and duplicates take no memory (2e.2)") {
+            "each broadcast is delivered once, and duplicates take no memory" + cite("2e.2")) {
   const sim::WorldOptions options = {.network = {.max_latency = 100ms}, .max_events = 100'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
     sim::World without(world.seed(), {.network = {.max_latency = 100ms}});
@@ -278,13 +282,14 @@ GRADED_TEST(Causal, DuplicatesAreDiscarded, 1,
     EXPECT_LE(twice, once + max_extra_bytes)
         << "duplicates must not take up memory, but the members' total "
            "state grew; its size in bytes without duplicates is "
-        << once << " (2e.2)";
+        << once << cite("2e.2");
   });
 }
 
-GRADED_TEST(Causal, RandomFaults, 2,
-            "each broadcast is delivered once and in causal order, despite duplicates, delays and "
-            "pauses (2e.1 to 2e.3)") {
+GRADED_TEST(
+    Causal, RandomFaults, 2,
+    "each broadcast is delivered once and in causal order, despite duplicates, delays and pauses" +
+        cite("2e.1", "2e.2", "2e.3")) {
   simulate({.runs = 200}, grading::converse_with_faults, kind, settle_time);
 }
 

@@ -27,14 +27,15 @@ std::span<const Output> dependencies_of(const Snapshot& at, const Output& text) 
   return delivered_before(at, sender, text);
 }
 
-Description check_dependencies(const Snapshot& at) {
+Violation check_dependencies(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& text : at.outputs<Output>(id)) {
       for (const Output& cause : dependencies_of(at, text)) {
         if (contains(delivered_before(at, id, text), cause)) continue;
-        return describe("member {} delivers {} before {}, on which it depends (2e.1)", id,
+        return describe("member {} delivers {} before {}, on which it depends", id,
                         quote(std::get<Delivered>(text).text),
-                        quote(std::get<Delivered>(cause).text));
+                        quote(std::get<Delivered>(cause).text)) +
+               cite("2e.1");
       }
     }
   }

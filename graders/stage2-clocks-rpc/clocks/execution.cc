@@ -5,8 +5,8 @@
 #include <array>
 #include <utility>
 
-#include "graders/harness/claim.h"
 #include "graders/harness/coverage.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 
 namespace octet::clocks::grader {

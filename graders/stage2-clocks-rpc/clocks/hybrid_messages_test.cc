@@ -63,16 +63,16 @@ void expect_no_trace_of_refused(Random& random) {
     const HybridTimestamp without = receives ? same.receive(message, now) : same.tick(now);
 
     if (with == without) continue;
-    grading::fail(
-        "a rejected message must not change later timestamps (2a.9), but with it the timestamp "
-        "is " +
-        text(with) + " and without it " + text(without));
+    grading::fail("a rejected message must not change later timestamps" + cite("2a.9") +
+                  ", but with it the timestamp is " + text(with) + " and without it " +
+                  text(without));
   }
 }
 
-GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
-            "a message is rejected if and only if its timestamp is too far ahead of the physical "
-            "clock (2a.9)") {
+GRADED_TEST(
+    Hybrid, OnlyTheFarFutureIsRefused, 1,
+    "a message is rejected if and only if its timestamp is too far ahead of the physical clock" +
+        cite("2a.9")) {
   for (const std::int64_t limit : {std::int64_t{500'000}, std::int64_t{0}, second_us * 20}) {
     expect_limit(limit);
   }
@@ -91,7 +91,7 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
 }
 
 GRADED_TEST(Hybrid, ARejectedMessageChangesNothing, 1,
-            "a rejected message has no effect on later timestamps (2a.9)") {
+            "a rejected message has no effect on later timestamps" + cite("2a.9")) {
   Random random(grading::seed(), "refused messages");
   for (int i = 0; i < 200; ++i) expect_no_trace_of_refused(random);
 }
@@ -147,10 +147,10 @@ CheckResult check_hybrid(const Execution& execution) {
   return result;
 }
 
-GRADED_TEST(
-    Hybrid, ClockCondition, 1,
-    "if a happened before b, then a has the smaller timestamp, and timestamps stay close to the "
-    "clocks (2a.5, 2a.6)") {
+GRADED_TEST(Hybrid, ClockCondition, 1,
+            "if a happened before b, then a has the smaller timestamp, and timestamps stay close "
+            "to the clocks" +
+                cite("2a.5", "2a.6")) {
   expect_sound_in_random_executions(check_hybrid);
 }
 

@@ -51,10 +51,10 @@ HybridTimestamp HybridProcess::tick(std::int64_t now_us) {
 HybridTimestamp HybridProcess::receive(const HybridTimestamp& message, std::int64_t now_us) {
   const auto timestamp = clock_->receive(message, now_us);
   if (!timestamp) {
-    fail(
-        fmt::format("at {}, a message with timestamp {} must be accepted, since it is at most {} "
-                    "us ahead, but it was refused (2a.9)",
-                    time_text(now_us), text(message), config_.max_ahead_us));
+    fail(fmt::format("at {}, a message with timestamp {} must be accepted, since it is at most {} "
+                     "us ahead, but it was refused",
+                     time_text(now_us), text(message), config_.max_ahead_us) +
+         cite("2a.9"));
   }
   check("receives", &message, now_us, *timestamp);
   return *timestamp;
@@ -64,10 +64,10 @@ void HybridProcess::expect_refused(const HybridTimestamp& message, std::int64_t 
   log_step(
       fmt::format("at {}: a message with timestamp {} arrives", time_text(now_us), text(message)));
   if (const auto timestamp = clock_->receive(message, now_us)) {
-    fail(
-        fmt::format("a message {} us ahead must be refused, since the limit is {} us, but the "
-                    "clock returned {} (2a.9)",
-                    message.time_us - now_us, config_.max_ahead_us, text(*timestamp)));
+    fail(fmt::format("a message {} us ahead must be refused, since the limit is {} us, but the "
+                     "clock returned {}",
+                     message.time_us - now_us, config_.max_ahead_us, text(*timestamp)) +
+         cite("2a.9"));
   }
 }
 
@@ -95,21 +95,24 @@ void HybridProcess::check(const char* what, const HybridTimestamp* message, std:
   }
 
   if (timestamp <= last_)
-    fail(fmt::format("the timestamp must be above {}, the previous one, but it is {} (2a.8)",
-                     text(last_), text(timestamp)));
+    fail(fmt::format("the timestamp must be above {}, the previous one, but it is {}", text(last_),
+                     text(timestamp)) +
+         cite("2a.8"));
   if (timestamp <= known)
-    fail(fmt::format("the timestamp must be above {}, the one in the message, but it is {} (2a.5)",
-                     text(known), text(timestamp)));
+    fail(fmt::format("the timestamp must be above {}, the one in the message, but it is {}",
+                     text(known), text(timestamp)) +
+         cite("2a.5"));
   if (timestamp.time_us < now_us)
-    fail(fmt::format("the timestamp must not be below the physical time, {}, but it is {} (2a.6)",
-                     time_text(now_us), text(timestamp)));
+    fail(fmt::format("the timestamp must not be below the physical time, {}, but it is {}",
+                     time_text(now_us), text(timestamp)) +
+         cite("2a.6"));
   if (timestamp.time_us > max_time_us)
-    fail(
-        fmt::format("given the physical time and the timestamps that the process has seen, the "
-                    "time must be at most {}, but the timestamp is {} (2a.6)",
-                    time_text(max_time_us), text(timestamp)));
+    fail(fmt::format("given the physical time and the timestamps that the process has seen, the "
+                     "time must be at most {}, but the timestamp is {}",
+                     time_text(max_time_us), text(timestamp)) +
+         cite("2a.6"));
   if (!may_be_full && now_us > known.time_us && timestamp != HybridTimestamp{.time_us = now_us})
-    fail("the timestamp must be the physical time with counter 0 (2a.7), but it is " +
+    fail("the timestamp must be the physical time with counter 0" + cite("2a.7") + ", but it is " +
          text(timestamp));
 
   last_ = timestamp;

@@ -21,12 +21,13 @@ void expect_physical(const HybridTimestamp& timestamp, std::int64_t now_us) {
   if (timestamp == HybridTimestamp{.time_us = now_us, .counter = 0}) return;
   fail(
       "the timestamp must be the physical time with counter 0, since that is ahead of every known "
-      "timestamp (2a.7), but it is " +
-      text(timestamp));
+      "timestamp" +
+      cite("2a.7") + ", but it is " + text(timestamp));
 }
 
 GRADED_TEST(Hybrid, TimestampsFollowThePhysicalClock, 1,
-            "when the physical time is ahead, the timestamp is that time with counter 0 (2a.7)") {
+            "when the physical time is ahead, the timestamp is that time with counter 0" +
+                cite("2a.7")) {
   HybridProcess process;
   expect_physical(process.tick(base_time_us()), base_time_us());
 
@@ -81,7 +82,8 @@ void expect_sound_receive(const ReceiveCase& at) {
 
 GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
             "the timestamp of a receive is greater than both the message's timestamp and the "
-            "previous one of its process (2a.5)") {
+            "previous one of its process" +
+                cite("2a.5")) {
   const std::vector<std::uint16_t> counters = {0, 4, 5, 6, 9, 10, 60'000, max_counter};
   for (const int own_counter : {0, 5, 9}) {
     for (const std::int64_t message_offset_us : {-1000, -1, 0, 1, 1000}) {
@@ -97,7 +99,7 @@ GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
 }
 
 GRADED_TEST(Hybrid, TheCounterResets, 1,
-            "the counter returns to 0 each time the physical time moves ahead (2a.7)") {
+            "the counter returns to 0 each time the physical time moves ahead" + cite("2a.7")) {
   HybridProcess process;
   process.set_logging(LogLevel::failures);
   log_step("one event in each microsecond; every third one receives an older message");
@@ -115,9 +117,9 @@ GRADED_TEST(Hybrid, TheCounterResets, 1,
   }
 }
 
-GRADED_TEST(
-    Hybrid, DriftIsBounded, 1,
-    "timestamps stay close to the physical time, even after 100,000 events at one instant (2a.6)") {
+GRADED_TEST(Hybrid, DriftIsBounded, 1,
+            "timestamps stay close to the physical time, even after 100,000 events at one instant" +
+                cite("2a.6")) {
   // At one microsecond per thousand events (2a.8), these events cause half as much drift.
   constexpr std::int64_t max_drift_us = 200;
 
@@ -140,12 +142,13 @@ GRADED_TEST(
     message = left.receive(right.receive(message, base_time_us()), base_time_us());
   }
   EXPECT_LE(message.time_us, base_time_us() + max_drift_us)
-      << "a timestamp must stay close to the physical time, however many messages are exchanged "
-         "(2a.6)";
+      << "a timestamp must stay close to the physical time, however many messages are exchanged"
+      << cite("2a.6");
 }
 
 GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
-            "timestamps still increase when the counter has reached its largest value (2a.8)") {
+            "timestamps still increase when the counter has reached its largest value" +
+                cite("2a.8")) {
   const std::uint16_t below_max = max_counter - 1;
   for (const std::uint16_t counter : {below_max, max_counter}) {
     for (const std::int64_t offset_us : {-5, 0}) {
@@ -175,10 +178,10 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
   grading::log_cost("drift_us", busy.tick(base_time_us()).time_us - base_time_us());
 }
 
-GRADED_TEST(
-    Hybrid, TimestampsSurviveClockSteps, 1,
-    "timestamps never decrease when the physical clock steps by an hour, and follow it again "
-    "later (2a.6, 2a.8)") {
+GRADED_TEST(Hybrid, TimestampsSurviveClockSteps, 1,
+            "timestamps never decrease when the physical clock steps by an hour, and follow it "
+            "again later" +
+                cite("2a.6", "2a.8")) {
   log_step("--- the physical clock jumps back an hour");
   HybridProcess process;
   process.tick(base_time_us());
@@ -197,9 +200,9 @@ GRADED_TEST(
   expect_physical(process.tick(base_time_us() + hour_us + 1), base_time_us() + hour_us + 1);
 }
 
-GRADED_TEST(
-    Hybrid, TimestampsSurviveARestart, 1,
-    "after a restart, timestamps keep increasing, regardless of the physical clock (2a.8)") {
+GRADED_TEST(Hybrid, TimestampsSurviveARestart, 1,
+            "after a restart, timestamps keep increasing, regardless of the physical clock" +
+                cite("2a.8")) {
   for (const std::int64_t now :
        {base_time_us() - hour_us, base_time_us() - 1, base_time_us(), base_time_us() + 1}) {
     log_step("--- a step after the restart");

@@ -40,9 +40,9 @@ class LamportProcess {
     const LamportTimestamp timestamp =
         check_stamp("receives " + text(message), clock_->receive(message));
     if (timestamp.time <= message.time) {
-      fail(fmt::format(
-          "the time of a receive must be above {}, the time of its send, but it is {} (2a.1)",
-          message.time, timestamp.time));
+      fail(fmt::format("the time of a receive must be above {}, the time of its send, but it is {}",
+                       message.time, timestamp.time) +
+           cite("2a.1"));
     }
     return timestamp;
   }
@@ -53,14 +53,15 @@ class LamportProcess {
 
     if (timestamp.process != id_) {
       fail(fmt::format(
-          "the timestamp of an event of process {} must name that process, but it names {} (2a.1)",
-          id_.value, timestamp.process.value));
+               "the timestamp of an event of process {} must name that process, but it names {}",
+               id_.value, timestamp.process.value) +
+           cite("2a.1"));
     }
     if (last_ && timestamp.time <= last_->time) {
-      fail(
-          fmt::format("the time of this event must be above {}, the last one of process {}, but it "
-                      "is {} (2a.1)",
-                      last_->time, id_.value, timestamp.time));
+      fail(fmt::format(
+               "the time of this event must be above {}, the last one of process {}, but it is {}",
+               last_->time, id_.value, timestamp.time) +
+           cite("2a.1"));
     }
     last_ = timestamp;
     return timestamp;
@@ -72,16 +73,16 @@ class LamportProcess {
 };
 
 GRADED_TEST(Lamport, LocalTimesIncrease, 1,
-            "the events of one process have increasing times and carry its id (2a.1)") {
+            "the events of one process have increasing times and carry its id" + cite("2a.1")) {
   for (const std::uint32_t id : {1U, 7U, drawn_id(), 4'000'000'000U}) {
     LamportProcess process(id);
     for (int i = 0; i < 5; ++i) process.tick();
   }
 }
 
-GRADED_TEST(
-    Lamport, AReceiveComesAfterItsSend, 2,
-    "a receive has a larger time than its send and than earlier events of its process (2a.1)") {
+GRADED_TEST(Lamport, AReceiveComesAfterItsSend, 2,
+            "a receive has a larger time than its send and than earlier events of its process" +
+                cite("2a.1")) {
   log_step("--- the first event of a process is a receive");
   LamportProcess sender(3);
   LamportProcess idle(9);
@@ -143,7 +144,8 @@ CheckResult check_lamport(const Execution& execution) {
 
 GRADED_TEST(Lamport, ClockCondition, 2,
             "if a happened before b, then a has the smaller time, despite lost, late and "
-            "duplicated messages (2a.1)") {
+            "duplicated messages" +
+                cite("2a.1")) {
   expect_sound_in_random_executions(check_lamport);
 }
 
@@ -166,19 +168,21 @@ void expect_ordered(const LamportTimestamp& left, const LamportTimestamp& right)
 
   const std::array<LamportTimestamp, 2> elsewhere = {right, left};
   if (lamport_comes_before(elsewhere[1], elsewhere[0]) != before) {
-    fail("the order of two timestamps must not depend on where they are in memory (2a.2): " + pair);
+    fail("the order of two timestamps must not depend on where they are in memory" + cite("2a.2") +
+         ": " + pair);
   }
 
   if (before && after)
-    fail("comes_before() says that each of these timestamps comes before the other (2a.2): " +
-         pair);
+    fail("comes_before() says that each of these timestamps comes before the other" + cite("2a.2") +
+         ": " + pair);
   if (left == right && before)
-    fail("a timestamp must not come before itself (2a.2): " + text(left));
+    fail("a timestamp must not come before itself" + cite("2a.2") + ": " + text(left));
   if (left != right && !before && !after)
-    fail("one of two different timestamps must come before the other, but neither does (2a.2): " +
-         pair);
+    fail("one of two different timestamps must come before the other, but neither does" +
+         cite("2a.2") + ": " + pair);
   if (left.time < right.time && !before)
-    fail("the smaller time must come first, but comes_before() puts it last (2a.2): " + pair);
+    fail("the smaller time must come first, but comes_before() puts it last" + cite("2a.2") + ": " +
+         pair);
 }
 
 void expect_transitive(const std::vector<LamportTimestamp>& timestamps) {
@@ -194,17 +198,17 @@ void expect_transitive(const std::vector<LamportTimestamp>& timestamps) {
     for (std::size_t b = 0; b < size; ++b) {
       for (std::size_t c = 0; c < size; ++c) {
         if (!before[a][b] || !before[b][c] || before[a][c]) continue;
-        fail(
-            "the first of these must come before the last, since each comes before the next "
-            "(2a.2): " +
-            text(timestamps[a]) + ", " + text(timestamps[b]) + ", " + text(timestamps[c]));
+        fail("the first of these must come before the last, since each comes before the next" +
+             cite("2a.2") + ": " + text(timestamps[a]) + ", " + text(timestamps[b]) + ", " +
+             text(timestamps[c]));
       }
     }
   }
 }
 
 GRADED_TEST(Lamport, TheOrderIsStrictAndTotal, 1,
-            "any two different timestamps are ordered one way or the other, by time first (2a.2)") {
+            "any two different timestamps are ordered one way or the other, by time first" +
+                cite("2a.2")) {
   const std::vector<LamportTimestamp> timestamps = many_stamps();
   for (const LamportTimestamp& a : timestamps) {
     for (const LamportTimestamp& b : timestamps) expect_ordered(a, b);

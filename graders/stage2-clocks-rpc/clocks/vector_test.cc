@@ -67,8 +67,8 @@ void expect_order(const VectorTimestamp& left, const VectorTimestamp& right, Ord
   if (got == expected) return;
 
   const char* const cause = got == correct_order(left, right)
-                                ? "a clock has produced the wrong timestamp (2a.3)"
-                                : "compare() is wrong (2a.4)";
+                                ? "a clock has produced the wrong timestamp" + cite("2a.3")
+                                : "compare() is wrong" + cite("2a.4");
   fail(fmt::format("{} must be {} {}, but is {} it: {}", text(left), text(expected), text(right),
                    text(got), cause));
 }
@@ -83,8 +83,8 @@ void expect_symmetric(const Entries& left, const Entries& right, Order expected)
 
 GRADED_TEST(
     Vector, ComparisonHasFourResults, 1,
-    "compare() tells whether a timestamp is before, after, equal to or concurrent with another "
-    "(2a.4)") {
+    "compare() tells whether a timestamp is before, after, equal to or concurrent with another" +
+        cite("2a.4")) {
   expect_symmetric({{1, 1}}, {{1, 2}}, Order::before);
   expect_symmetric({{1, 3}, {5, 4}}, {{1, 3}, {5, 4}}, Order::equal);
   expect_symmetric({{1, 3}, {5, 4}}, {{1, 3}, {5, 5}}, Order::before);
@@ -101,7 +101,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Vector, AMissingEntryIsZero, 1,
-            "a process without an entry counts as 0, on either side (2a.4)") {
+            "a process without an entry counts as 0, on either side" + cite("2a.4")) {
   log_step("entries that only one side has");
   expect_symmetric({{1, 1}, {2, 1}}, {{2, 1}, {3, 1}, {4, 1}}, Order::concurrent);
   expect_symmetric({}, {}, Order::equal);
@@ -145,7 +145,7 @@ std::pair<Entries, Entries> random_stamps(std::size_t below, std::size_t above, 
 }
 
 GRADED_TEST(Vector, RandomComparisons, 1,
-            "compare() returns the right result for any two timestamps (2a.4)") {
+            "compare() returns the right result for any two timestamps" + cite("2a.4")) {
   Random random(grading::seed(), "vectors");
   const auto some = [&] { return 1 + random.below(2); };
   for (int i = 0; i < 750; ++i) {
@@ -187,9 +187,9 @@ class VectorProcess {
   std::optional<VectorTimestamp> last_;
 };
 
-GRADED_TEST(
-    Vector, AReceiveIsAnEvent, 1,
-    "the timestamp of a receive is after its send and after earlier events of its process (2a.3)") {
+GRADED_TEST(Vector, AReceiveIsAnEvent, 1,
+            "the timestamp of a receive is after its send and after earlier events of its process" +
+                cite("2a.3")) {
   log_step("--- the first event of a process is a receive");
   VectorProcess sender(3);
   VectorProcess idle(9);
@@ -212,9 +212,9 @@ GRADED_TEST(
   sender.receive(sender.tick());
 }
 
-GRADED_TEST(
-    Vector, AMergeForgetsNothing, 1,
-    "after a receive, a process knows what it knew before and what the message knew (2a.3)") {
+GRADED_TEST(Vector, AMergeForgetsNothing, 1,
+            "after a receive, a process knows what it knew before and what the message knew" +
+                cite("2a.3")) {
   VectorProcess a(1);
   VectorProcess b(65'537);
   VectorProcess c(4'000'000'000);
@@ -273,9 +273,10 @@ CheckResult check_vector(const Execution& execution) {
   return result;
 }
 
-GRADED_TEST(Vector, StrongClockCondition, 2,
-            "V(a) < V(b) exactly when a happened before b, despite lost, late and duplicated "
-            "messages (2a.3)") {
+GRADED_TEST(
+    Vector, StrongClockCondition, 2,
+    "V(a) < V(b) exactly when a happened before b, despite lost, late and duplicated messages" +
+        cite("2a.3")) {
   expect_sound_in_random_executions(check_vector);
 }
 

@@ -47,26 +47,30 @@ ElectionCluster::ElectionCluster(sim::World& world, NodeFactory make, std::size_
   }
 
   run_for_an_election();
-  expect_agreement("all processes have started (2f.4)");
+  expect_agreement("all processes have started" + cite("2f.4"));
 }
 
 void ElectionCluster::on_output(NodeId id, const Elected& elected) {
   leaders_[{id, world_.incarnation(id)}] = elected.leader;
   if (elected.leader < id) {
     world_.fail("no process reports a lower leader",
-                describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
-                         id, elected.leader));
+                describe("process {} must not accept a lower leader, but accepts process {}", id,
+                         elected.leader) +
+                    cite("2f.3"));
   }
   if (required_leader_ && elected.leader != *required_leader_) {
-    world_.fail("only the highest process leads",
-                describe("process {} must follow process {}, the highest live process, but follows "
-                         "process {} (2f.2)",
-                         id, *required_leader_, elected.leader));
+    world_.fail(
+        "only the highest process leads",
+        describe(
+            "process {} must follow process {}, the highest live process, but follows process {}",
+            id, *required_leader_, elected.leader) +
+            cite("2f.2"));
   }
   if (!contains(ranks_, elected.leader)) {
     world_.fail("the leader is a member",
-                describe("process {} must follow a member, but follows {}, which is not one (2f.2)",
-                         id, codec::id_text(elected.leader)));
+                describe("process {} must follow a member, but follows {}, which is not one", id,
+                         codec::id_text(elected.leader)) +
+                    cite("2f.2"));
   }
 }
 
@@ -89,9 +93,10 @@ void ElectionCluster::expect_messages_along_the_ring() {
     const bool is_answer = sent.contains({message.to, message.from});
     if (!is_answer && message.from != message.to && !contains(ahead, message.to)) {
       world_.fail("messages follow the ring",
-                  describe("process {} must send to process {}, the next one on the ring that "
-                           "is up, but it sends to process {} (2f.7)",
-                           message.from, ahead.back(), message.to));
+                  describe("process {} must send to process {}, the next one on the ring that is "
+                           "up, but it sends to process {}",
+                           message.from, ahead.back(), message.to) +
+                      cite("2f.7"));
     }
     sent.emplace(message.from, message.to);
   });
@@ -118,9 +123,10 @@ void ElectionCluster::expect_agreement(const std::string& what) {
     if (leader(id) == highest_up()) continue;
     world_.fail("all processes follow the highest that is up",
                 describe("process {} must follow process {} (the highest live process) within {} "
-                         "after {}, but follows {} (2f.1, 2f.5)",
+                         "after {}, but follows {}",
                          id, highest_up(), codec::duration_text(election_timeout()), what,
-                         name_of(leader(id))));
+                         name_of(leader(id))) +
+                    cite("2f.1", "2f.5"));
   }
 }
 
@@ -130,9 +136,10 @@ void ElectionCluster::expect_one_leader() {
     if (leader(id) && leader(id) == leader(first)) continue;
     world_.fail("all processes follow the same leader",
                 describe("all processes must agree on a leader within {} of the last crash, but "
-                         "process {} follows {}, and process {} follows {} (2f.1, 2f.5)",
+                         "process {} follows {}, and process {} follows {}",
                          codec::duration_text(election_timeout()), first, name_of(leader(first)),
-                         id, name_of(leader(id))));
+                         id, name_of(leader(id))) +
+                    cite("2f.1", "2f.5"));
   }
 }
 
@@ -140,10 +147,10 @@ void ElectionCluster::expect_silence() {
   const std::uint64_t before = messages();
   run_for_an_election();
   if (messages() == before) return;
-  world_.fail(
-      "messages stop",
-      fmt::format("there must be no messages after an election, but there are {} in {} (2f.6)",
-                  messages() - before, codec::duration_text(election_timeout())));
+  world_.fail("messages stop",
+              fmt::format("there must be no messages after an election, but there are {} in {}",
+                          messages() - before, codec::duration_text(election_timeout())) +
+                  cite("2f.6"));
 }
 
 void elect_with_faults(sim::World& world, NodeFactory make, bool expects_silence) {

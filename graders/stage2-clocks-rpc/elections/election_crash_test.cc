@@ -57,8 +57,9 @@ void expect_new_leader(World& world, const ElectionCluster& cluster, NodeId init
   if (!world.is_up(initiator) || cluster.leader(initiator) != old_leader) return;
   world.fail("an election ends in time",
              describe("process {} must have a new leader within {} of its Elect, but it still "
-                      "follows process {}, which was down the whole time (2f.5)",
-                      initiator, codec::duration_text(cluster.election_timeout()), old_leader));
+                      "follows process {}, which was down the whole time",
+                      initiator, codec::duration_text(cluster.election_timeout()), old_leader) +
+                 cite("2f.5"));
 }
 
 /// Sends an Elect to the first live process whose leader is unknown or down.
@@ -172,12 +173,14 @@ void try_a_crash_at_any_step(NodeFactory make) {
 }
 
 GRADED_TEST(Bully, ACrashAtAnyStep, 4,
-            "an election ends in time, even if a process crashes at any step of it (2f.5)") {
+            "an election ends in time, even if a process crashes at any step of it" +
+                cite("2f.5")) {
   try_a_crash_at_any_step(grading::audited<make_bully>);
 }
 
 GRADED_TEST(Ring, ACrashAtAnyStep, 4,
-            "an election ends in time, even if a process crashes at any step of it (2f.5)") {
+            "an election ends in time, even if a process crashes at any step of it" +
+                cite("2f.5")) {
   try_a_crash_at_any_step(grading::audited<make_ring>);
 }
 
@@ -292,12 +295,12 @@ void try_recoveries(NodeFactory make) {
 }
 
 GRADED_TEST(Bully, RecoveredProcessTakesOver, 1,
-            "when the highest process restarts, it leads again without an Elect (2f.4)") {
+            "when the highest process restarts, it leads again without an Elect" + cite("2f.4")) {
   try_recoveries(grading::audited<make_bully>);
 }
 
 GRADED_TEST(Ring, RecoveredProcessTakesOver, 1,
-            "when the highest process restarts, it leads again without an Elect (2f.4)") {
+            "when the highest process restarts, it leads again without an Elect" + cite("2f.4")) {
   try_recoveries(grading::audited<make_ring>);
 }
 
@@ -320,13 +323,14 @@ void crash_the_winner(World& world, NodeFactory make) {
 }
 
 GRADED_TEST(Bully, TheWinnerCrashes, 1,
-            "an Elect replaces a crashed leader whose announcement is still in flight (2f.5)") {
+            "an Elect replaces a crashed leader whose announcement is still in flight" +
+                cite("2f.5")) {
   simulate({.options = mixed_latencies(), .runs = 100}, crash_the_winner,
            grading::audited<make_bully>);
 }
 
 GRADED_TEST(Ring, TheWinnerCrashes, 1,
-            "an Elect replaces a crashed leader whose token is still in flight (2f.5)") {
+            "an Elect replaces a crashed leader whose token is still in flight" + cite("2f.5")) {
   simulate({.options = mixed_latencies(), .runs = 100}, crash_the_winner,
            grading::audited<make_ring>);
 }
@@ -334,7 +338,8 @@ GRADED_TEST(Ring, TheWinnerCrashes, 1,
 /// The highest process restarts while an announcement crosses a slow link, and crashes again when
 /// it has told only one of the other two.
 GRADED_TEST(Bully, AnInterruptedTakeover, 1,
-            "processes agree even if a restarted process crashes while taking over (2f.1)") {
+            "processes agree even if a restarted process crashes while taking over" +
+                cite("2f.1")) {
   simulate_each({.network = fast_network()}, fault_times(), [](World& world, Duration after) {
     ElectionCluster cluster(world, grading::audited<make_bully>, /*size=*/3);
     const NodeId highest = cluster.highest_up();
@@ -355,8 +360,8 @@ GRADED_TEST(Bully, AnInterruptedTakeover, 1,
 
 /// The middle process misses a query, but restarts in time for a crashed winner's announcement.
 GRADED_TEST(Bully, ARestartBeforeAnOldAnnouncement, 1,
-            "a crashed winner's announcement does not end the election of a restarted process "
-            "(2f.1, 2f.4)") {
+            "a crashed winner's announcement does not end the election of a restarted process" +
+                cite("2f.1", "2f.4")) {
   simulate({.options = {.network = fast_network()}}, [](World& world) {
     ElectionCluster cluster(world, grading::audited<make_bully>, /*size=*/3);
     const NodeId middle = cluster.id(1);
@@ -385,9 +390,10 @@ GRADED_TEST(Bully, ARestartBeforeAnOldAnnouncement, 1,
 /// The highest process restarts during an election whose leader token has already skipped it. Its
 /// successor learns the new leader and then receives an Elect, sending a candidate that overtakes
 /// the new leader token, while the stale token arrives last.
-GRADED_TEST(Ring, AnOldLeaderTokenArrivesLast, 1,
-            "processes agree even if a leader token from before a restart arrives after the new "
-            "one (2f.1)") {
+GRADED_TEST(
+    Ring, AnOldLeaderTokenArrivesLast, 1,
+    "processes agree even if a leader token from before a restart arrives after the new one" +
+        cite("2f.1")) {
   simulate_each({.network = fast_network()}, fault_times(), [](World& world, Duration after) {
     ElectionCluster cluster(world, grading::audited<make_ring>, /*size=*/4);
     const NodeId highest = cluster.highest_up();
@@ -421,28 +427,28 @@ void try_pauses(NodeFactory make) {
 }
 
 GRADED_TEST(Bully, APausedProcessTakesOver, 1,
-            "after the highest process was paused, the next election makes it the leader again "
-            "(2f.1, 2f.2)") {
+            "after the highest process was paused, the next election makes it the leader again" +
+                cite("2f.1", "2f.2")) {
   try_pauses(grading::audited<make_bully>);
 }
 
 GRADED_TEST(Ring, APausedProcessTakesOver, 1,
-            "after the highest process was paused, the next election makes it the leader again "
-            "(2f.1, 2f.2)") {
+            "after the highest process was paused, the next election makes it the leader again" +
+                cite("2f.1", "2f.2")) {
   try_pauses(grading::audited<make_ring>);
 }
 
 GRADED_TEST(Bully, RandomFaults, 1,
-            "after random crashes, restarts and elections, all processes follow the highest one "
-            "(2f.1 to 2f.5)") {
+            "after random crashes, restarts and elections, all processes follow the highest one" +
+                cite("2f.1", "2f.2", "2f.3", "2f.4", "2f.5")) {
   simulate({.options = mixed_latencies(), .runs = 200}, [](World& world) {
     elect_with_faults(world, grading::audited<make_bully>, /*expects_silence=*/false);
   });
 }
 
 GRADED_TEST(Ring, RandomFaults, 1,
-            "after random crashes, restarts and elections, all processes follow the highest one "
-            "(2f.1 to 2f.5)") {
+            "after random crashes, restarts and elections, all processes follow the highest one" +
+                cite("2f.1", "2f.2", "2f.3", "2f.4", "2f.5")) {
   simulate({.options = mixed_latencies(), .runs = 200}, [](World& world) {
     elect_with_faults(world, grading::audited<make_ring>, /*expects_silence=*/false);
   });

@@ -81,14 +81,14 @@ void try_every_initiator(NodeFactory make) {
 }
 
 GRADED_TEST(Bully, TheHighestLeads, 4,
-            "no matter which process starts the election, all agree on the highest one that is up "
-            "(2f.1, 2f.2)") {
+            "no matter which process starts the election, all agree on the highest one that is up" +
+                cite("2f.1", "2f.2")) {
   try_every_initiator(grading::audited<make_bully>);
 }
 
 GRADED_TEST(Ring, TheHighestLeads, 4,
-            "no matter which process starts the election, all agree on the highest one that is up "
-            "(2f.1, 2f.2)") {
+            "no matter which process starts the election, all agree on the highest one that is up" +
+                cite("2f.1", "2f.2")) {
   try_every_initiator(grading::audited<make_ring>);
 }
 
@@ -103,7 +103,7 @@ void try_message_count(NodeFactory make, std::uint64_t (*max_messages)(std::uint
     EXPECT_LE(cluster.messages() - before,
               max_messages(initiators.size) * (initiators.again ? 2 : 1))
         << "too many messages for one election (or two, after a second Elect) of "
-        << initiators.size << " processes (2f.6)";
+        << initiators.size << " processes" << cite("2f.6");
     cluster.expect_agreement("the Elect");
     cluster.expect_silence();
   };
@@ -119,21 +119,24 @@ constexpr std::uint64_t worst_case_factor = 3;
 
 GRADED_TEST(Bully, MessagesStop, 1,
             "an election takes at most three times the worst-case number of messages, and then all "
-            "traffic stops (2f.6)") {
+            "traffic stops" +
+                cite("2f.6")) {
   try_message_count(grading::audited<make_bully>,
                     [](std::uint64_t members) { return worst_case_factor * members * members; });
 }
 
 GRADED_TEST(Ring, MessagesStop, 1,
             "an election takes at most three times the worst-case number of messages, and then all "
-            "traffic stops (2f.6)") {
+            "traffic stops" +
+                cite("2f.6")) {
   try_message_count(grading::audited<make_ring>, [](std::uint64_t members) {
     return worst_case_factor * members * (members + 3);
   });
 }
 
 GRADED_TEST(Ring, MessagesFollowTheRing, 1,
-            "a process sends tokens only to the next process on the ring that is up (2f.7)") {
+            "a process sends tokens only to the next process on the ring that is up" +
+                cite("2f.7")) {
   const auto play = [](World& world, const Initiators& initiators) {
     ElectionCluster cluster(world, grading::audited<make_ring>, initiators.size);
     for (std::size_t i = 0; i < initiators.down; ++i) world.crash(cluster.highest_up());
@@ -153,7 +156,8 @@ void expect_leaders(NodeFactory make, const Config& config) {
     world.run_for(delays_per_process * std::ssize(config.members) * config.max_delay);
     for (const NodeId id : config.members) {
       EXPECT_FALSE(world.outputs<Output>(id).empty())
-          << "process " << mention(id) << " must report a leader after all have started (2f.4)";
+          << "process " << mention(id) << " must report a leader after all have started"
+          << cite("2f.4");
     }
   });
 }
@@ -164,15 +168,15 @@ void check_model(NodeFactory make) {
   grading::model_check(three_processes(make), {.max_states = 20'000});
 }
 
-GRADED_TEST(
-    Bully, ModelCheck, 1,
-    "no process reports a lower leader, in any order of messages, timers and a crash (2f.3)") {
+GRADED_TEST(Bully, ModelCheck, 1,
+            "no process reports a lower leader, in any order of messages, timers and a crash" +
+                cite("2f.3")) {
   check_model(make_bully);
 }
 
-GRADED_TEST(
-    Ring, ModelCheck, 1,
-    "no process reports a lower leader, in any order of messages, timers and a crash (2f.3)") {
+GRADED_TEST(Ring, ModelCheck, 1,
+            "no process reports a lower leader, in any order of messages, timers and a crash" +
+                cite("2f.3")) {
   check_model(make_ring);
 }
 

@@ -12,13 +12,14 @@ namespace {
 
 using model_checker::Snapshot;
 
-Description check_leader(const Snapshot& at) {
+Violation check_leader(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const NodeId leader = std::get<Elected>(output).leader;
       if (leader >= id && contains(at.nodes(), leader)) continue;
-      return describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
-                      id, leader);
+      return describe("process {} must not accept a lower leader, but accepts process {}", id,
+                      leader) +
+             cite("2f.3");
     }
   }
   return "";

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "graders/harness/claim.h"
+#include "graders/harness/graded_test.h"
 #include "runtime/contains.h"
 
 namespace octet::grading {

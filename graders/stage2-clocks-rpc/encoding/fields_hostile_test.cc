@@ -89,9 +89,10 @@ void expect_every_bit_to_count() {
   }
 }
 
-GRADED_TEST(Fields, OnlyCanonicalEncodings, 3,
-            "the reader accepts keys, numbers and lengths only in the form that a writer would "
-            "produce (2b.5)") {
+GRADED_TEST(
+    Fields, OnlyCanonicalEncodings, 3,
+    "the reader accepts keys, numbers and lengths only in the form that a writer would produce" +
+        cite("2b.5")) {
   Random random(seed(), "malformed fields");
   for (int i = 0; i < 50; ++i) expect_malformed_anywhere(random);
   expect_every_bit_to_count();
@@ -101,7 +102,7 @@ GRADED_TEST(Fields, OnlyCanonicalEncodings, 3,
 }
 
 GRADED_TEST(Fields, TagsMustIncrease, 1,
-            "a message is malformed if a tag is not greater than the previous one (2b.5)") {
+            "a message is malformed if a tag is not greater than the previous one" + cite("2b.5")) {
   for (const EncodedField& first : sample_fields()) {
     for (const EncodedField& second : sample_fields()) {
       if (second.field.tag > first.field.tag) break;
@@ -113,21 +114,23 @@ GRADED_TEST(Fields, TagsMustIncrease, 1,
                    {{1, Kind::number, {1}}});
 }
 
-GRADED_TEST(
-    Fields, AFieldOfTheWrongKind, 1,
-    "a message is malformed if a field has a different kind than the caller asks for (2b.5)") {
+GRADED_TEST(Fields, AFieldOfTheWrongKind, 1,
+            "a message is malformed if a field has a different kind than the caller asks for" +
+                cite("2b.5")) {
   for (const auto& [field, bytes] : sample_fields()) {
     const ReadResult own = read_fields(bytes + '\0', {field});
     EXPECT_TRUE(own.well_formed && own.fields == Fields{field})
-        << text(field) << " must be returned as well-formed when read as its own kind (2b.1)";
+        << text(field) << " must be returned as well-formed when read as its own kind"
+        << cite("2b.1");
 
     for (const Kind kind : {Kind::number, Kind::bytes, Kind::numbers, Kind::blocks}) {
       if (kind == field.kind) continue;
       const ReadResult got = read_fields(bytes + '\0', {{field.tag, kind}});
       if (!got.well_formed && got.fields.empty()) continue;
-      fail(fmt::format("{} is malformed for a caller that asks for kind {}, but {} (2b.5)",
-                       text(field), static_cast<int>(kind),
-                       got.well_formed ? "finish() returns true" : "the reader returns it"));
+      fail(fmt::format("{} is malformed for a caller that asks for kind {}, but {}", text(field),
+                       static_cast<int>(kind),
+                       got.well_formed ? "finish() returns true" : "the reader returns it") +
+           cite("2b.5"));
     }
   }
 }
@@ -142,14 +145,14 @@ void expect_truncation_detected(const std::string& whole, std::size_t kept) {
   Reader reader(cut);
   fields::v2::Order order;
   if (decode(reader, order)) {
-    fail(
-        fmt::format("the order {} must be malformed with only {} left, but it is read as {} (2b.2)",
-                    hex(whole), count_of(kept, "byte"), codec::to_json(order)));
+    fail(fmt::format("the order {} must be malformed with only {} left, but it is read as {}",
+                     hex(whole), count_of(kept, "byte"), codec::to_json(order)) +
+         cite("2b.2"));
   }
 }
 
 GRADED_TEST(Fields, EveryTruncationIsNoticed, 2,
-            "a message that is truncated at any byte is malformed (2b.2)") {
+            "a message that is truncated at any byte is malformed" + cite("2b.2")) {
   const fields::v2::Order order = {.id = 300,
                                    .note = "ring twice",
                                    .customer = "Ann",
@@ -164,7 +167,7 @@ GRADED_TEST(Fields, EveryTruncationIsNoticed, 2,
   Reader reader(whole);
   fields::v2::Order back;
   EXPECT_TRUE(decode(reader, back) && back == order)
-      << "the complete order must be read as it was written (2b.1)";
+      << "the complete order must be read as it was written" << cite("2b.1");
   for (std::size_t kept = 0; kept < whole.size(); ++kept) expect_truncation_detected(whole, kept);
 
   std::vector<EncodedField> before;
@@ -186,28 +189,30 @@ void expect_bounded_allocation(const std::string& bytes, const Fields& wanted) {
   try {
     got = read_fields(bytes, wanted);
   } catch (const std::bad_alloc&) {
-    fail(fmt::format("{} must cost little memory, but the reader asked for {} bytes (2b.2)",
-                     hex(bytes), watch.largest()));
+    fail(fmt::format("{} must cost little memory, but the reader asked for {} bytes", hex(bytes),
+                     watch.largest()) +
+         cite("2b.2"));
   }
 
   ASSERT_FALSE(got.well_formed)
       << hex(bytes)
       << " declares more data than it contains, but finish() returns true after reading "
-      << text(wanted) << " (2b.2)";
+      << text(wanted) << cite("2b.2");
   EXPECT_LE(watch.largest(), max_allocation)
-      << "the reader asked for too much memory at once for " << hex(bytes) << " (2b.2)";
+      << "the reader asked for too much memory at once for " << hex(bytes) << cite("2b.2");
 }
 
-GRADED_TEST(Fields, CountsAndLengthsAreNotTrusted, 2,
-            "an impossible count or length makes a message malformed without allocating memory for "
-            "it (2b.2)") {
+GRADED_TEST(
+    Fields, CountsAndLengthsAreNotTrusted, 2,
+    "an impossible count or length makes a message malformed without allocating memory for it" +
+        cite("2b.2")) {
   log_step("the announced count is right");
   for (const auto& [kind, bytes] : {std::pair(Kind::bytes, "0D 04 01 00 01 00 00"),
                                     {Kind::numbers, "0E 04 01 00 01 00 00"},
                                     {Kind::blocks, "0F 02 01 00 01 00 00"}}) {
     EXPECT_TRUE(read_fields(from_hex(bytes), {{3, kind}}).well_formed)
-        << bytes
-        << " contains exactly as much data as it declares, so it must be well-formed (2b.2)";
+        << bytes << " contains exactly as much data as it declares, so it must be well-formed"
+        << cite("2b.2");
   }
 
   // These varints encode counts from 5 to 2^64 - 1, some of which become small if truncated to 32
@@ -253,10 +258,12 @@ Reader descend(const std::string& bytes, Kind kind, int steps) {
     auto inner = inner_of(reader, kind);
     if (!inner)
       fail(fmt::format(
-          "messages may be nested {} deep, but the reader did not open the one at depth {} (2b.3)",
-          max_depth, step));
+               "messages may be nested {} deep, but the reader did not open the one at depth {}",
+               max_depth, step) +
+           cite("2b.3"));
     EXPECT_TRUE(reader.finish()) << "the message inside " << step - 1
-                                 << " others is well-formed, but finish() returns false (2b.3)";
+                                 << " others is well-formed, but finish() returns false"
+                                 << cite("2b.3");
     reader = std::move(*inner);
   }
   return reader;
@@ -266,14 +273,15 @@ void expect_limit_of_depth(Kind kind) {
   log_step(fmt::format("nested messages {}", kind == Kind::bytes ? "as bytes" : "in lists"));
   const std::string deepest = nested(max_depth, kind);
   EXPECT_TRUE(descend(deepest, kind, max_depth).finish())
-      << "finish() must accept a message nested exactly max_depth deep (2b.3)";
+      << "finish() must accept a message nested exactly max_depth deep" << cite("2b.3");
 
   for (const int depth : {max_depth + 1, 1000}) {
     const std::string too_deep = nested(depth, kind);
     Reader last = descend(too_deep, kind, max_depth);
     EXPECT_FALSE(inner_of(last, kind).has_value())
-        << "a reader must not open a message nested deeper than " << max_depth << " (2b.3)";
-    EXPECT_FALSE(last.finish()) << "a message is malformed when one inside it is too deep (2b.3)";
+        << "a reader must not open a message nested deeper than " << max_depth << cite("2b.3");
+    EXPECT_FALSE(last.finish()) << "a message is malformed when one inside it is too deep"
+                                << cite("2b.3");
   }
 }
 
@@ -283,21 +291,21 @@ void expect_no_message_in_another_kind(int depth, Kind asked) {
     const std::string bytes = nested(depth, Kind::bytes, from_hex(field));
     Reader reader = descend(bytes, Kind::bytes, depth);
     if (!inner_of(reader, asked) && !reader.finish()) continue;
-    fail(
-        fmt::format("the field in {} (at depth {}) is not of the requested kind {}, so the message "
-                    "is malformed, but the reader accepts it (2b.5)",
-                    field, depth, static_cast<int>(asked)));
+    fail(fmt::format("the field in {} (at depth {}) is not of the requested kind {}, so the "
+                     "message is malformed, but the reader accepts it",
+                     field, depth, static_cast<int>(asked)) +
+         cite("2b.5"));
   }
 }
 
 GRADED_TEST(Fields, NestingHasALimit, 1,
-            "messages may be nested up to max_depth, and no deeper (2b.3)") {
+            "messages may be nested up to max_depth, and no deeper" + cite("2b.3")) {
   expect_limit_of_depth(Kind::bytes);
   expect_limit_of_depth(Kind::blocks);
 }
 
 GRADED_TEST(Fields, SiblingsAddNoDepth, 1,
-            "sibling messages do not count toward max_depth (2b.3)") {
+            "sibling messages do not count toward max_depth" + cite("2b.3")) {
   const std::size_t listed = 50 + seed() % 200;
   log_step(fmt::format("{} messages are in one list, and 50 more in separate fields", listed));
   const std::string inner = nested(1, Kind::bytes);
@@ -310,25 +318,27 @@ GRADED_TEST(Fields, SiblingsAddNoDepth, 1,
   for (Reader& each : reader.messages(1)) opened += each.message(1) ? 1 : 0;
   for (fields::Tag tag = 2; tag <= 51; ++tag) opened += reader.message(tag) ? 1 : 0;
   EXPECT_EQ(opened, static_cast<int>(listed) + 50)
-      << "the reader must open all of these messages, since none is nested more than 2 deep (2b.3)";
+      << "the reader must open all of these messages, since none is nested more than 2 deep"
+      << cite("2b.3");
 }
 
 GRADED_TEST(Fields, AnEmptyListAddsNoDepth, 1,
-            "an empty list or a missing field is allowed even at max_depth (2b.3)") {
+            "an empty list or a missing field is allowed even at max_depth" + cite("2b.3")) {
   const std::string deepest = nested(max_depth, Kind::bytes, write_fields({{1, Kind::blocks}}));
   Reader innermost = descend(deepest, Kind::bytes, max_depth);
   EXPECT_TRUE(innermost.messages(1).empty())
-      << "messages() must return no readers for an empty list (2b.1)";
+      << "messages() must return no readers for an empty list" << cite("2b.1");
   EXPECT_FALSE(innermost.message(2).has_value())
-      << "message() must return nullopt for a missing field (2b.1)";
+      << "message() must return nullopt for a missing field" << cite("2b.1");
   EXPECT_TRUE(innermost.messages(3).empty())
-      << "messages() must return no readers for a missing field (2b.1)";
-  EXPECT_TRUE(innermost.finish())
-      << "an empty list in the innermost message must be well-formed (2b.3)";
+      << "messages() must return no readers for a missing field" << cite("2b.1");
+  EXPECT_TRUE(innermost.finish()) << "an empty list in the innermost message must be well-formed"
+                                  << cite("2b.3");
 }
 
 GRADED_TEST(Fields, AnInnerMessageOfTheWrongKind, 1,
-            "message() and messages() reject a field of another kind, at any depth (2b.5)") {
+            "message() and messages() reject a field of another kind, at any depth" +
+                cite("2b.5")) {
   for (const int depth : {0, max_depth}) {
     for (const Kind kind : {Kind::bytes, Kind::blocks})
       expect_no_message_in_another_kind(depth, kind);

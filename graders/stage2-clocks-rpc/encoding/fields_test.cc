@@ -32,19 +32,21 @@ using namespace std::string_literals;
 void expect_round_trip(const Fields& fields, const std::string& bytes) {
   const ReadResult back = read_fields(bytes, fields);
   if (back.fields != fields) {
-    fail(fmt::format("{}\nmust be read as {}\n   but it became {} (2b.1)", hex(bytes), text(fields),
-                     text(back.fields)));
+    fail(fmt::format("{}\nmust be read as {}\n   but it became {}", hex(bytes), text(fields),
+                     text(back.fields)) +
+         cite("2b.1"));
   }
   if (back.well_formed && read_fields(bytes, {}).well_formed) return;
-  fail(hex(bytes) + " is well-formed, but finish() returns false (2b.1)");
+  fail(hex(bytes) + " is well-formed, but finish() returns false" + cite("2b.1"));
 }
 
 /// Checks that the solution encodes `fields` as `bytes` and reads them back.
 void expect_encoding(const Fields& fields, const std::string& bytes) {
   const std::string got = write_fields(fields);
   if (got != bytes) {
-    fail(fmt::format("{}\nmust be written as {}\n      but it became {} (2b.1)", text(fields),
-                     hex(bytes), hex(got)));
+    fail(fmt::format("{}\nmust be written as {}\n      but it became {}", text(fields), hex(bytes),
+                     hex(got)) +
+         cite("2b.1"));
   }
   expect_round_trip(fields, bytes);
 }
@@ -53,17 +55,18 @@ void expect_signed(std::int64_t value, const std::string& bytes) {
   Writer writer;
   writer.signed_number(1, value);
   EXPECT_EQ(hex(writer.finish()), bytes)
-      << "the writer must produce these bytes for the signed number " << value << " (2b.1)";
+      << "the writer must produce these bytes for the signed number " << value << cite("2b.1");
 
   const std::string read = from_hex(bytes);
   Reader reader(read);
   EXPECT_EQ(reader.signed_number(1), value)
-      << "the reader must decode " << bytes << " as " << value << " (2b.1)";
-  EXPECT_TRUE(reader.finish()) << bytes << " must be well-formed (2b.1)";
+      << "the reader must decode " << bytes << " as " << value << cite("2b.1");
+  EXPECT_TRUE(reader.finish()) << bytes << " must be well-formed" << cite("2b.1");
 }
 
 GRADED_TEST(Fields, WireFormat, 2,
-            "every kind of field is written as the format defines it, byte for byte (2b.1)") {
+            "every kind of field is written as the format defines it, byte for byte" +
+                cite("2b.1")) {
   expect_encoding({}, from_hex("00"));
   for (const auto& [field, bytes] : sample_fields()) expect_encoding({field}, bytes + '\0');
 
@@ -82,7 +85,8 @@ GRADED_TEST(Fields, WireFormat, 2,
   expect_signed(INT64_MIN, "04 FF FF FF FF FF FF FF FF FF 01 00");
 }
 
-GRADED_TEST(Fields, RoundTrip, 2, "the reader returns every value that was written (2b.1)") {
+GRADED_TEST(Fields, RoundTrip, 2,
+            "the reader returns every value that was written" + cite("2b.1")) {
   Fields numbers;
   for (int bit = 0; bit < 64; ++bit) {
     const std::uint64_t power = std::uint64_t{1} << bit;
@@ -96,7 +100,7 @@ GRADED_TEST(Fields, RoundTrip, 2, "the reader returns every value that was writt
       const std::string bytes = writer.finish();
       Reader reader(bytes);
       ASSERT_EQ(reader.signed_number(tag), value)
-          << "the reader must return the number in " << hex(bytes) << " (2b.1)";
+          << "the reader must return the number in " << hex(bytes) << cite("2b.1");
     }
   }
   expect_round_trip(numbers, write_fields(numbers));
@@ -115,9 +119,9 @@ GRADED_TEST(Fields, RoundTrip, 2, "the reader returns every value that was writt
   expect_round_trip(lists, write_fields(lists));
 }
 
-GRADED_TEST(
-    Fields, EmptyIsNotMissing, 1,
-    "a field that is 0 or empty is present, and a field that was not written is missing (2b.1)") {
+GRADED_TEST(Fields, EmptyIsNotMissing, 1,
+            "a field that is 0 or empty is present, and a field that was not written is missing" +
+                cite("2b.1")) {
   Writer writer;
   writer.number(2, 0);
   writer.bytes(4, "");
@@ -125,21 +129,23 @@ GRADED_TEST(
 
   Reader reader(bytes);
   EXPECT_FALSE(reader.number(1).has_value())
-      << "a field that was not written must be missing (2b.1)";
-  EXPECT_TRUE(reader.number(2).has_value()) << "a number that is 0 must be present (2b.1)";
+      << "a field that was not written must be missing" << cite("2b.1");
+  EXPECT_TRUE(reader.number(2).has_value()) << "a number that is 0 must be present" << cite("2b.1");
   EXPECT_FALSE(reader.bytes(3).has_value())
-      << "a field that was not written must be missing (2b.1)";
-  EXPECT_TRUE(reader.bytes(4).has_value()) << "an empty string must be present (2b.1)";
+      << "a field that was not written must be missing" << cite("2b.1");
+  EXPECT_TRUE(reader.bytes(4).has_value()) << "an empty string must be present" << cite("2b.1");
   EXPECT_FALSE(reader.blocks(5).has_value())
-      << "a field that was not written must be missing (2b.1)";
+      << "a field that was not written must be missing" << cite("2b.1");
   EXPECT_FALSE(reader.numbers(6).has_value())
-      << "a field that was not written must be missing (2b.1)";
+      << "a field that was not written must be missing" << cite("2b.1");
   EXPECT_FALSE(reader.signed_number(7).has_value())
-      << "a field that was not written must be missing (2b.1)";
+      << "a field that was not written must be missing" << cite("2b.1");
   EXPECT_FALSE(reader.message(8).has_value())
-      << "a field that was not written must be missing (2b.1)";
-  EXPECT_TRUE(reader.messages(9).empty()) << "a field that was not written must be missing (2b.1)";
-  EXPECT_TRUE(reader.finish()) << "a missing field must not make a message malformed (2b.1)";
+      << "a field that was not written must be missing" << cite("2b.1");
+  EXPECT_TRUE(reader.messages(9).empty())
+      << "a field that was not written must be missing" << cite("2b.1");
+  EXPECT_TRUE(reader.finish()) << "a missing field must not make a message malformed"
+                               << cite("2b.1");
 }
 
 using Write = std::function<void(Writer&, Tag)>;
@@ -157,13 +163,14 @@ void expect_refused(Writer& writer, const Write& write, Tag tag, Tag last) {
   } catch (const std::invalid_argument&) {
     return;
   }
-  fail(fmt::format("the writer must reject tag {} after tag {}, but it accepts it (2b.4)", tag,
-                   last));
+  fail(fmt::format("the writer must reject tag {} after tag {}, but it accepts it", tag, last) +
+       cite("2b.4"));
 }
 
-GRADED_TEST(Fields, TheWriterKeepsTheOrder, 1,
-            "the writer rejects a tag that is out of order or out of range, and writes nothing for "
-            "it (2b.4)") {
+GRADED_TEST(
+    Fields, TheWriterKeepsTheOrder, 1,
+    "the writer rejects a tag that is out of order or out of range, and writes nothing for it" +
+        cite("2b.4")) {
   for (const Write& write : every_write) {
     for (const Write& first : every_write) {
       Writer writer;
@@ -176,7 +183,7 @@ GRADED_TEST(Fields, TheWriterKeepsTheOrder, 1,
       first(without, 7);
       write(without, 8);
       EXPECT_EQ(hex(writer.finish()), hex(without.finish()))
-          << "a rejected field must leave no bytes (2b.4)";
+          << "a rejected field must leave no bytes" << cite("2b.4");
     }
   }
 }
@@ -224,10 +231,11 @@ void expect_read_as(const From& from, const To& expected, const char* versions) 
   const std::string bytes = encode<Writer>(from);
   Reader reader(bytes);
   To got;
-  ASSERT_TRUE(decode(reader, got)) << "the reader rejects the order " << hex(bytes) << " (2b.6)";
+  ASSERT_TRUE(decode(reader, got)) << "the reader rejects the order " << hex(bytes) << cite("2b.6");
   if (got == expected) return;
-  fail(fmt::format("{}\nexpected {}\n     got {} (2b.6)", versions, codec::to_json(expected),
-                   codec::to_json(got)));
+  fail(fmt::format("{}\nexpected {}\n     got {}", versions, codec::to_json(expected),
+                   codec::to_json(got)) +
+       cite("2b.6"));
 }
 
 /// Inserts an unknown field at each position among known ones and checks that the reader skips it.
@@ -244,15 +252,16 @@ void expect_skipped(const Field& unknown) {
     const std::string bytes = write_fields(all);
     const ReadResult back = read_fields(bytes, known);
     if (back.well_formed && back.fields == known) continue;
-    fail(fmt::format("{}\nthe reader must return {} and skip {}, but it returns {}{} (2b.6)",
-                     hex(bytes), text(known), text(all[place]), text(back.fields),
-                     back.well_formed ? "" : ", malformed"));
+    fail(fmt::format("{}\nthe reader must return {} and skip {}, but it returns {}{}", hex(bytes),
+                     text(known), text(all[place]), text(back.fields),
+                     back.well_formed ? "" : ", malformed") +
+         cite("2b.6"));
   }
 }
 
-GRADED_TEST(
-    Fields, SchemaEvolution, 5,
-    "version 1 skips the new fields of version 2, and version 2 works without them (2b.6)") {
+GRADED_TEST(Fields, SchemaEvolution, 5,
+            "version 1 skips the new fields of version 2, and version 2 works without them" +
+                cite("2b.6")) {
   log_step("the reader skips a field of every kind, at every place");
   for (const Field& unknown : Fields{{0, Kind::number, {0}},
                                      {0, Kind::number, {UINT64_MAX}},
@@ -275,7 +284,7 @@ GRADED_TEST(
     expect_read_as(older, older, "from version 1 to version 1");
     expect_read_as(older, as_v2(older), "from version 1 to version 2");
     ASSERT_EQ(encode<Writer>(order), encode<Writer>(order))
-        << "equal orders must have equal bytes (2b.5)";
+        << "equal orders must have equal bytes" << cite("2b.5");
   }
 }
 

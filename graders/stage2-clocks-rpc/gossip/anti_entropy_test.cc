@@ -30,9 +30,9 @@ const sim::WorldOptions unreliable{.network = {.loss = 20_percent,
 /// Spurious failures are negligible. At 20% loss, a three-message exchange succeeds with
 /// probability 0.8^3, and two members fail for 40 intervals in a row with probability 0.49^40 <
 /// 1e-12. Larger groups need about 2 log2(n) intervals, which leaves even more slack.
-GRADED_TEST(
-    AntiEntropy, KeysAreIndependent, 2,
-    "values written under different keys at different processes reach all processes (2g.4)") {
+GRADED_TEST(AntiEntropy, KeysAreIndependent, 2,
+            "values written under different keys at different processes reach all processes" +
+                cite("2g.4")) {
   simulate_each<std::size_t>(unreliable, {2, 3, 5, 7, 20}, [](World& world, std::size_t size) {
     Replicas replicas(world, size);
     for (std::size_t i = 0; i < size; ++i) {
@@ -56,7 +56,8 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(AntiEntropy, HundredsOfKeys, 1, "replicas converge on hundreds of keys (2g.5)") {
+GRADED_TEST(AntiEntropy, HundredsOfKeys, 1,
+            "replicas converge on hundreds of keys" + cite("2g.5")) {
   simulate({}, [](World& world) {
     Replicas replicas(world, /*size=*/3);
     for (std::size_t i = 0; i < 300; ++i)
@@ -87,9 +88,9 @@ void play_random_puts(World& world, std::size_t size) {
   }
 }
 
-GRADED_TEST(
-    AntiEntropy, TheNewestWins, 2,
-    "a Put replaces every value that its process has seen, even if clocks are wrong (2g.4)") {
+GRADED_TEST(AntiEntropy, TheNewestWins, 2,
+            "a Put replaces every value that its process has seen, even if clocks are wrong" +
+                cite("2g.4")) {
   simulate_each<std::size_t>(unreliable, {2, 3, 5}, [](World& world, std::size_t size) {
     Replicas replicas(world, size);
     world.jump_clock(replicas.id(0), 1h);
@@ -109,9 +110,10 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(AntiEntropy, RepeatedValuesAndAShortInterval, 1,
-            "the latest Put wins within the configured intervals, even if it repeats an earlier "
-            "value (2g.4, 2g.5)") {
+GRADED_TEST(
+    AntiEntropy, RepeatedValuesAndAShortInterval, 1,
+    "the latest Put wins within the configured intervals, even if it repeats an earlier value" +
+        cite("2g.4", "2g.5")) {
   simulate_each<std::size_t>({.network = {.min_latency = 10us, .max_latency = 300us}}, {2, 3, 4},
                              play_random_puts);
 }
@@ -129,15 +131,16 @@ void put_with_faults(World& world) {
   std::map<NodeId, std::vector<std::string>> shown;
 
   // A process must never return to a value that one of its earlier values had replaced.
-  const auto check = [&]() -> Description {
+  const auto check = [&]() -> Violation {
     for (const NodeId id : world.ids()) {
       const auto values = replicas.values(id);
       const auto now = values.find("key");
       if (now == values.end() || (!shown[id].empty() && shown[id].back() == now->second)) continue;
       for (const std::string& before : shown[id]) {
         if (!replaces[before].contains(now->second)) continue;
-        return describe("process {} must not go back from {} to the older value {} (2g.4)", id,
-                        quote(before), quote(now->second));
+        return describe("process {} must not go back from {} to the older value {}", id,
+                        quote(before), quote(now->second)) +
+               cite("2g.4");
       }
       if (!shown[id].empty() && !replaces[now->second].contains(shown[id].back()))
         grading::mark("a concurrent value wins");
@@ -164,7 +167,7 @@ void put_with_faults(World& world) {
 }
 
 GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
-            "of several concurrent Puts, the same one wins at every process (2g.4)") {
+            "of several concurrent Puts, the same one wins at every process" + cite("2g.4")) {
   simulate({.options = unreliable, .runs = 10}, [](World& world) {
     Replicas replicas(world, /*size=*/5);
     for (int round = 0; round < 4; ++round) {
@@ -178,8 +181,8 @@ GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
       replicas.expect_convergence("concurrent Puts");
       const std::string winner = replicas.values(replicas.id(0)).at("key");
       EXPECT_TRUE(values.contains(winner))
-          << quote(winner)
-          << " won, but the winner must be a value from the latest concurrent Puts (2g.4)";
+          << quote(winner) << " won, but the winner must be a value from the latest concurrent Puts"
+          << cite("2g.4");
     }
   });
 }
@@ -214,14 +217,16 @@ void put_drawn_values(World& world) {
 }
 
 GRADED_TEST(AntiEntropy, RandomFaults, 1,
-            "despite random faults, replicas converge and never go back to an older value (2g.4)") {
+            "despite random faults, replicas converge and never go back to an older value" +
+                cite("2g.4")) {
   grading::expect_marks({"a concurrent value wins"});
   simulate({.runs = 200}, put_with_faults);
   simulate({.runs = 20}, put_drawn_values);
 }
 
 GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
-            "after a partition heals, both sides receive the values that they missed (2g.5)") {
+            "after a partition heals, both sides receive the values that they missed" +
+                cite("2g.5")) {
   simulate_each<std::size_t>(unreliable, {2, 3, 7, 12}, [](World& world, std::size_t size) {
     Replicas replicas(world, size);
     const NodeId alone = replicas.id(size / 2);
@@ -256,9 +261,9 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
   });
 }
 
-GRADED_TEST(
-    AntiEntropy, ValuesSpreadThroughOneHub, 1,
-    "values reach all processes, even if they are connected only through a single one (2g.5)") {
+GRADED_TEST(AntiEntropy, ValuesSpreadThroughOneHub, 1,
+            "values reach all processes, even if they are connected only through a single one" +
+                cite("2g.5")) {
   simulate_each<std::size_t>({}, {2, 0, 1, 3, 4}, [](World& world, std::size_t place) {
     Replicas replicas(world, /*size=*/5);
     const NodeId hub = replicas.id(place);

@@ -11,14 +11,14 @@
 namespace octet::gossip::rumor::grader {
 namespace {
 
-Description check_heard_once(const model_checker::Snapshot& at) {
+Violation check_heard_once(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     std::set<std::string> unheard = {"tea at four", "no milk"};
     for (const Output& output : at.outputs<Output>(id)) {
       const std::string& text = std::get<Delivered>(output).rumor;
       if (unheard.erase(text) == 1) continue;
-      return describe("process {} reports {} more often than it was broadcast (2g.1)", id,
-                      quote(text));
+      return describe("process {} reports {} more often than it was broadcast", id, quote(text)) +
+             cite("2g.1");
     }
   }
   return {};
@@ -53,12 +53,13 @@ const std::vector<std::pair<NodeId, Put>> model_puts = {{1, {"limit", "50"}},
                                                         {2, {"color", "blue"}},
                                                         {3, {"limit", "99"}}};
 
-Description check_values_were_put(const model_checker::Snapshot& at) {
+Violation check_values_were_put(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const auto& [key, value] : at.view<Contents>(id)->values) {
       if (contains(model_puts, Put{key, value}, &std::pair<NodeId, Put>::second)) continue;
-      return describe("process {} shows {} for the key {}, but no process has put that (2g.4)", id,
-                      quote(value), quote(key));
+      return describe("process {} shows {} for the key {}, but no process has put that", id,
+                      quote(value), quote(key)) +
+             cite("2g.4");
     }
   }
   return {};

@@ -38,7 +38,8 @@ bool do_recipients_vary(std::size_t count, const std::function<void(World&)>& pl
   return runs.size() > 1;
 }
 
-GRADED_TEST(Rumor, RecipientsAreRandom, 1, "a round goes to randomly chosen members (2g.3)") {
+GRADED_TEST(Rumor, RecipientsAreRandom, 1,
+            "a round goes to randomly chosen members" + cite("2g.3")) {
   const auto spread = [](World& world) {
     rumor::grader::RumorCluster cluster(world, {.size = group_size, .fanout = 2});
     for (const NodeId id : world.ids()) cluster.broadcast(id, "tea at four");
@@ -46,7 +47,8 @@ GRADED_TEST(Rumor, RecipientsAreRandom, 1, "a round goes to randomly chosen memb
   };
   EXPECT_TRUE(do_recipients_vary(/*count=*/4, spread))
       << "a process must pick its recipients with ctx.choose(), but they are the same for every "
-         "seed (2g.3)";
+         "seed"
+      << cite("2g.3");
 }
 
 void exchange_for(World& world, Duration interval, int intervals) {
@@ -56,7 +58,8 @@ void exchange_for(World& world, Duration interval, int intervals) {
 }
 
 GRADED_TEST(AntiEntropy, OneRandomPartnerPerInterval, 1,
-            "in each interval, a process starts an exchange with one random partner (2g.5)") {
+            "in each interval, a process starts an exchange with one random partner" +
+                cite("2g.5")) {
   simulate({}, [](World& world) {
     constexpr Duration interval = 10s;
     constexpr int intervals = 20;
@@ -69,14 +72,14 @@ GRADED_TEST(AntiEntropy, OneRandomPartnerPerInterval, 1,
     const std::size_t max_pairs = 2 * group_size;  // per interval, as 2g.5 states
     EXPECT_LE(exchanges.size() / intervals, max_pairs)
         << "too many pairs of processes communicate per interval; each of " << group_size
-        << " processes should pick one partner (2g.5)";
+        << " processes should pick one partner" << cite("2g.5");
   });
 
   EXPECT_TRUE(do_recipients_vary(
       2 * group_size,
       [](World& world) { exchange_for(world, /*interval=*/100ms, /*intervals=*/100); }))
-      << "a process must pick its partners with ctx.choose(), but they are the same for every seed "
-         "(2g.5)";
+      << "a process must pick its partners with ctx.choose(), but they are the same for every seed"
+      << cite("2g.5");
 }
 
 }  // namespace

@@ -45,10 +45,11 @@ void Replicas::put(NodeId id, const std::string& key, const std::string& value) 
 
   const auto now = values(id);
   if (now.contains(key) && now.at(key) == value) return;
-  world_.fail("a process shows a new value at once",
-              describe("after a Put of {} = {}, process {} must show that value at "
-                       "once, but shows {} (2g.4)",
-                       quote(key), quote(value.substr(0, max_shown_bytes)), id, shown(now, key)));
+  world_.fail(
+      "a process shows a new value at once",
+      describe("after a Put of {} = {}, process {} must show that value at once, but shows {}",
+               quote(key), quote(value.substr(0, max_shown_bytes)), id, shown(now, key)) +
+          cite("2g.4"));
 }
 
 std::int64_t Replicas::intervals() const {
@@ -65,10 +66,12 @@ bool Replicas::is_converged() const {
 void Replicas::expect_convergence(const std::string& what) {
   const Duration limit = intervals() * config_.interval;
   if (!world_.run_until([&] { return is_converged(); }, limit)) {
-    world_.fail("all processes become equal",
-                fmt::format("all processes must hold the same data within {} intervals after {}, "
-                            "but they differ (2g.5, 2g.4)",
-                            intervals(), what));
+    world_.fail(
+        "all processes become equal",
+        fmt::format(
+            "all processes must hold the same data within {} intervals after {}, but they differ",
+            intervals(), what) +
+            cite("2g.5", "2g.4"));
     return;
   }
 
@@ -77,9 +80,9 @@ void Replicas::expect_convergence(const std::string& what) {
   if (is_converged() && values(id(0)) == before) return;
   world_.fail(
       "equal processes stay equal",
-      fmt::format(
-          "the replicas converged after {}, but their data then changed without a Put (2g.4)",
-          what));
+      fmt::format("the replicas converged after {}, but their data then changed without a Put",
+                  what) +
+          cite("2g.4"));
 }
 
 void Replicas::expect_value(const std::string& key, const std::string& value) {

@@ -67,10 +67,10 @@ std::size_t RumorCluster::count_reached(const std::string& rumor) const {
 void RumorCluster::expect_delivered_by_all(const std::string& rumor) {
   const auto all_delivered = [&] { return count_reached(rumor) == size(); };
   if (world_.run_until(all_delivered, max_spread_rounds() * config_.round_interval)) return;
-  world_.fail(
-      "all processes hear a rumor",
-      describe("all {} processes must have heard {} after {} rounds, but only {} have (2g.1)",
-               size(), shown(rumor), max_spread_rounds(), count_reached(rumor)));
+  world_.fail("all processes hear a rumor",
+              describe("all {} processes must have heard {} after {} rounds, but only {} have",
+                       size(), shown(rumor), max_spread_rounds(), count_reached(rumor)) +
+                  cite("2g.1"));
 }
 
 void RumorCluster::expect_a_full_round(NodeId id) {
@@ -91,8 +91,9 @@ void RumorCluster::expect_a_full_round(NodeId id) {
   if (reached.size() >= expected) return;
   world_.fail("a round reaches `fanout` members",
               describe("process {} must begin a round within round_interval and send to {} "
-                       "different members in it, but it sends to {} (2g.3)",
-                       id, expected, reached.size()));
+                       "different members in it, but it sends to {}",
+                       id, expected, reached.size()) +
+                  cite("2g.3"));
 }
 
 void RumorCluster::expect_a_round_in_time(NodeId id) {
@@ -101,9 +102,10 @@ void RumorCluster::expect_a_round_in_time(NodeId id) {
       if (sent_.at(i).from == id) return;
     }
     world_.fail("a round begins in time",
-                describe("process {} must begin a round within round_interval after it hears "
-                         "{}, but it sends nothing (2g.3)",
-                         id, shown(rumor)));
+                describe("process {} must begin a round within round_interval after it hears {}, "
+                         "but it sends nothing",
+                         id, shown(rumor)) +
+                    cite("2g.3"));
   };
 
   // Allow 10% extra, because messages can be held up by disk writes.
@@ -112,27 +114,27 @@ void RumorCluster::expect_a_round_in_time(NodeId id) {
 
 void RumorCluster::expect_spreading(const std::string& rumor, std::size_t others) {
   if (count_reached(rumor) > others) return;
-  world_.fail(
-      "a rumor does not wait",
-      describe("later rumors must not delay {}, but many rounds after its Broadcast only {} of {} "
-               "processes have heard it (2g.3)",
-               shown(rumor), count_reached(rumor), size()));
+  world_.fail("a rumor does not wait",
+              describe("later rumors must not delay {}, but many rounds after its Broadcast only "
+                       "{} of {} processes have heard it",
+                       shown(rumor), count_reached(rumor), size()) +
+                  cite("2g.3"));
 }
 
 void RumorCluster::expect_delivered_once() const {
   for (const auto& [id, rumors] : deliveries_) {
     for (const auto& [rumor, times] : rumors) {
       if (!contains(broadcasts_, rumor)) {
-        world_.fail("only broadcast rumors are delivered",
-                    describe("process {} reports {}, but no application broadcast it (2g.1)", id,
-                             shown(rumor)));
+        world_.fail(
+            "only broadcast rumors are delivered",
+            describe("process {} reports {}, but no application broadcast it", id, shown(rumor)) +
+                cite("2g.1"));
       }
       if (times > 1) {
-        world_.fail(
-            "each process reports a rumor once",
-            describe(
-                "process {} must report a rumor once, but reports it {} times: {} (2g.1, safety)",
-                id, times, shown(rumor)));
+        world_.fail("each process reports a rumor once",
+                    describe("process {} must report a rumor once, but reports it {} times: {}", id,
+                             times, shown(rumor)) +
+                        cite("2g.1").as(FailureKind::safety));
       }
     }
   }
@@ -142,21 +144,22 @@ void RumorCluster::expect_silence() {
   const std::size_t before = sent_.size();
   if (before == 0 && size() > 1)
     world_.fail("processes send messages",
-                "a rumor must spread by messages, but no process has sent one (2g.3)");
+                "a rumor must spread by messages, but no process has sent one" + cite("2g.3"));
 
   world_.run_for(20 * config_.round_interval);
   if (sent_.size() == before) return;
   world_.fail("messages stop",
-              fmt::format("messages must have stopped by now, but there are {} in 20 rounds (2g.2)",
-                          sent_.size() - before));
+              fmt::format("messages must have stopped by now, but there are {} in 20 rounds",
+                          sent_.size() - before) +
+                  cite("2g.2"));
 }
 
 void RumorCluster::expect_fanout() const {
   for (const Message& message : sent_) {
     if (message.from != message.to) continue;
-    world_.fail(
-        "no process sends to itself",
-        describe("a process must not send to itself, but process {} does (2g.3)", message.from));
+    world_.fail("no process sends to itself",
+                describe("a process must not send to itself, but process {} does", message.from) +
+                    cite("2g.3"));
     return;
   }
   for (const NodeId id : config_.members) expect_fanout(id);
@@ -180,11 +183,11 @@ void RumorCluster::expect_fanout(NodeId id) const {
     constexpr std::int64_t rounds_per_window = 2;
     const auto limit = rounds_per_window * static_cast<std::int64_t>(config_.fanout) + received;
     if (sent <= limit) continue;
-    world_.fail(
-        "no more than the fanout",
-        describe("process {} may send {} messages per round_interval ({} for two rounds, plus {} "
-                 "replies), but it sends {} (2g.3)",
-                 id, limit, limit - received, received, sent));
+    world_.fail("no more than the fanout",
+                describe("process {} may send {} messages per round_interval ({} for two rounds, "
+                         "plus {} replies), but it sends {}",
+                         id, limit, limit - received, received, sent) +
+                    cite("2g.3"));
     return;
   }
 }

@@ -44,8 +44,9 @@ void play_one_rumor(World& world, const Options& options) {
 /// n = 200, these phases take 6 and ln(200 * 10^7) / 1.6 = 14 of the 90 rounds allowed. For f = 1
 /// and n = 3, the third process is missed for 28 rounds with probability 0.6^56 < 1e-12.
 GRADED_TEST(Rumor, ReachesEveryProcess, 3,
-            "with 20% of the messages lost, each process hears a rumor once, within "
-            "10 (2 + log2 n) rounds (2g.1)") {
+            "with 20% of the messages lost, each process hears a rumor once, within 10 (2 + log2 "
+            "n) rounds" +
+                cite("2g.1")) {
   const sim::WorldOptions lossy{.network = {.loss = 20_percent}, .max_events = 200'000};
   const std::vector<Options> cases = {
       {.size = 1, .fanout = 2},  {.size = 2, .fanout = 1},   {.size = 2, .fanout = 2},
@@ -80,9 +81,9 @@ void play_stream(World& world) {
   cluster.expect_fanout();
 }
 
-GRADED_TEST(
-    Rumor, TheFanoutIsKept, 1,
-    "in each round, a process sends to at most `fanout` members, and never to itself (2g.3)") {
+GRADED_TEST(Rumor, TheFanoutIsKept, 1,
+            "in each round, a process sends to at most `fanout` members, and never to itself" +
+                cite("2g.3")) {
   const std::vector<Options> cases = {
       {.size = 3, .fanout = 1},
       {.size = 12, .fanout = 2},
@@ -102,9 +103,9 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(
-    Rumor, ARoundReachesFanoutMembers, 1,
-    "the first round begins within round_interval and reaches `fanout` different members (2g.3)") {
+GRADED_TEST(Rumor, ARoundReachesFanoutMembers, 1,
+            "the first round begins within round_interval and reaches `fanout` different members" +
+                cite("2g.3")) {
   // With a fanout of at least half the group, sampling with replacement would soon pick a peer
   // twice.
   const std::vector<Options> cases = {
@@ -122,9 +123,10 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(Rumor, RoundsKeepTheirInterval, 1,
-            "rounds follow each other at the configured round_interval, however often new rumors "
-            "arrive (2g.3)") {
+GRADED_TEST(
+    Rumor, RoundsKeepTheirInterval, 1,
+    "rounds follow each other at the configured round_interval, however often new rumors arrive" +
+        cite("2g.3")) {
   simulate({}, play_stream);
   simulate({}, [](World& world) {
     RumorCluster cluster(world, {.size = 12, .fanout = 1, .round_interval = 7s});
@@ -170,9 +172,9 @@ void spread_with_faults(World& world, bool expects_silence) {
   if (expects_silence && !told.empty()) cluster.expect_silence();
 }
 
-GRADED_TEST(
-    Rumor, TrafficStops, 2,
-    "traffic stops once every process has heard a rumor, even if late duplicates arrive (2g.2)") {
+GRADED_TEST(Rumor, TrafficStops, 2,
+            "traffic stops once every process has heard a rumor, even if late duplicates arrive" +
+                cite("2g.2")) {
   const std::vector<Options> cases = {
       {.size = 2, .fanout = 1},
       {.size = 5, .fanout = 2},
@@ -232,7 +234,7 @@ void play_random_rumors(World& world, const Options& options) {
 }
 
 GRADED_TEST(Rumor, ManyRumors, 2,
-            "many rumors of any size and content spread side by side (2g.1)") {
+            "many rumors of any size and content spread side by side" + cite("2g.1")) {
   const sim::WorldOptions options{.network = {.loss = 10_percent,
                                               .duplication = 10_percent,
                                               .long_delay = 5_percent,
@@ -268,7 +270,7 @@ GRADED_TEST(Rumor, ManyRumors, 2,
 }
 
 GRADED_TEST(Rumor, NewRumorsDelayNoRound, 1,
-            "a steady stream of new rumors does not hold back the earlier ones (2g.3)") {
+            "a steady stream of new rumors does not hold back the earlier ones" + cite("2g.3")) {
   simulate({}, [](World& world) {
     RumorCluster cluster(world, {.size = 5, .fanout = 2});
     for (int i = 0; i < 80; ++i) {  // for 20 rounds
@@ -280,9 +282,10 @@ GRADED_TEST(Rumor, NewRumorsDelayNoRound, 1,
   });
 }
 
-GRADED_TEST(Rumor, ALaterRumorGetsAllItsRounds, 1,
-            "a rumor that starts while another is spreading survives the loss of its first "
-            "messages (2g.1)") {
+GRADED_TEST(
+    Rumor, ALaterRumorGetsAllItsRounds, 1,
+    "a rumor that starts while another is spreading survives the loss of its first messages" +
+        cite("2g.1")) {
   std::vector<std::int64_t> later(60);
   std::iota(later.begin(), later.end(), 1);
   simulate_each({}, later, play_second_rumor);
@@ -290,7 +293,8 @@ GRADED_TEST(Rumor, ALaterRumorGetsAllItsRounds, 1,
 
 GRADED_TEST(Rumor, RandomRumors, 1,
             "new and repeated rumors are delivered exactly once, despite pauses, delays and late "
-            "duplicates (2g.1)") {
+            "duplicates" +
+                cite("2g.1")) {
   simulate({.runs = 30},
            [](World& world) { spread_with_faults(world, /*expects_silence=*/false); });
 

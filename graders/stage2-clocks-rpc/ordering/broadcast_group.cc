@@ -103,13 +103,14 @@ void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
   for (const std::size_t text : arrived_[at]) {
     if (delivered_[at].contains(text) || !check_order(at, text).empty()) continue;
     world_.fail("a broadcast waits only for its dependencies",
-                describe("process {} must deliver {} from process {}, which has arrived and "
-                         "whose dependencies are delivered, but it waits (2e.3)",
-                         at, quote(messages_[text].text), messages_[text].from));
+                describe("process {} must deliver {} from process {}, which has arrived and whose "
+                         "dependencies are delivered, but it waits",
+                         at, quote(messages_[text].text), messages_[text].from) +
+                    cite("2e.3"));
   }
 }
 
-Description BroadcastGroup::check_order(NodeId at, std::size_t index) const {
+Violation BroadcastGroup::check_order(NodeId at, std::size_t index) const {
   const Message& text = messages_[index];
   for (std::size_t i = 0; i < text.past; ++i) {
     const std::size_t dependency = causal_past_.at(text.from)[i];
@@ -125,8 +126,9 @@ Description BroadcastGroup::check_order(NodeId at, std::size_t index) const {
   const std::size_t place = delivered(at);
   if (!kind_.is_total_order || place >= order_.size() || order_[place] == index) return "";
   return describe(
-      "process {} must deliver {} at position {}, as another process did, but delivers {} (2d.1)",
-      at, quote(messages_[order_[place]].text), place + 1, quote(text.text));
+             "process {} must deliver {} at position {}, as another process did, but delivers {}",
+             at, quote(messages_[order_[place]].text), place + 1, quote(text.text)) +
+         cite("2d.1");
 }
 
 bool BroadcastGroup::has_delivered(NodeId at, const std::string& text) const {

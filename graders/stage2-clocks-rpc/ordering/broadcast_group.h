@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "runtime/sim/world.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 
 namespace octet::grading {
 
@@ -90,7 +90,7 @@ class BroadcastGroup {
   void deliver(NodeId at, const Delivery& delivery);
   std::optional<std::size_t> next_undelivered(NodeId at, const Delivery& delivery) const;
   Description check_delivery(NodeId at, const Delivery& delivery) const;
-  Description check_order(NodeId at, std::size_t text) const;
+  Violation check_order(NodeId at, std::size_t text) const;
 
   sim::World& world_;
   std::vector<NodeId> members_;
@@ -103,7 +103,7 @@ class BroadcastGroup {
   std::map<NodeId, std::vector<std::size_t>> causal_past_;
   std::map<NodeId, std::set<std::size_t>> delivered_;  // what each member has delivered
   std::vector<std::size_t> order_;                     // longest delivery sequence so far
-  Description violation_;
+  Violation violation_;
 };
 
 /// Runs a random conversation, with immediate replies and many identical payloads, while the

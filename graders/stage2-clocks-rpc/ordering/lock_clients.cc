@@ -31,8 +31,9 @@ void LockClients::enter(NodeId who) {
   constexpr Duration timeout = std::chrono::minutes(1);  // allows for delayed messages
   request(who);
   if (world_.run_until([&] { return inside_ == who; }, timeout)) return;
-  world_.fail("every request is granted",
-              describe("process {} was never granted the lock, although it is free (2d.7)", who));
+  world_.fail(
+      "every request is granted",
+      describe("process {} was never granted the lock, although it is free", who) + cite("2d.7"));
 }
 
 void LockClients::run_workload(Duration hold_time, std::size_t times, Duration pause) {
@@ -42,12 +43,14 @@ void LockClients::run_workload(Duration hold_time, std::size_t times, Duration p
 void LockClients::on_entered(NodeId who) {
   if (!violation_.empty()) return;
   if (inside_) {
-    violation_ =
-        describe("process {} is still in the critical section, but process {} enters too (2d.5)",
-                 *inside_, who);
+    violation_ = describe("process {} is still in the critical section, but process {} enters too",
+                          *inside_, who) +
+                 cite("2d.5");
   } else if (!waiting_.contains(who)) {
-    violation_ = describe(
-        "only a process with a request may enter, but process {} enters without one (2d.5)", who);
+    violation_ =
+        describe("only a process with a request may enter, but process {} enters without one",
+                 who) +
+        cite("2d.5");
   }
   if (!violation_.empty()) return;
 

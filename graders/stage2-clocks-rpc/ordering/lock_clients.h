@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "runtime/sim/world.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 
 namespace octet::mutual_exclusion::grader {
 
@@ -49,7 +49,7 @@ class LockClients {
   std::optional<NodeId> inside_;
   std::vector<NodeId> entries_;
   std::optional<Workload> workload_;
-  Description violation_;
+  Violation violation_;
 };
 
 }  // namespace octet::mutual_exclusion::grader

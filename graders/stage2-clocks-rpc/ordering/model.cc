@@ -17,7 +17,7 @@
 namespace octet::total_order::grader {
 namespace {
 
-Description check_one_order(const model_checker::Snapshot& at) {
+Violation check_one_order(const model_checker::Snapshot& at) {
   for (const NodeId one : at.nodes()) {
     for (const NodeId other : at.nodes()) {
       const auto& ones = at.outputs<Output>(one);
@@ -25,10 +25,11 @@ Description check_one_order(const model_checker::Snapshot& at) {
       const auto [left, right] = std::ranges::mismatch(ones, others);
       if (left == ones.end() || right == others.end()) continue;
       return describe(
-          "all members must deliver in one order, but member {} delivers {} where member {} "
-          "delivers {} (2d.1)",
-          one, quote(std::get<Delivered>(*left).text), other,
-          quote(std::get<Delivered>(*right).text));
+                 "all members must deliver in one order, but member {} delivers {} where member {} "
+                 "delivers {}",
+                 one, quote(std::get<Delivered>(*left).text), other,
+                 quote(std::get<Delivered>(*right).text)) +
+             cite("2d.1");
     }
   }
   return {};
@@ -205,7 +206,7 @@ model_checker::Model shared_printer() {
   model.invariants.clear();
   return model.invariant("one at a time", [](const Snapshot& at) {
     const std::string violation = check_exclusion(at);
-    return violation.empty() ? violation : violation + " (2d.5)";
+    return violation.empty() ? violation : violation + cite("2d.5");
   });
 }
 

@@ -10,13 +10,13 @@ void check_exhaustively(const model_checker::Model& model) {
   for (const auto& goal : result.goals) {
     EXPECT_TRUE(goal.reached)
         << "every request must be granted, but no order of events leads to this: " << goal.name
-        << " (2d.7)";
+        << cite("2d.7");
   }
 }
 
 GRADED_TEST(MutualExclusion, ModelCheck, 1,
-            "one process at a time is inside, and none waits forever, in every order of events "
-            "(2d.5, 2d.7)") {
+            "one process at a time is inside, and none waits forever, in every order of events" +
+                cite("2d.5", "2d.7")) {
   check_exhaustively(lock_model({7, 4}, /*times=*/2));
   check_exhaustively(lock_model({4, 9}, /*times=*/2));
   check_exhaustively(lock_model({30, 4, 9}, /*times=*/1));

@@ -14,7 +14,6 @@
 #include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
-#include "runtime/sim/timeout.h"
 
 namespace octet::mutual_exclusion::grader {
 namespace {
@@ -34,9 +33,9 @@ constexpr Duration max_entry_latency = 50ms;
 /// Each entry may cost this many messages per peer, three times Lamport's algorithm (2d.8).
 constexpr std::uint64_t max_messages_per_peer = 9;
 
-GRADED_TEST(
-    MutualExclusion, OneAndTwoProcesses, 1,
-    "without contention, a process enters every time it asks, even in a group of one (2d.7)") {
+GRADED_TEST(MutualExclusion, OneAndTwoProcesses, 1,
+            "without contention, a process enters every time it asks, even in a group of one" +
+                cite("2d.7")) {
   // The group of 7 catches solutions that query their peers sequentially, which takes too long.
   for (const std::size_t size : {1U, 2U, 7U}) {
     simulate({.runs = 3}, [&](World& world) {
@@ -48,18 +47,20 @@ GRADED_TEST(
         sim::has_timed_out = world.failure().empty() && clients.inside() != who;
         EXPECT_EQ(clients.inside(), who)
             << "process " << mention(who) << " of " << size
-            << " must get the lock within 50 ms, since no other process wants it (2d.7)";
+            << " must get the lock within 50 ms, since no other process wants it" << cite("2d.7");
 
         clients.release(who);
         world.run_for(i % 2 == 0 ? 1ms : settle_time);
       }
-      EXPECT_EQ(clients.entries().size(), 6) << "each request must lead to one entry (2d.7, 2d.5)";
+      EXPECT_EQ(clients.entries().size(), 6)
+          << "each request must lead to one entry" << cite("2d.7", "2d.5");
     });
   }
 }
 
 GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
-            "after simultaneous requests, all processes enter, one at a time (2d.5, 2d.7)") {
+            "after simultaneous requests, all processes enter, one at a time" +
+                cite("2d.5", "2d.7")) {
   for (const std::size_t size : {2U, 3U, 5U, 7U}) {
     simulate({.runs = 5}, [&](World& world) {
       LockClients clients(world, members_of_size(size));
@@ -67,16 +68,16 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
       for (const NodeId id : clients.members()) clients.request(id);
       world.run_for(static_cast<int>(2 * size) * settle_time);
       EXPECT_EQ(clients.entries().size(), 2 * size)
-          << "wrong number of entries: each process must enter twice (2d.7)";
+          << "wrong number of entries: each process must enter twice" << cite("2d.7");
     });
   }
 }
 
 /// Passes the lock through a large group, with each process requesting it while the previous one
 /// holds it.
-GRADED_TEST(
-    MutualExclusion, ALargeGroup, 1,
-    "in a group of 70 processes, each enters only after the previous one has left (2d.5, 2d.7)") {
+GRADED_TEST(MutualExclusion, ALargeGroup, 1,
+            "in a group of 70 processes, each enters only after the previous one has left" +
+                cite("2d.5", "2d.7")) {
   simulate({}, [](World& world) {
     LockClients clients(world, members_of_size(70));
     for (const NodeId next : clients.members()) {
@@ -86,7 +87,7 @@ GRADED_TEST(
       world.run_for(settle_time);
     }
     EXPECT_EQ(clients.entries().size(), 70)
-        << "wrong number of entries: each process must enter once (2d.7)";
+        << "wrong number of entries: each process must enter once" << cite("2d.7");
   });
 }
 
@@ -115,7 +116,7 @@ void request_in_order(World& world, std::size_t size) {
 }
 
 GRADED_TEST(MutualExclusion, GrantsFollowTheOrderOfRequests, 1,
-            "processes enter in the order in which they made their requests (2d.6)") {
+            "processes enter in the order in which they made their requests" + cite("2d.6")) {
   for (const std::size_t size : {3U, 5U, 7U})
     simulate({.runs = 2}, [&](World& world) { request_in_order(world, size); });
 }
@@ -144,12 +145,13 @@ void overtake(World& world, NodeId early, NodeId late, NodeId) {
   clients.request(late);
   world.run_for(11min);  // a minute beyond the delay
   EXPECT_EQ(clients.entries().size(), 2)
-      << "wrong number of entries: both processes must enter (2d.7)";
+      << "wrong number of entries: both processes must enter" << cite("2d.7");
 }
 
-GRADED_TEST(MutualExclusion, AnAnswerOvertakesARequest, 1,
-            "at most one process is inside, even if an acknowledgment overtakes an earlier request "
-            "(2d.5)") {
+GRADED_TEST(
+    MutualExclusion, AnAnswerOvertakesARequest, 1,
+    "at most one process is inside, even if an acknowledgment overtakes an earlier request" +
+        cite("2d.5")) {
   in_every_order(overtake);
 }
 
@@ -171,16 +173,17 @@ void release_late(World& world, NodeId first, NodeId second, NodeId third) {
   clients.request(third);
   world.run_for(60s);
   EXPECT_EQ(clients.entries().size(), 3)
-      << "wrong number of entries: each process must enter once (2d.7)";
+      << "wrong number of entries: each process must enter once" << cite("2d.7");
 }
 
 GRADED_TEST(MutualExclusion, AReleaseComesLate, 1,
-            "a delayed release frees only the entry that it belongs to (2d.7)") {
+            "a delayed release frees only the entry that it belongs to" + cite("2d.7")) {
   in_every_order(release_late);
 }
 
 GRADED_TEST(MutualExclusion, DuplicatesOfOldMessages, 1,
-            "duplicates of old messages neither let a process in nor keep one out (2d.5, 2d.7)") {
+            "duplicates of old messages neither let a process in nor keep one out" +
+                cite("2d.5", "2d.7")) {
   for (const Duration later : {Duration(0ms), Duration(60ms), Duration(400ms), Duration(3s)}) {
     simulate({.runs = 5}, [&](World& world) {
       LockClients clients(world, members_of_size(3));
@@ -189,20 +192,22 @@ GRADED_TEST(MutualExclusion, DuplicatesOfOldMessages, 1,
       for (const NodeId id : clients.members()) clients.request(id);
       world.run_for(30 * settle_time);
       EXPECT_EQ(clients.entries().size(), 30)
-          << "wrong number of entries: each process must enter ten times (2d.7)";
+          << "wrong number of entries: each process must enter ten times" << cite("2d.7");
     });
   }
 }
 
-GRADED_TEST(MutualExclusion, MessageComplexity, 1,
-            "an entry among n processes costs at most 9(n - 1) messages, and idle processes send "
-            "none (2d.8)") {
+GRADED_TEST(
+    MutualExclusion, MessageComplexity, 1,
+    "an entry among n processes costs at most 9(n - 1) messages, and idle processes send none" +
+        cite("2d.8")) {
   simulate({.options = {.max_events = 100'000}, .runs = 2}, [](World& world) {
     constexpr std::uint64_t size = 12;
     LockClients clients(world, members_of_size(size));
     clients.run_workload(/*hold_time=*/400ms, /*times=*/2, /*pause=*/5ms);
     world.run_for(60s);
-    EXPECT_EQ(world.delivered(), 0) << "processes sent messages before the first request (2d.8)";
+    EXPECT_EQ(world.delivered(), 0)
+        << "processes sent messages before the first request" << cite("2d.8");
 
     for (const NodeId id : clients.members()) {
       clients.request(id);
@@ -210,17 +215,17 @@ GRADED_TEST(MutualExclusion, MessageComplexity, 1,
     }
     world.run_for(60s);
     EXPECT_EQ(clients.entries().size(), 2 * size)
-        << "wrong number of entries: each process must enter twice (2d.7)";
+        << "wrong number of entries: each process must enter twice" << cite("2d.7");
 
     const std::uint64_t max_messages_per_entry = max_messages_per_peer * (size - 1);
     EXPECT_LE(world.delivered(), max_messages_per_entry * clients.entries().size())
         << "too many messages for " << clients.entries().size() << " lock acquisitions among "
-        << size << " processes (2d.8)";
+        << size << " processes" << cite("2d.8");
 
     const std::uint64_t before = world.delivered();
     world.run_for(60s);
     EXPECT_EQ(world.delivered(), before)
-        << "processes still send messages long after the last release (2d.8)";
+        << "processes still send messages long after the last release" << cite("2d.8");
   });
 }
 
@@ -249,8 +254,9 @@ void expect_all_granted(World& world, LockClients& clients) {
   if (clients.inside()) clients.release(*clients.inside());
   world.run_for(10min);
   if (clients.waiting().empty()) return;
-  grading::fail(describe("process {} was never granted the lock, although it is free (2d.7)",
-                         *clients.waiting().begin()));
+  grading::fail(describe("process {} was never granted the lock, although it is free",
+                         *clients.waiting().begin()) +
+                cite("2d.7"));
 }
 
 void lock_with_faults(World& world, std::size_t max_size, int turns) {
@@ -261,7 +267,8 @@ void lock_with_faults(World& world, std::size_t max_size, int turns) {
 
 GRADED_TEST(MutualExclusion, RandomFaults, 1,
             "one process at a time is inside and all requests are granted, despite duplicates, "
-            "delays and pauses (2d.5, 2d.7)") {
+            "delays and pauses" +
+                cite("2d.5", "2d.7")) {
   grading::expect_marks({"several processes wait when the faults end"});
   simulate({.runs = 200},
            [](World& world) { lock_with_faults(world, /*max_size=*/5, /*turns=*/30); });
@@ -287,16 +294,16 @@ void lock_in_a_drawn_group(World& world) {
   const NodeId who = grading::one_of(random, clients.members());
   clients.request(who);
   EXPECT_TRUE(world.run_until([&] { return clients.inside() == who; }, max_entry_latency))
-      << "process " << mention(who) << " must get the free lock within 50 ms (2d.7)";
+      << "process " << mention(who) << " must get the free lock within 50 ms" << cite("2d.7");
 
   world.run_for(1min);
   EXPECT_LE(world.delivered() - before, max_messages_per_peer * size)
-      << "too many messages for one entry among " << size << " processes (2d.8)";
+      << "too many messages for one entry among " << size << " processes" << cite("2d.8");
 }
 
-GRADED_TEST(
-    MutualExclusion, RandomWorkloads, 1,
-    "the lock stays safe, fast and cheap in groups of any size and age (2d.5, 2d.7, 2d.8)") {
+GRADED_TEST(MutualExclusion, RandomWorkloads, 1,
+            "the lock stays safe, fast and cheap in groups of any size and age" +
+                cite("2d.5", "2d.7", "2d.8")) {
   simulate({.runs = 30}, lock_in_a_drawn_group);
 }
 

@@ -30,7 +30,8 @@ const auto kind = BroadcastGroup::kind_of<Input, Output>(grading::audited<make_t
                                                          /*is_total_order=*/true);
 
 GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
-            "every text is delivered in groups of any size, even in a group of one (2d.4)") {
+            "every text is delivered in groups of any size, even in a group of one" +
+                cite("2d.4")) {
   const std::vector<std::string> texts = {"", "a", std::string("\0\xff\n\0", 4), "a",
                                           std::string(20'000, 'x')};
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
@@ -50,18 +51,18 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
       for (const NodeId id : members) {
         ASSERT_GE(world.outputs<Output>(id).size(), texts.size())
             << "process " << mention(id)
-            << " delivers too few texts; the test sent repeated, empty, binary and long ones "
-               "(2d.4)";
+            << " delivers too few texts; the test sent repeated, empty, binary and long ones"
+            << cite("2d.4");
         EXPECT_TRUE(world.outputs<Output>(id) == expected)
             << "process " << mention(id)
-            << " must deliver each text once and unchanged, with the right sender (2d.2)";
+            << " must deliver each text once and unchanged, with the right sender" << cite("2d.2");
       }
     });
   }
 }
 
 GRADED_TEST(TotalOrder, SilentMembersDoNotStopTheOthers, 1,
-            "a multicast is delivered even if no other member multicasts anything (2d.4)") {
+            "a multicast is delivered even if no other member multicasts anything" + cite("2d.4")) {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({}, [&](World& world) {
       BroadcastGroup group(world, members_of_size(size), kind);
@@ -74,9 +75,9 @@ GRADED_TEST(TotalOrder, SilentMembersDoNotStopTheOthers, 1,
   }
 }
 
-GRADED_TEST(
-    TotalOrder, SimultaneousMulticasts, 1,
-    "multicasts made at the same instant are delivered in the same order everywhere (2d.1)") {
+GRADED_TEST(TotalOrder, SimultaneousMulticasts, 1,
+            "multicasts made at the same instant are delivered in the same order everywhere" +
+                cite("2d.1")) {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({.runs = 5}, [&](World& world) {
       BroadcastGroup group(world, members_of_size(size), kind);
@@ -109,9 +110,10 @@ void overtake(World& world, NodeId early, NodeId late, Duration by) {
   group.expect_all_delivered();
 }
 
-GRADED_TEST(TotalOrder, AnAcknowledgementOvertakesAMulticast, 1,
-            "members deliver in one order, even if an acknowledgement overtakes an earlier "
-            "multicast (2d.1)") {
+GRADED_TEST(
+    TotalOrder, AnAcknowledgementOvertakesAMulticast, 1,
+    "members deliver in one order, even if an acknowledgement overtakes an earlier multicast" +
+        cite("2d.1")) {
   const auto members = members_of_size(3);
   for (const Duration by : {Duration(1s), Duration(10min)}) {
     for (const NodeId early : members) {
@@ -124,7 +126,8 @@ GRADED_TEST(TotalOrder, AnAcknowledgementOvertakesAMulticast, 1,
 }
 
 GRADED_TEST(TotalOrder, DuplicatedMessages, 1,
-            "each multicast is delivered once, even if every message is duplicated (2d.2)") {
+            "each multicast is delivered once, even if every message is duplicated" +
+                cite("2d.2")) {
   for (const Duration later : {0ms, 20ms, 700ms}) {
     simulate({.runs = 3}, [&](World& world) {
       BroadcastGroup group(world, members_of_size(3), kind);
@@ -142,7 +145,8 @@ GRADED_TEST(TotalOrder, DuplicatedMessages, 1,
 
 GRADED_TEST(TotalOrder, FifoOrderPerSender, 1,
             "each member's texts are delivered in the order in which it sent them, and answers "
-            "follow their questions (2d.3)") {
+            "follow their questions" +
+                cite("2d.3")) {
   const sim::WorldOptions slow = {.network = {.min_latency = 1ms, .max_latency = 1s},
                                   .max_events = 300'000};
   simulate({.options = slow, .runs = 10}, [](World& world) {
@@ -159,29 +163,31 @@ GRADED_TEST(TotalOrder, FifoOrderPerSender, 1,
 
     group.expect_all_delivered();
     EXPECT_EQ(group.broadcast_count(), 2 * questions)
-        << "each of 12 texts must be delivered and answered (2d.4)";
+        << "each of 12 texts must be delivered and answered" << cite("2d.4");
 
     // The speaker's texts form a chain by themselves, which the last answer must extend.
     EXPECT_GT(group.longest_chain(), questions)
-        << "the answers must follow the delivery of their questions (2d.3)";
+        << "the answers must follow the delivery of their questions" << cite("2d.3");
   });
 }
 
-GRADED_TEST(TotalOrder, AThousandMessagesOvertakeOne, 1,
-            "every text is delivered, even if more than a thousand messages overtake an earlier "
-            "one (2d.3, 2d.4)") {
+GRADED_TEST(
+    TotalOrder, AThousandMessagesOvertakeOne, 1,
+    "every text is delivered, even if more than a thousand messages overtake an earlier one" +
+        cite("2d.3", "2d.4")) {
   simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
 
 GRADED_TEST(TotalOrder, RandomFaults, 1,
-            "all members deliver everything in one order, despite duplicates, delays and pauses "
-            "(2d.1 to 2d.4)") {
+            "all members deliver everything in one order, despite duplicates, delays and pauses" +
+                cite("2d.1", "2d.2", "2d.3", "2d.4")) {
   simulate({.runs = 130}, grading::converse_with_faults, kind, /*within=*/1min);
 }
 
 GRADED_TEST(TotalOrder, RandomWorkloads, 1,
             "all members deliver everything in one order, whatever the number, size and contents "
-            "of the texts (2d.1 to 2d.4)") {
+            "of the texts" +
+                cite("2d.1", "2d.2", "2d.3", "2d.4")) {
   simulate({.runs = 30}, grading::broadcast_drawn_texts, kind);
   simulate({.runs = 8}, grading::broadcast_long_texts, kind);
 }

@@ -47,10 +47,10 @@ bool Consumers::enqueue(const std::string& body, std::uint64_t tag) {
   submit(Enqueue{tag, body});
   if (accepted_.contains(tag)) return true;
   if (world_.is_up(id)) {
-    world_.fail(
-        "an Enqueue is answered",
-        describe("{} was enqueued and must be accepted, but the queue emitted no Accepted (2h.1)",
-                 quoted(body)));
+    world_.fail("an Enqueue is answered",
+                describe("{} was enqueued and must be accepted, but the queue emitted no Accepted",
+                         quoted(body)) +
+                    cite("2h.1"));
   }
   return false;
 }
@@ -62,7 +62,7 @@ std::optional<Delivery> Consumers::receive() {
   if (answer != answered_.end()) return answer->second;
   if (world_.is_up(id))
     world_.fail("a Receive is answered",
-                "a Receive must be answered at once, but there was no answer (2h.2)");
+                "a Receive must be answered at once, but there was no answer" + cite("2h.2"));
   return std::nullopt;
 }
 
@@ -72,15 +72,15 @@ void Consumers::acknowledge(std::uint64_t receipt) {
 
 void Consumers::on_output(const Delivery& delivery) {
   if (delivery.receipt == 0)
-    world_.fail(
-        "no receipt is 0",
-        describe("a receipt must not be 0, but the queue delivered {} with receipt 0 (2h.3)",
-                 quoted(delivery.body)));
+    world_.fail("no receipt is 0",
+                describe("a receipt must not be 0, but the queue delivered {} with receipt 0",
+                         quoted(delivery.body)) +
+                    cite("2h.3"));
   if (!receipts_.insert(delivery.receipt).second) {
-    world_.fail(
-        "every delivery has its own receipt",
-        fmt::format("every delivery needs its own receipt, but receipt {} was used twice (2h.3)",
-                    delivery.receipt));
+    world_.fail("every delivery has its own receipt",
+                fmt::format("every delivery needs its own receipt, but receipt {} was used twice",
+                            delivery.receipt) +
+                    cite("2h.3"));
   }
   answer(delivery.tag, delivery);
 }
@@ -88,10 +88,9 @@ void Consumers::on_output(const Delivery& delivery) {
 void Consumers::answer(std::uint64_t tag, std::optional<Delivery> delivery) {
   ++answers_;
   if (answered_.emplace(tag, std::move(delivery)).second) return;
-  world_.fail(
-      "a Receive has one answer",
-      fmt::format("a Receive must have one answer, but the one with tag {} has two (2h.2, safety)",
-                  tag));
+  world_.fail("a Receive has one answer",
+              fmt::format("a Receive must have one answer, but the one with tag {} has two", tag) +
+                  cite("2h.2").as(FailureKind::safety));
 }
 
 Delivery Consumers::expect_delivery(const std::string& body, const std::string& why) {

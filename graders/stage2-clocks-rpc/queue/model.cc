@@ -18,25 +18,27 @@ const std::map<std::uint64_t, std::string> model_bodies = {{1, "a"}, {2, "b"}};
 constexpr std::uint64_t first_receive_tag = 3;
 constexpr std::uint64_t last_receive_tag = 10;
 
-Description check_deliveries(const model_checker::Snapshot& at) {
+Violation check_deliveries(const model_checker::Snapshot& at) {
   std::set<std::uint64_t> receipts = {0};  // 0 is never valid, so it counts as used
   std::map<std::string, std::uint32_t> counts;
   for (const Output& output : at.outputs<Output>(model_queue)) {
     const auto* delivery = std::get_if<Delivery>(&output);
     if (delivery == nullptr) continue;
     if (!receipts.insert(delivery->receipt).second)
-      return describe("a receipt must be new and not 0, but the queue gives out {} (2h.3)",
-                      delivery->receipt);
+      return describe("a receipt must be new and not 0, but the queue gives out {}",
+                      delivery->receipt) +
+             cite("2h.3");
     if (++counts[delivery->body] > model_config.max_deliveries)
-      return describe("the queue delivers {} more than max_deliveries times (2h.5, safety)",
-                      quote(delivery->body));
+      return describe("the queue delivers {} more than max_deliveries times",
+                      quote(delivery->body)) +
+             cite("2h.5").as(FailureKind::safety);
   }
   return {};
 }
 
 /// Checks that the queue doesn't report Empty before delivering every accepted message. We stop at
 /// a Receive whose response was lost in a crash, since it might have hidden a message.
-Description check_accepted(const model_checker::Snapshot& at) {
+Violation check_accepted(const model_checker::Snapshot& at) {
   std::set<std::string> undelivered;
   std::uint64_t next_tag = first_receive_tag;
   for (const Output& output : at.outputs<Output>(model_queue)) {
@@ -48,8 +50,9 @@ Description check_accepted(const model_checker::Snapshot& at) {
     } else if (const auto* empty = std::get_if<Empty>(&output)) {
       if (empty->tag != next_tag++) break;
       if (undelivered.empty()) continue;
-      return describe("the queue has accepted {} and never delivered it, but answers Empty (2h.1)",
-                      quote(*undelivered.begin()));
+      return describe("the queue has accepted {} and never delivered it, but answers Empty",
+                      quote(*undelivered.begin())) +
+             cite("2h.1");
     }
   }
   return {};

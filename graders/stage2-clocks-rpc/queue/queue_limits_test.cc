@@ -13,9 +13,10 @@ namespace {
 
 using namespace std::string_literals;
 
-GRADED_TEST(Queue, DeadLetters, 3,
-            "after max_deliveries unacknowledged deliveries, a message is reported once as a dead "
-            "letter (2h.5)") {
+GRADED_TEST(
+    Queue, DeadLetters, 3,
+    "after max_deliveries unacknowledged deliveries, a message is reported once as a dead letter" +
+        cite("2h.5")) {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     Consumers queue(world, /*max_deliveries=*/3);
     queue.enqueue("bad");
@@ -33,7 +34,7 @@ GRADED_TEST(Queue, DeadLetters, 3,
     if (crashes) queue.restart();
     world.run_for(max_redelivery_delay);
     queue.expect_nothing("the last message has become a dead letter");
-    queue.expect_dead({"bad"}, "a dead message is reported once (2h.5)");
+    queue.expect_dead({"bad"}, "a dead message is reported once" + cite("2h.5"));
 
     log_step("the last delivery is acknowledged");
     queue.enqueue("late");
@@ -60,7 +61,8 @@ GRADED_TEST(Queue, DeadLetters, 3,
 
     for (Duration passed{}; passed < max_redelivery_delay; passed += 500ms) {
       world.run_for(500ms);
-      queue.expect_nothing("\"once\" has had its only delivery (2h.5, safety)");
+      queue.expect_nothing("\"once\" has had its only delivery" +
+                           cite("2h.5").as(FailureKind::safety));
     }
     queue.expect_dead({"once"}, "max_deliveries is 1");
     queue.expect_nothing("one message is dead and the other was acknowledged");
@@ -80,9 +82,11 @@ void expect_bounded_state(const World& world) {
   constexpr std::size_t byte_limit = 2'000;
 
   EXPECT_LT(world.durable_records(Consumers::id).size(), record_limit)
-      << "too many records on disk: the queue holds only 1 message after removing hundreds (2h.6)";
+      << "too many records on disk: the queue holds only 1 message after removing hundreds"
+      << cite("2h.6");
   EXPECT_LT(world.node(Consumers::id).state().size(), byte_limit)
-      << "too many bytes of state: the queue holds only 1 message after removing hundreds (2h.6)";
+      << "too many bytes of state: the queue holds only 1 message after removing hundreds"
+      << cite("2h.6");
 }
 
 /// The expected state of one message in the queue.
@@ -116,7 +120,7 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
       return each.receipts.size() == max_deliveries;
     });
     for (ModelMessage& each : model) each.is_hidden = false;
-    queue.expect_dead(dead, "these have had all their deliveries (2h.5)");
+    queue.expect_dead(dead, "these have had all their deliveries" + cite("2h.5"));
     incarnation = world.incarnation(Consumers::id);
   };
 
@@ -134,11 +138,11 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
       queue.enqueue(
           model.emplace_back(ModelMessage{draws_workload ? drawn.value(random) : body}).body);
     } else if (action < 6 && oldest == model.end()) {
-      queue.expect_nothing("no message is visible (2h.1, 2h.2)");
+      queue.expect_nothing("no message is visible" + cite("2h.1", "2h.2"));
     } else if (action < 6 && (oldest->receipts.empty() || !has_restarted)) {
       const char* why =
-          "it is the oldest visible one, and no crash may undo an acknowledgement after 100 ms "
-          "(2h.1 to 2h.4)";
+          "it is the oldest visible one, and no crash may undo an acknowledgement after 100 ms" +
+          cite("2h.1", "2h.2", "2h.3", "2h.4");
       oldest->receipts.push_back(queue.expect_delivery(oldest->body, why).receipt);
       oldest->is_hidden = true;
     } else if (action < 7) {
@@ -162,12 +166,12 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
   wait();
   for (const ModelMessage& each : model)
     queue.acknowledge(
-        queue.expect_delivery(each.body, "it is the oldest one (2h.1, 2h.4)").receipt);
+        queue.expect_delivery(each.body, "it is the oldest one" + cite("2h.1", "2h.4")).receipt);
 }
 
-GRADED_TEST(
-    Queue, MemoryAndDiskAreBounded, 2,
-    "memory and disk usage depend on the messages in the queue, not on its history (2h.6)") {
+GRADED_TEST(Queue, MemoryAndDiskAreBounded, 2,
+            "memory and disk usage depend on the messages in the queue, not on its history" +
+                cite("2h.6")) {
   simulate({}, [](World& world) {
     Consumers queue(world, /*max_deliveries=*/3,
                     /*timeout=*/1min);  // long enough that "first" remains hidden
@@ -175,7 +179,7 @@ GRADED_TEST(
     queue.expect_delivery("first", "it is visible");
 
     process_messages(queue, 300);
-    EXPECT_EQ(queue.answers(), 301U) << "each Receive must have one answer (2h.2)";
+    EXPECT_EQ(queue.answers(), 301U) << "each Receive must have one answer" << cite("2h.2");
     expect_bounded_state(world);
 
     log_step("the queue crashes after each acknowledgment, including right after a compaction");
@@ -194,7 +198,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Queue, CompactionKeepsDeliveryCounts, 1,
-            "a compacted log still records how often each message was delivered (2h.5)") {
+            "a compacted log still records how often each message was delivered" + cite("2h.5")) {
   simulate({}, [](World& world) {
     Consumers queue(world, /*max_deliveries=*/2);
     queue.enqueue("bad");
@@ -206,14 +210,14 @@ GRADED_TEST(Queue, CompactionKeepsDeliveryCounts, 1,
     process_messages(queue, 300);
     queue.restart();
     world.run_for(max_redelivery_delay);
-    queue.expect_dead({"bad"},
-                      "it had two deliveries, and a rewritten log must still count them (2h.5)");
+    queue.expect_dead(
+        {"bad"}, "it had two deliveries, and a rewritten log must still count them" + cite("2h.5"));
   });
 }
 
 /// Ten messages at a time are delivered and never acknowledged.
 GRADED_TEST(Queue, DeadLettersAreForgotten, 1,
-            "dead letters take up no memory or disk space (2h.5, 2h.6)") {
+            "dead letters take up no memory or disk space" + cite("2h.5", "2h.6")) {
   simulate({}, [](World& world) {
     Consumers queue(world, /*max_deliveries=*/1);
     for (int round = 0; round < 30; ++round) {
@@ -223,7 +227,7 @@ GRADED_TEST(Queue, DeadLettersAreForgotten, 1,
     }
 
     EXPECT_EQ(queue.dead().size(), 300U)
-        << "wrong number of dead letters; max_deliveries is 1 (2h.5)";
+        << "wrong number of dead letters; max_deliveries is 1" << cite("2h.5");
     queue.enqueue("last");
     expect_bounded_state(world);
   });
@@ -231,9 +235,10 @@ GRADED_TEST(Queue, DeadLettersAreForgotten, 1,
 
 /// Drains a long backlog of once-delivered messages without any new Enqueue that could trigger
 /// compaction.
-GRADED_TEST(Queue, ALongBacklogDrains, 1,
-            "a queue holds more than a thousand messages, and its log shrinks as they are "
-            "acknowledged (2h.1, 2h.6)") {
+GRADED_TEST(
+    Queue, ALongBacklogDrains, 1,
+    "a queue holds more than a thousand messages, and its log shrinks as they are acknowledged" +
+        cite("2h.1", "2h.6")) {
   simulate({}, [](World& world) {
     Consumers queue(world, /*max_deliveries=*/2);
     for (int i = 0; i <= grading::over_a_thousand; ++i) queue.enqueue("old");
@@ -249,13 +254,14 @@ GRADED_TEST(Queue, ALongBacklogDrains, 1,
     world.run_for(max_redelivery_delay);
     queue.expect_delivery("old", "the message has not used up max_deliveries");
     world.run_for(max_redelivery_delay);
-    queue.expect_dead({"old"}, "a rewritten log must still count its deliveries (2h.5)");
+    queue.expect_dead({"old"}, "a rewritten log must still count its deliveries" + cite("2h.5"));
   });
 }
 
 GRADED_TEST(Queue, RandomOperations, 1,
             "random operations and crashes give the same results as an in-memory queue, whenever "
-            "the log is compacted (2h.1 to 2h.5)") {
+            "the log is compacted" +
+                cite("2h.1", "2h.2", "2h.3", "2h.4", "2h.5")) {
   simulate({.runs = 60}, [](World& world) {
     check_against_a_model(world, /*max_deliveries=*/3, /*turns=*/30, /*draws_workload=*/false);
   });

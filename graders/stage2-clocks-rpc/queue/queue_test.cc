@@ -69,10 +69,12 @@ void drain_queue(World& world, Workload& workload) {
   for (const std::string& body : workload.unacknowledged) {
     const auto& dead = workload.queue.dead();
     if (contains(received, body) || contains(dead, body)) continue;
-    world.fail("no accepted message is lost",
-               describe("{} must be delivered, since it was accepted and never "
-                        "acknowledged, but it is lost (2h.1)",
-                        quote(body)));
+    world.fail(
+        "no accepted message is lost",
+        describe(
+            "{} must be delivered, since it was accepted and never acknowledged, but it is lost",
+            quote(body)) +
+            cite("2h.1"));
   }
 }
 
@@ -112,10 +114,11 @@ void consume_with_faults(World& world) {
 
     std::vector<Duration>& times = deliveries[workload.current_delivery->body];
     EXPECT_LT(times.size(), max_deliveries)
-        << "a message was delivered more than max_deliveries times (2h.5, safety)";
+        << "a message was delivered more than max_deliveries times"
+        << cite("2h.5").as(FailureKind::safety);
     if (!times.empty() && world.now() - times.back() < visibility_timeout)
-      grading::fail(
-          "a message was redelivered before its visibility_timeout had passed (2h.2, safety)");
+      grading::fail("a message was redelivered before its visibility_timeout had passed" +
+                    cite("2h.2").as(FailureKind::safety));
     if (!times.empty()) grading::mark("a message is delivered again");
     times.push_back(world.now());
   };
@@ -150,15 +153,17 @@ std::vector<CrashAt> all_crashes() {
   return all;
 }
 
-GRADED_TEST(Queue, AcceptedIsNotLost, 3,
-            "an accepted message is delivered until it is acknowledged, even after a crash at any "
-            "step (2h.1)") {
+GRADED_TEST(
+    Queue, AcceptedIsNotLost, 3,
+    "an accepted message is delivered until it is acknowledged, even after a crash at any step" +
+        cite("2h.1")) {
   simulate_each({}, all_crashes(), play_workload);
 }
 
-GRADED_TEST(Queue, ARestartKeepsBodiesAndAcknowledgments, 1,
-            "a restart preserves the exact body of every message, and brings back no acknowledged "
-            "one (2h.1)") {
+GRADED_TEST(
+    Queue, ARestartKeepsBodiesAndAcknowledgments, 1,
+    "a restart preserves the exact body of every message, and brings back no acknowledged one" +
+        cite("2h.1")) {
   simulate({}, [](World& world) {
     Consumers queue(world, /*max_deliveries=*/3);
     const std::string binary("\0\r\n\xff", 4);
@@ -173,21 +178,22 @@ GRADED_TEST(Queue, ARestartKeepsBodiesAndAcknowledgments, 1,
 
     queue.restart();
     world.run_for(max_redelivery_delay);
-    queue.expect_nothing("all messages were acknowledged 100 ms before the crash (2h.1)");
+    queue.expect_nothing("all messages were acknowledged 100 ms before the crash" + cite("2h.1"));
     queue.expect_dead({}, "all messages were acknowledged");
   });
 }
 
 GRADED_TEST(Queue, RandomFaults, 2,
-            "despite random crashes and clock jumps, no message is lost or redelivered too early "
-            "(2h.1, 2h.2, 2h.5)") {
+            "despite random crashes and clock jumps, no message is lost or redelivered too early" +
+                cite("2h.1", "2h.2", "2h.5")) {
   grading::expect_marks({"a message is delivered again"});
   simulate({.runs = 150}, consume_with_faults);
 }
 
 GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
             "an unacknowledged message stays hidden for visibility_timeout, and is visible again "
-            "within twice that time (2h.2)") {
+            "within twice that time" +
+                cite("2h.2")) {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     Consumers queue(world, /*max_deliveries=*/5);
     queue.expect_nothing("nothing was enqueued");
@@ -207,7 +213,7 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
     // A restart may begin the timeout anew, so we then count from the restart.
     world.run_for(max_redelivery_delay - visibility_timeout +
                   (crashes ? visibility_timeout / 2 : 0s));
-    queue.expect_delivery("a", "it was not acknowledged in time (2h.2)");
+    queue.expect_delivery("a", "it was not acknowledged in time" + cite("2h.2"));
 
     queue.enqueue("b");
     queue.expect_delivery("b", "it was never delivered");
@@ -229,12 +235,13 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 3,
     world.run_for(59min);
     queue.expect_nothing("the only message is hidden for another minute");
     world.run_for(62min);
-    queue.expect_delivery("a", "it was not acknowledged in time (2h.2)");
+    queue.expect_delivery("a", "it was not acknowledged in time" + cite("2h.2"));
   });
 }
 
 GRADED_TEST(Queue, RedeliveryOnABusyQueue, 1,
-            "other deliveries do not postpone the redelivery of an unacknowledged message (2h.2)") {
+            "other deliveries do not postpone the redelivery of an unacknowledged message" +
+                cite("2h.2")) {
   simulate({}, [](World& world) {
     Consumers queue(world, /*max_deliveries=*/5);
     queue.enqueue("a");
@@ -248,13 +255,14 @@ GRADED_TEST(Queue, RedeliveryOnABusyQueue, 1,
       if (delivery && delivery->body == "a") redelivered = true;
       if (delivery) queue.acknowledge(delivery->receipt);
     }
-    EXPECT_TRUE(redelivered) << "\"a\" was not acknowledged, so it must be delivered again, even "
-                                "on a busy queue (2h.2)";
+    EXPECT_TRUE(redelivered)
+        << "\"a\" was not acknowledged, so it must be delivered again, even on a busy queue"
+        << cite("2h.2");
   });
 }
 
 GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
-            "an acknowledgment ends only the delivery that its receipt identifies (2h.3)") {
+            "an acknowledgment ends only the delivery that its receipt identifies" + cite("2h.3")) {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     Consumers queue(world, /*max_deliveries=*/9);
     queue.enqueue("a");
@@ -275,13 +283,13 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
 
     // 2. The first receipt must not acknowledge the second delivery, even after a restart.
     const auto second =
-        queue.expect_delivery("a", "its first delivery was not acknowledged (2h.3)");
+        queue.expect_delivery("a", "its first delivery was not acknowledged" + cite("2h.3"));
     queue.acknowledge(first.receipt);
     if (crashes) queue.restart();
     queue.acknowledge(first.receipt);
     world.run_for(max_redelivery_delay);
     const auto third =
-        queue.expect_delivery("a", "its second delivery was not acknowledged (2h.3)");
+        queue.expect_delivery("a", "its second delivery was not acknowledged" + cite("2h.3"));
 
     // 3. The current receipt does remove "a".
     queue.acknowledge(second.receipt);
@@ -302,7 +310,8 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 3,
 }
 
 GRADED_TEST(Queue, FifoOrder, 2,
-            "the oldest visible message is delivered first, even if it was hidden before (2h.4)") {
+            "the oldest visible message is delivered first, even if it was hidden before" +
+                cite("2h.4")) {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     Consumers queue(world, /*max_deliveries=*/9);
     for (const char* body : {"a", "b", "c", "d"}) queue.enqueue(body);
@@ -314,7 +323,7 @@ GRADED_TEST(Queue, FifoOrder, 2,
     world.run_for(max_redelivery_delay);
 
     queue.enqueue("e");
-    queue.expect_delivery("a", "a message keeps its place when it is visible again (2h.4)");
+    queue.expect_delivery("a", "a message keeps its place when it is visible again" + cite("2h.4"));
     world.run_for(visibility_timeout / 2);
     queue.expect_delivery("c", "a is hidden and b was acknowledged");
 
@@ -325,34 +334,38 @@ GRADED_TEST(Queue, FifoOrder, 2,
     }
     for (const char* body : {"a", "c", "d", "e"}) {
       queue.acknowledge(
-          queue.expect_delivery(body, "messages come in the order of acceptance (2h.4)").receipt);
+          queue.expect_delivery(body, "messages come in the order of acceptance" + cite("2h.4"))
+              .receipt);
     }
 
     for (int i = 0; i < 12; ++i) queue.enqueue(std::to_string(i));
     for (int i = 0; i < 12; ++i)
-      queue.expect_delivery(std::to_string(i), "messages come in the order of acceptance (2h.4)");
+      queue.expect_delivery(std::to_string(i),
+                            "messages come in the order of acceptance" + cite("2h.4"));
   });
 }
 
 GRADED_TEST(Queue, TagsDoNotAffectTheOrder, 1,
-            "messages are delivered in the order of acceptance, regardless of their tags (2h.4)") {
+            "messages are delivered in the order of acceptance, regardless of their tags" +
+                cite("2h.4")) {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     log_step("the application counts its tags down");
     Consumers queue(world, /*max_deliveries=*/9);
     for (std::uint64_t tag = 1'000; tag > 990; --tag) queue.enqueue(std::to_string(tag), tag);
     if (crashes) queue.restart();
     for (std::uint64_t tag = 1'000; tag > 990; --tag) {
-      queue.expect_delivery(std::to_string(tag),
-                            "messages come in the order of acceptance, whatever their tags (2h.4)");
+      queue.expect_delivery(
+          std::to_string(tag),
+          "messages come in the order of acceptance, whatever their tags" + cite("2h.4"));
     }
   });
 }
 
 /// Keeps three messages hidden and five waiting while enough others pass through to force
 /// compaction.
-GRADED_TEST(
-    Queue, ABacklogKeepsItsOrder, 1,
-    "hidden and waiting messages keep their order across restarts and compactions (2h.3, 2h.4)") {
+GRADED_TEST(Queue, ABacklogKeepsItsOrder, 1,
+            "hidden and waiting messages keep their order across restarts and compactions" +
+                cite("2h.3", "2h.4")) {
   simulate({}, [](World& world) {
     Consumers queue(world, /*max_deliveries=*/9, /*timeout=*/1min);
     for (const char* body : {"a", "b", "c", "0", "1", "2", "3", "4"}) queue.enqueue(body);
@@ -363,14 +376,15 @@ GRADED_TEST(
     for (int i = 0; i < 200; ++i) {
       queue.enqueue(std::to_string(i + 5));
       queue.acknowledge(
-          queue.expect_delivery(std::to_string(i), "it is the oldest visible one (2h.4)").receipt);
+          queue.expect_delivery(std::to_string(i), "it is the oldest visible one" + cite("2h.4"))
+              .receipt);
       if (i % 3 == 2) queue.restart();
     }
 
     queue.acknowledge(second.receipt);
     world.run_for(3min);
     for (const char* body : {"a", "c", "200"})
-      queue.expect_delivery(body, "only b was acknowledged (2h.3, 2h.4)");
+      queue.expect_delivery(body, "only b was acknowledged" + cite("2h.3", "2h.4"));
   });
 }
 

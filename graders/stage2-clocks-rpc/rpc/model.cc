@@ -116,34 +116,37 @@ std::size_t executions(const model_checker::Snapshot& at, std::uint64_t tag) {
   return found;
 }
 
-Description find_violation(const model_checker::Snapshot& at, const ClientOutput& output) {
+Violation find_violation(const model_checker::Snapshot& at, const ClientOutput& output) {
   if (const auto* call = std::get_if<NotExecuted>(&output)) {
     if (executions(at, call->tag) == 0) return {};
-    return fmt::format("call {} ended as NotExecuted, but the handler executed it (2c.6)",
-                       call->tag);
+    return fmt::format("call {} ended as NotExecuted, but the handler executed it", call->tag) +
+           cite("2c.6");
   }
   if (const auto* call = std::get_if<Returned>(&output)) {
     if (executions(at, call->tag) == 0)
-      return fmt::format("call {} returned, but the handler did not execute it (2c.3)", call->tag);
+      return fmt::format("call {} returned, but the handler did not execute it", call->tag) +
+             cite("2c.3");
     if (call->result == "done: " + body_of(call->tag)) return {};
-    return describe("call {} must return the handler's answer, but it returned {} (2c.3)",
-                    call->tag, quote(call->result));
+    return describe("call {} must return the handler's answer, but it returned {}", call->tag,
+                    quote(call->result)) +
+           cite("2c.3");
   }
   return {};
 }
 
-Description find_violation(const model_checker::Snapshot& at) {
+Violation find_violation(const model_checker::Snapshot& at) {
   for (const std::uint64_t tag : {1, 2}) {
     if (executions(at, tag) > 1)
-      return fmt::format("call {} must be executed at most once, but it was executed twice (2c.2)",
-                         tag);
+      return fmt::format("call {} must be executed at most once, but it was executed twice", tag) +
+             cite("2c.2");
   }
 
   const auto& outputs = at.outputs<ClientOutput>(caller);
   if (outputs.size() > 2)
-    return "two calls must have one output each, but there are more than two outputs (2c.8)";
+    return "two calls must have one output each, but there are more than two outputs" +
+           cite("2c.8");
   for (const ClientOutput& output : outputs) {
-    if (Description violation = find_violation(at, output); !violation.empty()) return violation;
+    if (Violation violation = find_violation(at, output); !violation.empty()) return violation;
   }
   return {};
 }
@@ -168,17 +171,17 @@ model_checker::Model calls_with_crashes() {
 }
 
 /// Like find_violation(), but for any number of calls.
-Description find_sandbox_violation(const model_checker::Snapshot& at) {
+Violation find_sandbox_violation(const model_checker::Snapshot& at) {
   std::set<std::string> executed;
   for (const ServerOutput& output : at.outputs<ServerOutput>(server)) {
     const std::string& body = std::get<Execute>(output).body;
     if (executed.insert(body).second) continue;
-    return describe("{} must be executed at most once, but it was executed twice (2c.2)",
-                    quote(body));
+    return describe("{} must be executed at most once, but it was executed twice", quote(body)) +
+           cite("2c.2");
   }
 
   for (const ClientOutput& output : at.outputs<ClientOutput>(caller)) {
-    if (Description violation = find_violation(at, output); !violation.empty()) return violation;
+    if (Violation violation = find_violation(at, output); !violation.empty()) return violation;
   }
   return {};
 }

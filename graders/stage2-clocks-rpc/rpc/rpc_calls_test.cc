@@ -47,30 +47,34 @@ void call_with_any_bytes(sim::World& world, std::size_t count) {
 
   run.await_calls(2s);
   run.expect_all_returned();
-  EXPECT_EQ(run.executions(), 4 * count) << "the handler must execute each call once (2c.1, 2c.2)";
+  EXPECT_EQ(run.executions(), 4 * count)
+      << "the handler must execute each call once" << cite("2c.1", "2c.2");
 }
 
-GRADED_TEST(Rpc, ACallReturns, 2,
-            "the handler receives the body of each call, and the call returns the handler's result "
-            "(2c.1, 2c.3)") {
+GRADED_TEST(
+    Rpc, ACallReturns, 2,
+    "the handler receives the body of each call, and the call returns the handler's result" +
+        cite("2c.1", "2c.3")) {
   for (const std::size_t count : {1, 2, 3, 5, 7}) {
     simulate({}, [count](sim::World& world) { call_with_any_bytes(world, count); });
   }
 }
 
 GRADED_TEST(Rpc, ACallNeedsNoRetry, 1,
-            "without faults, a call returns without waiting for a retry (2c.1)") {
-  simulate({}, [](sim::World& world) {
-    RpcRun run(world, {.retry_interval = 10s, .call_timeout = 100s});
-    run.call(caller, "quick");
-    world.run_for(2s);
-    EXPECT_EQ(run.returned(), 1U) << "the call has not returned after 2 s; without faults, it must "
-                                     "not wait for a retry (2c.1)";
-  });
+            "without faults, a call returns without waiting for a retry" + cite("2c.1")) {
+  simulate(
+      {}, [](sim::World& world) {
+        RpcRun run(world, {.retry_interval = 10s, .call_timeout = 100s});
+        run.call(caller, "quick");
+        world.run_for(2s);
+        EXPECT_EQ(run.returned(), 1U)
+            << "the call has not returned after 2 s; without faults, it must not wait for a retry"
+            << cite("2c.1");
+      });
 }
 
 GRADED_TEST(Rpc, EqualCallsAreDifferent, 1,
-            "calls with equal bodies or a reused tag are different calls (2c.2)") {
+            "calls with equal bodies or a reused tag are different calls" + cite("2c.2")) {
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {});
     for (int i = 0; i < 3; ++i) run.call(caller, "add 1");
@@ -82,13 +86,13 @@ GRADED_TEST(Rpc, EqualCallsAreDifferent, 1,
     }
     run.expect_all_returned();
     EXPECT_EQ(run.executions_of("add 1"), 3)
-        << "the handler must execute each of three calls with equal bodies (2c.2)";
+        << "the handler must execute each of three calls with equal bodies" << cite("2c.2");
   });
 }
 
-GRADED_TEST(
-    Rpc, EachGetsItsOwnAnswer, 1,
-    "every call gets its own result, even if the handler finishes them out of order (2c.3)") {
+GRADED_TEST(Rpc, EachGetsItsOwnAnswer, 1,
+            "every call gets its own result, even if the handler finishes them out of order" +
+                cite("2c.3")) {
   simulate({.runs = 10}, [](sim::World& world) {
     const auto later_ones_first = [](std::uint64_t execution, std::string_view) {
       return 500ms - 30ms * static_cast<int>(execution);
@@ -106,20 +110,23 @@ GRADED_TEST(
 /// The first call times out at 2 s, and its result arrives at 2.5 s while the second call is
 /// executing.
 GRADED_TEST(Rpc, ALateResultIsDiscarded, 1,
-            "the result of a call that has timed out is not given to the next call (2c.1, 2c.3)") {
-  simulate({}, [](sim::World& world) {
-    const auto service_time = [](std::uint64_t execution, std::string_view) {
-      return execution == 1 ? 2500ms : 1000ms;
-    };
-    RpcRun run(world, {.call_timeout = 2s, .service_time = service_time});
+            "the result of a call that has timed out is not given to the next call" +
+                cite("2c.1", "2c.3")) {
+  simulate(
+      {}, [](sim::World& world) {
+        const auto service_time = [](std::uint64_t execution, std::string_view) {
+          return execution == 1 ? 2500ms : 1000ms;
+        };
+        RpcRun run(world, {.call_timeout = 2s, .service_time = service_time});
 
-    run.call(caller, "too slow");
-    run.await_calls(3s);
-    run.call(caller, "in time");
-    run.await_calls(3s);
-    EXPECT_EQ(run.returned(), 1U) << "only the second call must return, since the handler answered "
-                                     "only that one in time (2c.1, 2c.3)";
-  });
+        run.call(caller, "too slow");
+        run.await_calls(3s);
+        run.call(caller, "in time");
+        run.await_calls(3s);
+        EXPECT_EQ(run.returned(), 1U)
+            << "only the second call must return, since the handler answered only that one in time"
+            << cite("2c.1", "2c.3");
+      });
 }
 
 }  // namespace

@@ -50,9 +50,11 @@ void call_with_faults(sim::World& world) {
     const CallRecord& last = run.calls().all().back();
     world.run_until([&] { return last.end.has_value(); }, options.call_timeout);
     if (!last.end || !std::holds_alternative<Returned>(*last.end))
-      grading::fail(describe(
-          "client {} can reach the server, so its call must return a result, but it did not (2c.1)",
-          last.node));
+      grading::fail(
+          describe(
+              "client {} can reach the server, so its call must return a result, but it did not",
+              last.node) +
+          cite("2c.1"));
   };
 
   // A few runs begin with hundreds of open calls, and take fewer turns to make up for the cost.
@@ -78,13 +80,15 @@ void call_with_faults(sim::World& world) {
     if (!each.end) grading::mark("a client crashes during a call");
     if (!each.end || !std::holds_alternative<Unknown>(*each.end)) continue;
     grading::mark("a call times out");
-    if (is_patient) grading::fail("the faults ended long ago, but a call ends as Unknown (2c.1)");
+    if (is_patient)
+      grading::fail("the faults ended long ago, but a call ends as Unknown" + cite("2c.1"));
   }
 }
 
 GRADED_TEST(Rpc, RandomFaults, 4,
             "all rules hold despite lost messages, broken links, and clients that pause, crash or "
-            "have wrong clocks (2c.1 to 2c.8)") {
+            "have wrong clocks" +
+                cite("2c.1", "2c.2", "2c.3", "2c.4", "2c.5", "2c.6", "2c.7", "2c.8")) {
   grading::expect_marks({"a client crashes during a call", "a call times out"});
   simulate({.runs = 180}, call_with_faults);
 }
@@ -100,9 +104,10 @@ void expect_both_return() {
   });
 }
 
-GRADED_TEST(Rpc, ModelCheck, 2,
-            "a call is executed at most once in every order of messages, timers and a client crash "
-            "(2c.2)") {
+GRADED_TEST(
+    Rpc, ModelCheck, 2,
+    "a call is executed at most once in every order of messages, timers and a client crash" +
+        cite("2c.2")) {
   expect_both_return();
   // A random delay can have hundreds of possible values, so we explore only four per draw.
   const model_checker::Bounds bounds{.max_states = 30'000, .max_choices = 4};

@@ -36,9 +36,10 @@ void replay_old_messages(sim::World& world) {
   run.expect_all_returned();
 }
 
-GRADED_TEST(Rpc, ARestartedClientIsNew, 2,
-            "a restarted client's calls get their own replies, even while old messages are still "
-            "arriving (2c.7)") {
+GRADED_TEST(
+    Rpc, ARestartedClientIsNew, 2,
+    "a restarted client's calls get their own replies, even while old messages are still arriving" +
+        cite("2c.7")) {
   simulate({.runs = 5}, [](sim::World& world) {
     // Delayed messages of one incarnation arrive while the next incarnation waits for slow calls.
     const auto service_time = [](std::uint64_t, std::string_view body) {
@@ -65,7 +66,7 @@ GRADED_TEST(Rpc, ARestartedClientIsNew, 2,
 
 /// Most incarnations crash without calling, while a second client makes slow calls.
 GRADED_TEST(Rpc, AThousandRestarts, 1,
-            "incarnations stay distinct after more than a thousand restarts (2c.7)") {
+            "incarnations stay distinct after more than a thousand restarts" + cite("2c.7")) {
   simulate({}, [](sim::World& world) {
     const auto service_time = [](std::uint64_t, std::string_view body) {
       return body == "slow" ? 500ms : 0ms;
@@ -104,19 +105,20 @@ void answers_come_late(sim::World& world) {
 
   run.await_calls(10s);
   EXPECT_EQ(run.returned(), calls)
-      << "exactly the calls of the last incarnation must return (2c.7)";
+      << "exactly the calls of the last incarnation must return" << cite("2c.7");
 }
 
 GRADED_TEST(Rpc, OldIncarnationsGetNoReplies, 1,
-            "a restarted client gets no replies to earlier calls, which are executed at most once "
-            "(2c.2, 2c.7)") {
+            "a restarted client gets no replies to earlier calls, which are executed at most once" +
+                cite("2c.2", "2c.7")) {
   simulate({.runs = 3}, answers_come_late);
 }
 
 /// Crashes the client so soon after startup that its first record might not be durable.
-GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
-            "a client that crashes before its first record is durable is still a new client "
-            "afterwards (2c.7)") {
+GRADED_TEST(
+    Rpc, CrashBeforeTheFirstRecord, 1,
+    "a client that crashes before its first record is durable is still a new client afterwards" +
+        cite("2c.7")) {
   grading::expect_marks({"a call of an earlier incarnation is executed"});
   simulate({.runs = 10}, [](sim::World& world) {
     RpcRun run(world, {});
@@ -133,7 +135,8 @@ GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
     run.await_calls(10s);
     world.run_for(70s);  // the last duplicates arrive a minute late
     EXPECT_EQ(run.executions_of("the last call"), 1U)
-        << "the handler must execute the last call, after which the client does not crash (2c.7)";
+        << "the handler must execute the last call, after which the client does not crash"
+        << cite("2c.7");
     if (run.executions() > 1) grading::mark("a call of an earlier incarnation is executed");
   });
 }

@@ -50,7 +50,7 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
   }
   world.run_for(1min);
 
-  EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
+  EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
 
   // 2c.5 allows the last ten replies "and a few more bytes".
   constexpr std::size_t for_replies = std::size_t{10} * 2'000;
@@ -58,13 +58,14 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
   for (const NodeId node : {server, caller}) {
     EXPECT_LT(world.node(node).state().size(), for_replies + for_bookkeeping)
         << "too many bytes of state in node " << mention(node)
-        << "; it may keep ten replies of 2000 bytes (2c.5)";
+        << "; it may keep ten replies of 2000 bytes" << cite("2c.5");
   }
 }
 
-GRADED_TEST(Rpc, MemoryIsBounded, 2,
-            "the state of the server and of a client does not grow with the number of completed "
-            "calls (2c.5)") {
+GRADED_TEST(
+    Rpc, MemoryIsBounded, 2,
+    "the state of the server and of a client does not grow with the number of completed calls" +
+        cite("2c.5")) {
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {.clients = three_clients});
     std::size_t messages = 0;
@@ -77,22 +78,24 @@ GRADED_TEST(Rpc, MemoryIsBounded, 2,
 
     call_in_rounds(world, run, /*rounds=*/120);
     EXPECT_LT(state_bytes(server), server_bytes + max_server_growth)
-        << "too many bytes of server state after 1560 calls (2c.5); after 120 calls it had "
-        << server_bytes;
+        << "too many bytes of server state after 1560 calls" << cite("2c.5")
+        << "; after 120 calls it had " << server_bytes;
     EXPECT_LT(state_bytes(caller), client_bytes + max_client_growth)
-        << "too many bytes of client state after 520 calls (2c.5); after 40 calls it had "
-        << client_bytes;
+        << "too many bytes of client state after 520 calls" << cite("2c.5")
+        << "; after 40 calls it had " << client_bytes;
 
     // Only one message in 17 is lost, so nearly every call returns before call_timeout. Rule 2c.1
     // tolerates fewer than 60 exceptions among the 1,560 calls.
     constexpr std::size_t min_returned = 1'500;
-    EXPECT_GT(run.returned(), min_returned) << "too few of 1560 calls have returned (2c.1)";
+    EXPECT_GT(run.returned(), min_returned)
+        << "too few of 1560 calls have returned" << cite("2c.1");
   });
 }
 
 /// Clients are allowed to persist a record per call, provided that they compact their logs.
 GRADED_TEST(Rpc, TheDiskIsBounded, 1,
-            "the number of records on a disk does not grow with the number of calls (2c.5)") {
+            "the number of records on a disk does not grow with the number of calls" +
+                cite("2c.5")) {
   simulate({}, [](sim::World& world) {
     constexpr std::size_t calls = 3'000;
     RpcRun run(world, {});
@@ -105,15 +108,15 @@ GRADED_TEST(Rpc, TheDiskIsBounded, 1,
     }
 
     EXPECT_LE(peak, max_durable_records)
-        << "too many records on the client's or the server's disk during " << calls
-        << " calls (2c.5)";
+        << "too many records on the client's or the server's disk during " << calls << " calls"
+        << cite("2c.5");
     run.expect_all_returned();
   });
 }
 
 /// The handler finishes each call 100 ms after the client has given up.
 GRADED_TEST(Rpc, TimedOutCallsAreForgotten, 1,
-            "the server and the client also forget calls that have timed out (2c.5)") {
+            "the server and the client also forget calls that have timed out" + cite("2c.5")) {
   simulate({}, [](sim::World& world) {
     const auto too_slow = [](std::uint64_t, std::string_view) { return 400ms; };
     RpcRun run(world, {.clients = three_clients, .call_timeout = 300ms, .service_time = too_slow});
@@ -125,23 +128,24 @@ GRADED_TEST(Rpc, TimedOutCallsAreForgotten, 1,
     const std::size_t before = state_bytes();
     call_in_rounds(world, run, /*rounds=*/60);
     EXPECT_LT(state_bytes(), before + max_server_growth)
-        << "too many bytes of server and client state after "
-           "780 calls that timed out (2c.5); after 60 calls "
+        << "too many bytes of server and client state after 780 calls that timed out"
+        << cite("2c.5") << "; after 60 calls "
         << "they had " << before;
-    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
+    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
   });
 }
 
-GRADED_TEST(
-    Rpc, OldRepliesAreDiscarded, 1,
-    "the server discards the reply to a call once it knows that the call has ended (2c.5)") {
+GRADED_TEST(Rpc, OldRepliesAreDiscarded, 1,
+            "the server discards the reply to a call once it knows that the call has ended" +
+                cite("2c.5")) {
   for (const Duration handler_time : {0s, 30s})
     simulate({}, [&](sim::World& world) { expect_bounded_reply_cache(world, handler_time); });
 }
 
-GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
-            "while one call is slow, the server still forgets the replies of calls that have ended "
-            "(2c.5)") {
+GRADED_TEST(
+    Rpc, ASlowCallPinsNoReplies, 1,
+    "while one call is slow, the server still forgets the replies of calls that have ended" +
+        cite("2c.5")) {
   simulate({}, [](sim::World& world) {
     const auto slow_first = [](std::uint64_t execution, std::string_view) {
       return execution == 1 ? 12s : 0s;
@@ -159,7 +163,8 @@ GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
     // Keeping all 500 replies would take 500 kB, whereas 2c.5 allows only the last few.
     constexpr std::size_t max_bytes = 150'000;
     EXPECT_LT(peak, max_bytes) << "too many bytes of server state; one slow call must not keep the "
-                                  "replies to finished calls (1000 bytes each) in memory (2c.5)";
+                                  "replies to finished calls (1000 bytes each) in memory"
+                               << cite("2c.5");
 
     run.await_calls(60s);
     run.expect_all_returned();

@@ -20,7 +20,7 @@ using grading::simulate;
 using namespace std::chrono_literals;
 
 GRADED_TEST(Rpc, DuplicateDuringExecution, 4,
-            "duplicates that arrive during the execution do not start another one (2c.4)") {
+            "duplicates that arrive during the execution do not start another one" + cite("2c.4")) {
   grading::expect_marks({"a request arrives again"});
   simulate({.runs = 5}, [](sim::World& world) {
     const auto slow = [](std::uint64_t execution, std::string_view) {
@@ -74,9 +74,9 @@ void lose_the_reply_of_a_slow_call(sim::World& world) {
   run.expect_all_returned();
 }
 
-GRADED_TEST(
-    Rpc, ALostReplyIsResent, 4,
-    "when a reply is lost, the retry gets the same reply without another execution (2c.3)") {
+GRADED_TEST(Rpc, ALostReplyIsResent, 4,
+            "when a reply is lost, the retry gets the same reply without another execution" +
+                cite("2c.3")) {
   grading::expect_marks({"a request arrives again"});
   simulate({.runs = 5}, [](sim::World& world) { lose_replies(world, {}, /*lost=*/2s); });
   simulate({},
@@ -94,7 +94,8 @@ Duration occasionally_slow(std::uint64_t execution, std::string_view) {
 }
 
 GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 4,
-            "a duplicate that arrives hundreds of calls later is not executed (2c.2, 2c.5)") {
+            "a duplicate that arrives hundreds of calls later is not executed" +
+                cite("2c.2", "2c.5")) {
   simulate({.runs = 2}, [](sim::World& world) {
     RpcRun run(world,
                {.clients = {7, 8, 200}, .call_timeout = 20s, .service_time = occasionally_slow});
@@ -115,7 +116,8 @@ GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 4,
 
 /// Each client makes one call, whose duplicate arrives after all other clients have called.
 GRADED_TEST(Rpc, ADuplicateAfterManyClients, 1,
-            "a duplicate is not executed, even after calls from hundreds of other clients (2c.2)") {
+            "a duplicate is not executed, even after calls from hundreds of other clients" +
+                cite("2c.2")) {
   simulate({}, [](sim::World& world) {
     std::vector<NodeId> many_clients;
     for (std::uint32_t id = 100; id < 400; ++id) many_clients.emplace_back(id);
@@ -130,7 +132,7 @@ GRADED_TEST(Rpc, ADuplicateAfterManyClients, 1,
 }
 
 GRADED_TEST(Rpc, AnOvertakenRequestDoesNothing, 1,
-            "a delayed request is not executed if its retry already was (2c.2)") {
+            "a delayed request is not executed if its retry already was" + cite("2c.2")) {
   simulate({.runs = 5}, [](sim::World& world) {
     RpcRun run(world, {.service_time = occasionally_slow});
     for (int i = 0; i < 20; ++i) {
@@ -163,35 +165,37 @@ RpcOptions two_clients(Duration handler_time) {
 /// Each client makes three calls while requests or replies cannot arrive in time.
 void call_until_timeout(const std::function<void(sim::World&)>& break_network,
                         Duration handler_time) {
-  simulate({.runs = 5}, [=](sim::World& world) {
-    RpcRun run(world, two_clients(handler_time));
-    run.call(caller, "the first");
-    run.call(8, "the second");
-    run.await_calls(3s);
-    run.expect_all_returned();
+  simulate(
+      {.runs = 5}, [=](sim::World& world) {
+        RpcRun run(world, two_clients(handler_time));
+        run.call(caller, "the first");
+        run.call(8, "the second");
+        run.await_calls(3s);
+        run.expect_all_returned();
 
-    break_network(world);
-    for (int i = 0; i < 3; ++i) {
-      run.call(caller, fmt::format("{} of 7", i));
-      run.call(8, fmt::format("{} of 8", i));
-    }
-    run.await_calls(3s);
-    EXPECT_EQ(run.returned(), 2U)
-        << "only the first two calls may return, since no reply could arrive for the others (2c.3)";
+        break_network(world);
+        for (int i = 0; i < 3; ++i) {
+          run.call(caller, fmt::format("{} of 7", i));
+          run.call(8, fmt::format("{} of 8", i));
+        }
+        run.await_calls(3s);
+        EXPECT_EQ(run.returned(), 2U)
+            << "only the first two calls may return, since no reply could arrive for the others"
+            << cite("2c.3");
 
-    world.heal();
-    world.run_for(60s);
-    if (run.executions() > 2) grading::mark("an executed call times out");
-    run.call(caller, "after the faults");
-    run.await_calls(3s);
-    EXPECT_EQ(run.returned(), handler_time > 2s ? 2U : 3U)
-        << "after the network has recovered, a call must return if the handler answers in time "
-           "(2c.1)";
-  });
+        world.heal();
+        world.run_for(60s);
+        if (run.executions() > 2) grading::mark("an executed call times out");
+        run.call(caller, "after the faults");
+        run.await_calls(3s);
+        EXPECT_EQ(run.returned(), handler_time > 2s ? 2U : 3U)
+            << "after the network has recovered, a call must return if the handler answers in time"
+            << cite("2c.1");
+      });
 }
 
 GRADED_TEST(Rpc, AnExecutedCallIsUnknown, 2,
-            "a client never reports NotExecuted for a call that was executed (2c.6)") {
+            "a client never reports NotExecuted for a call that was executed" + cite("2c.6")) {
   grading::expect_marks({"an executed call times out"});
   call_until_timeout([](sim::World& world) { world.drop(sent_by(server)); }, /*handler_time=*/0s);
   call_until_timeout([](sim::World& world) { world.delay(sent_by(server), 5s); },
@@ -209,20 +213,21 @@ void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration ti
   }
 
   EXPECT_TRUE(run.calls()[0].end)
-      << "the first call must have ended, but it has no output after 6 s (2c.8)";
+      << "the first call must have ended, but it has no output after 6 s" << cite("2c.8");
   run.await_calls(timeout + 2 * retry_interval);
 }
 
 GRADED_TEST(Rpc, ALateRequestIsUnknown, 1,
-            "a client reports NotExecuted only if the call can never be executed later (2c.6)") {
+            "a client reports NotExecuted only if the call can never be executed later" +
+                cite("2c.6")) {
   call_until_timeout([](sim::World& world) { world.delay(sent_to(server), 5s); },
                      /*handler_time=*/0s);
   call_until_timeout([](sim::World& world) { world.drop(sent_to(server)); }, /*handler_time=*/0s);
 }
 
-GRADED_TEST(
-    Rpc, EachCallTimesOutOnItsOwn, 1,
-    "every call ends after call_timeout, even if the client keeps making new calls (2c.8)") {
+GRADED_TEST(Rpc, EachCallTimesOutOnItsOwn, 1,
+            "every call ends after call_timeout, even if the client keeps making new calls" +
+                cite("2c.8")) {
   for (const Duration retry : {100ms, 730ms, 3s + 1ms}) {
     for (const Duration timeout : {55'555us, 2'000'500us})
       simulate({}, [&](sim::World& world) { time_out_repeatedly(world, retry, timeout); });

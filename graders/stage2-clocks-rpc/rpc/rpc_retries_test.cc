@@ -9,7 +9,6 @@
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "runtime/codec/json.h"
-#include "runtime/sim/timeout.h"
 
 /// Tests of how often and for how long a client retries (2c.1).
 namespace octet::rpc::grader {
@@ -24,7 +23,8 @@ using namespace std::chrono_literals;
 constexpr Duration retry_window = (max_retry_backoff + 1) * 100ms;
 
 GRADED_TEST(Rpc, EveryCallReturnsUnderLoss, 4,
-            "with enough time, every call returns although 70% of the messages are lost (2c.1)") {
+            "with enough time, every call returns although 70% of the messages are lost" +
+                cite("2c.1")) {
   simulate({.options = {.network = {.loss = 70_percent}, .max_events = 1'000'000}, .runs = 20},
            [](sim::World& world) {
              RpcRun run(world, {.clients = {7, 300}, .call_timeout = 250s});
@@ -58,12 +58,14 @@ void play_one_call(World& world, Duration retry_interval) {
   // The slowest client that 2c.1 allows sends ten requests, the last of which may come too late.
   constexpr std::size_t min_requests = 100 / max_retry_backoff - 1;
   EXPECT_GE(sent.size(), min_requests)
-      << "the client sent fewer than 9 requests during 100 retry intervals without a reply (2c.1)";
+      << "the client sent fewer than 9 requests during 100 retry intervals without a reply"
+      << cite("2c.1");
   for (std::size_t i = 1; i < sent.size(); ++i) {
     EXPECT_GE(sent[i], sent[i - 1] + retry_interval - disk_latency)
-        << "pause " << i << " between retries is shorter than retry_interval (2c.1)";
+        << "pause " << i << " between retries is shorter than retry_interval" << cite("2c.1");
     EXPECT_LE(sent[i], sent[i - 1] + max_retry_backoff * retry_interval + disk_latency)
-        << "pause " << i << " between retries is longer than 10 times retry_interval (2c.1)";
+        << "pause " << i << " between retries is longer than 10 times retry_interval"
+        << cite("2c.1");
   }
 }
 
@@ -84,21 +86,22 @@ void play_ten_calls(World& world) {
     world.run_for(retry_window);
     if (window == last_window) break;  // the calls are about to time out
 
-    EXPECT_GT(requests, before)
-        << "the client sent no request for 1.1 s while calls were in flight (2c.1)";
+    EXPECT_GT(requests, before) << "the client sent no request for 1.1 s while calls were in flight"
+                                << cite("2c.1");
 
     // Each call is due at most 12 times in 1.1 s (2c.1), and we allow three messages each time.
     constexpr std::size_t max_retries = 12;
     constexpr std::size_t messages_per_retry = 3;
     EXPECT_LE(requests - before, messages_per_retry * calls * max_retries)
         << "the client sent too many requests in 1.1 s for " << calls
-        << " calls, with a retry_interval of 100 ms (2c.1)";
+        << " calls, with a retry_interval of 100 ms" << cite("2c.1");
   }
   run.await_calls(10s);
 }
 
 GRADED_TEST(Rpc, RetriesAreBounded, 1,
-            "a client that gets no reply retries after 1 to 10 times retry_interval (2c.1)") {
+            "a client that gets no reply retries after 1 to 10 times retry_interval" +
+                cite("2c.1")) {
   simulate({}, play_ten_calls);
   for (const Duration retry_interval : {Duration(100ms), Duration(3s)}) {
     simulate({}, [&](World& world) { play_one_call(world, retry_interval); });
@@ -107,7 +110,7 @@ GRADED_TEST(Rpc, RetriesAreBounded, 1,
 
 /// The first request is lost, and the client makes new calls more often than it retries.
 GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
-            "new calls do not postpone the retry of an earlier call (2c.1)") {
+            "new calls do not postpone the retry of an earlier call" + cite("2c.1")) {
   simulate({}, [](World& world) {
     RpcRun run(world, {});
     bool is_first = true;
@@ -124,7 +127,8 @@ GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
     sim::has_timed_out = world.failure().empty();
     EXPECT_EQ(run.executions_of("the lost one"), 1U)
         << "the call whose first request was lost 2 s ago was not executed exactly once; the retry "
-           "is due within 1 s, even if the client makes other calls (2c.1)";
+           "is due within 1 s, even if the client makes other calls"
+        << cite("2c.1");
     run.await_calls(10s);
     run.expect_all_returned();
   });
@@ -133,7 +137,7 @@ GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
 /// Drops the replies to 200 calls. Since a client is allowed to limit its calls in flight, we only
 /// require the executed ones to return.
 GRADED_TEST(Rpc, ManyOpenCallsRetryInTime, 1,
-            "every call is retried in time, however many calls are open (2c.1)") {
+            "every call is retried in time, however many calls are open" + cite("2c.1")) {
   simulate({}, [](World& world) {
     RpcRun run(world, {});
     run.call(caller, "the first one");
@@ -144,25 +148,27 @@ GRADED_TEST(Rpc, ManyOpenCallsRetryInTime, 1,
     world.run_for(300ms);
     world.heal();
     const std::size_t executed = run.executions();
-    EXPECT_GT(executed, 0U) << "the requests must reach the handler (2c.1)";
+    EXPECT_GT(executed, 0U) << "the requests must reach the handler" << cite("2c.1");
 
     world.run_for(retry_window);
     sim::has_timed_out = world.failure().empty();
-    EXPECT_GE(run.returned(), executed) << "too few calls have returned 1.1 s after their replies "
-                                           "were lost; each retry is due within 1 s, "
-                                           "however many calls are open (2c.1)";
+    EXPECT_GE(run.returned(), executed)
+        << "too few calls have returned 1.1 s after their replies were lost; each retry is due "
+           "within 1 s, however many calls are open"
+        << cite("2c.1");
   });
 }
 
 GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
-            "a slow handler and duplicated messages do not multiply requests and replies (2c.1)") {
+            "a slow handler and duplicated messages do not multiply requests and replies" +
+                cite("2c.1")) {
   simulate({}, [](sim::World& world) {
     const auto slow = [](std::uint64_t, std::string_view) { return 8s; };
     RpcRun run(world, {.service_time = slow});
     world.duplicate(grading::every_message, 50ms);
     for (int i = 0; i < 5; ++i) run.call(caller, fmt::format("call {}", i));
     run.await_calls(60s);
-    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
+    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
 
     // Each of 5 calls is retried at most 100 times in 10 s (2c.1). A retry and its reply both
     // arrive twice, and we allow three times the total.
@@ -170,20 +176,20 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
     constexpr std::uint64_t deliveries_per_retry = 4;
     constexpr std::uint64_t slack = 3;
     EXPECT_LT(world.delivered(), slack * max_retries * deliveries_per_retry)
-        << "too many messages for 5 calls in 10 s (2c.1)";
+        << "too many messages for 5 calls in 10 s" << cite("2c.1");
 
     const std::uint64_t delivered = world.delivered();
     world.run_for(400ms);
     constexpr std::uint64_t max_stragglers = 200;  // duplicates and acknowledgments (2c.8)
     EXPECT_LT(world.delivered(), delivered + max_stragglers)
-        << "too many messages after the last of 5 calls has ended (2c.1)";
+        << "too many messages after the last of 5 calls has ended" << cite("2c.1");
   });
 }
 
 /// Ten slow calls remain open while eighty fast ones return, whose replies must not trigger
 /// retransmissions.
 GRADED_TEST(Rpc, RepliesTriggerNoRetries, 1,
-            "a reply to one call does not make the client resend its other calls (2c.1)") {
+            "a reply to one call does not make the client resend its other calls" + cite("2c.1")) {
   simulate({}, [](World& world) {
     const auto service_time = [](std::uint64_t, std::string_view body) {
       return body.starts_with("slow") ? 8s : 0s;
@@ -202,10 +208,10 @@ GRADED_TEST(Rpc, RepliesTriggerNoRetries, 1,
     // A correct client sends about 80 + 10 * 20 requests (2c.1). Resending the slow calls on every
     // reply would add 800.
     constexpr std::size_t max_requests = 600;
-    EXPECT_LT(requests, max_requests)
-        << "too many messages to the server in 2 s, for 10 slow calls and 80 quick ones, with a "
-           "retry_interval of 100 ms (2c.1)";
-    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler (2c.1)";
+    EXPECT_LT(requests, max_requests) << "too many messages to the server in 2 s, for 10 slow "
+                                         "calls and 80 quick ones, with a retry_interval of 100 ms"
+                                      << cite("2c.1");
+    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
   });
 }
 
@@ -214,9 +220,10 @@ GRADED_TEST(Rpc, RepliesTriggerNoRetries, 1,
 void expect_quiet(sim::World& world, const char* when) {
   const auto observation = world.observe([&](const sim::Envelope& sent) {
     if (sent.to != server || sent.bytes.find("call ") == sent.bytes.npos) return;
-    world.fail("no request follows the end of a call",
-               describe("client {} sends another request for a call that has ended {} (2c.8)",
-                        sent.from, when));
+    world.fail(
+        "no request follows the end of a call",
+        describe("client {} sends another request for a call that has ended {}", sent.from, when) +
+            cite("2c.8"));
   });
 
   constexpr Duration grace_period = 30s;  // as 2c.8 states
@@ -225,14 +232,14 @@ void expect_quiet(sim::World& world, const char* when) {
   const std::uint64_t events = world.events();
   world.run_for(5min);
   if (world.events() == events) return;
-  grading::fail(
-      fmt::format("nothing may happen after all calls have ended ({}), but messages or timers "
-                  "still come minutes later (2c.8)",
-                  when));
+  grading::fail(fmt::format("nothing may happen after all calls have ended ({}), but messages or "
+                            "timers still come minutes later",
+                            when) +
+                cite("2c.8"));
 }
 
 GRADED_TEST(Rpc, NothingIsLeftRunning, 1,
-            "once all calls have ended, no message is sent and no timer fires (2c.8)") {
+            "once all calls have ended, no message is sent and no timer fires" + cite("2c.8")) {
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {.clients = {7, 8}});
     for (int i = 0; i < 5; ++i) run.call(caller, fmt::format("call {}", i));
@@ -243,7 +250,8 @@ GRADED_TEST(Rpc, NothingIsLeftRunning, 1,
     world.drop(sent_by(server));
     for (int i = 5; i < 10; ++i) run.call(caller, fmt::format("call {}", i));
     run.await_calls(60s);
-    EXPECT_EQ(run.returned(), 5U) << "only the five calls whose replies arrive may return (2c.3)";
+    EXPECT_EQ(run.returned(), 5U) << "only the five calls whose replies arrive may return"
+                                  << cite("2c.3");
     expect_quiet(world, "without a reply");
 
     world.heal();

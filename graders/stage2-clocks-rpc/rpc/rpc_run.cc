@@ -10,7 +10,6 @@
 #include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
-#include "runtime/sim/timeout.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::rpc::grader {
@@ -103,8 +102,9 @@ void RpcRun::expect_all_returned() {
     if (world_.failure().empty()) sim::has_timed_out = true;
     world_.fail("calls return (2c.1)",
                 describe("call {} of client {} must return within {} ms, which is enough time, but "
-                         "the client emitted no Returned for it (2c.1)",
-                         call.number, call.node, in_ms(options_.call_timeout)));
+                         "the client emitted no Returned for it",
+                         call.number, call.node, in_ms(options_.call_timeout)) +
+                    cite("2c.1"));
   }
 }
 
@@ -113,9 +113,10 @@ void RpcRun::execute(const Execute& execute) {
   ++bodies_[execute.body].executions;
   const bool is_new = tickets_.insert(execute.ticket).second;
   if (!is_new)
-    record_violation(fmt::format(
-        "every execution needs a new ticket, but the server used ticket {} twice (2c.2)",
-        execute.ticket));
+    record_violation(
+        fmt::format("every execution needs a new ticket, but the server used ticket {} twice",
+                    execute.ticket) +
+        cite("2c.2"));
   record_violation(check_executions(execute.body));
 
   std::string result = options_.result ? options_.result(executions_, execute.body)
@@ -159,44 +160,46 @@ void RpcRun::end_in_trace(const CallRecord& call) {
   }
 }
 
-void RpcRun::record_violation(Description violation) {
+void RpcRun::record_violation(Violation violation) {
   if (violation_.empty()) violation_ = std::move(violation);
 }
 
 /// Describes the violation when an output's tag matches no open call.
-std::string RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
+Violation RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
   const auto& calls = calls_.all();
   const auto latest = std::find_if(calls.rbegin(), calls.rend(), [&](const CallRecord& call) {
     return call.node == client && call.number == tag;
   });
   if (latest == calls.rend()) {
     return fmt::format(
-        "client {} reported an outcome for call {}, but the application made no such call (2c.8, "
-        "safety)",
-        client.value, tag);
+               "client {} reported an outcome for call {}, but the application made no such call",
+               client.value, tag) +
+           cite("2c.8").as(FailureKind::safety);
   }
   if (latest->end) {
-    return fmt::format(
-        "the outcome of {} must be reported once, but it was reported twice (2c.8, safety)",
-        name_of(*latest));
+    return fmt::format("the outcome of {} must be reported once, but it was reported twice",
+                       name_of(*latest)) +
+           cite("2c.8").as(FailureKind::safety);
   }
   return fmt::format(
-      "{} was made before the client restarted, but the new incarnation reported an outcome for it "
-      "(2c.7)",
-      name_of(*latest));
+             "{} was made before the client restarted, but the new incarnation reported an outcome "
+             "for it",
+             name_of(*latest)) +
+         cite("2c.7");
 }
 
 /// Describes what is wrong with a call's outcome, or returns "" if it is valid.
-Description RpcRun::find_violation(const CallRecord& call) const {
+Violation RpcRun::find_violation(const CallRecord& call) const {
   const Duration waited = call.ended_at - call.at;
   if (std::holds_alternative<Unknown>(*call.end) && waited < options_.call_timeout) {
-    return fmt::format("{} must wait {} ms before reporting Unknown, but waited only {} ms (2c.6)",
-                       name_of(call), in_ms(options_.call_timeout), in_ms(waited));
+    return fmt::format("{} must wait {} ms before reporting Unknown, but waited only {} ms",
+                       name_of(call), in_ms(options_.call_timeout), in_ms(waited)) +
+           cite("2c.6");
   }
   if (options_.checks_deadline && waited > options_.call_timeout + options_.retry_interval) {
-    return fmt::format("{} must end within {} ms, but its output came after {} ms (2c.8)",
-                       name_of(call), in_ms(options_.call_timeout + options_.retry_interval),
-                       in_ms(waited));
+    return fmt::format("{} must end within {} ms, but its output came after {} ms", name_of(call),
+                       in_ms(options_.call_timeout + options_.retry_interval), in_ms(waited)) +
+           cite("2c.8");
   }
 
   const auto* returned = std::get_if<Returned>(&*call.end);
@@ -216,17 +219,17 @@ Description RpcRun::check_result(const CallRecord& call, const std::string& resu
 }
 
 /// Allows at most one execution per call with this body, excluding calls reported as NotExecuted.
-Description RpcRun::check_executions(const std::string& body) const {
+Violation RpcRun::check_executions(const std::string& body) const {
   const BodyStats& stats = bodies_.at(body);
   if (stats.executions <= stats.made - stats.not_executed) return {};
   if (stats.made == 0)
-    return describe(
-        "the server asks the handler to execute {}, but no client made such a call (2c.2)",
-        shown(body));
+    return describe("the server asks the handler to execute {}, but no client made such a call",
+                    shown(body)) +
+           cite("2c.2");
   if (stats.not_executed > 0) {
-    return describe(
-        "a call with the body {} ended as NotExecuted, but the handler executed it (2c.6)",
-        shown(body));
+    return describe("a call with the body {} ended as NotExecuted, but the handler executed it",
+                    shown(body)) +
+           cite("2c.6");
   }
   return describe(
       "each call with the body {} may be executed once, but {} call{} led to {} executions ({})",

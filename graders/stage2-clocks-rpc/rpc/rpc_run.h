@@ -11,7 +11,7 @@
 #include "graders/harness/calls.h"
 #include "graders/harness/world/filters.h"
 #include "runtime/sim/world.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage2-clocks-rpc/api/rpc.h"
 
 namespace octet::rpc::grader {
@@ -72,11 +72,11 @@ class RpcRun {
   void answer(const Execute& execute, std::string result);
   void on_output(NodeId client, const ClientOutput& output);
   void end_in_trace(const CallRecord& call);
-  void record_violation(Description violation);
-  std::string check_stray_output(NodeId client, std::uint64_t tag) const;
-  Description find_violation(const CallRecord& call) const;
+  void record_violation(Violation violation);
+  Violation check_stray_output(NodeId client, std::uint64_t tag) const;
+  Violation find_violation(const CallRecord& call) const;
   Description check_result(const CallRecord& call, const std::string& result) const;
-  Description check_executions(const std::string& body) const;
+  Violation check_executions(const std::string& body) const;
 
   /// Totals over all calls that share the same body.
   struct BodyStats {
@@ -92,7 +92,7 @@ class RpcRun {
   std::map<std::string, BodyStats, std::less<>> bodies_;
   std::set<std::uint64_t> tickets_;
   std::size_t executions_ = 0;
-  Description violation_;  // first violation found
+  Violation violation_;  // first violation found
   std::uint64_t last_tag_ = 1000;
 };
 

@@ -62,19 +62,20 @@ class RetryChecker {
           "requests follow retry_interval",
           describe("client {} sends the request for {}{} {}", call.node, label, index, instead));
     };
-    expect(!call.end || now <= call.ended_at, "after that call has ended (2c.8)");
+    expect(!call.end || now <= call.ended_at, "after that call has ended" + cite("2c.8"));
 
     // On average, retries may be a quarter more frequent than 2c.1 says. Two more are free, since a
     // disk write may hold back the first request.
     constexpr std::int64_t free_retries = 2;
     const std::int64_t max_retries =
         free_retries + 5 * (now - requests.first) / (4 * retry_interval_);
-    expect(requests.retries <= max_retries, "more often than once per retry_interval (2c.1)");
+    expect(requests.retries <= max_retries,
+           "more often than once per retry_interval" + cite("2c.1"));
 
     // Once the server has the body, a client could ask for the reply without repeating it.
     expect(pause <= max_retry_backoff * retry_interval_ + disk_latency ||
                run_.executions_of(call.what) > 0,
-           "again only after more than 10 times retry_interval (2c.1)");
+           "again only after more than 10 times retry_interval" + cite("2c.1"));
   }
 
   sim::World& world_;
@@ -105,7 +106,7 @@ std::size_t state_after_quick_calls(sim::World& world, RpcRun& run, const RpcOpt
     const CallRecord& call = run.calls()[first];
     EXPECT_TRUE(i == 0 || options.retry_interval < 1s ||
                 call.ended_at - call.at < options.retry_interval)
-        << "without faults, a call must not wait for a retry (2c.1)";
+        << "without faults, a call must not wait for a retry" << cite("2c.1");
   }
 
   world.run_for(1min);
@@ -122,9 +123,9 @@ void expect_idle_nodes_with_small_disks(sim::World& world) {
     world.run_for(5min);
     EXPECT_TRUE(world.handled(id) == before)
         << "node " << mention(id)
-        << " still gets messages or timers minutes after all calls have ended (2c.8)";
+        << " still gets messages or timers minutes after all calls have ended" << cite("2c.8");
     EXPECT_LE(world.durable_records(id).size(), max_durable_records)
-        << "too many records on the disk of node " << mention(id) << " (2c.5)";
+        << "too many records on the disk of node " << mention(id) << cite("2c.5");
   }
 }
 
@@ -182,9 +183,9 @@ void call_with_drawn_workload(sim::World& world, bool has_large_values) {
   run.await_calls(options.call_timeout + 2 * retry);
   for (const CallRecord& each : run.calls().all()) {
     if (is_patient && each.end && !std::holds_alternative<Returned>(*each.end))
-      grading::fail(
-          describe("the faults ended long ago, but call {} of client {} does not return (2c.1)",
-                   each.number, each.node));
+      grading::fail(describe("the faults ended long ago, but call {} of client {} does not return",
+                             each.number, each.node) +
+                    cite("2c.1"));
   }
 
   const std::size_t state_after = state_after_quick_calls(world, run, options);
@@ -192,13 +193,14 @@ void call_with_drawn_workload(sim::World& world, bool has_large_values) {
   // The server may keep the last replies to each incarnation that has crashed.
   EXPECT_TRUE(has_crashes || state_after <= state_before + max_growth_per_node * world.ids().size())
       << "all " << run.calls().size() << " calls have ended, but the nodes' states have grown from "
-      << state_before << " to " << state_after << " bytes (2c.5)";
+      << state_before << " to " << state_after << " bytes" << cite("2c.5");
   expect_idle_nodes_with_small_disks(world);
 }
 
 GRADED_TEST(Rpc, RandomWorkloads, 1,
             "all rules and limits hold during random faults, whatever the number, size and "
-            "contents of the calls (2c.1 to 2c.8)") {
+            "contents of the calls" +
+                cite("2c.1", "2c.2", "2c.3", "2c.4", "2c.5", "2c.6", "2c.7", "2c.8")) {
   grading::simulate({.runs = 80}, call_with_drawn_workload, /*has_large_values*/ false);
   grading::simulate({.runs = 15}, call_with_drawn_workload, /*has_large_values*/ true);
 }

@@ -11,7 +11,7 @@
 namespace octet::store::grader {
 
 CausalSessions::CausalSessions(StoreCluster& store) : store_(store) {
-  store.check_on_completion("a causal read shows all that its session depends on (3g.2)",
+  store.check_on_completion("a causal read shows all that its session depends on" + cite("3g.2"),
                             [this](std::size_t request) { return end(request); });
 }
 
@@ -120,18 +120,18 @@ Description CausalSessions::check_read(Id id, const std::string& key, const GetR
   return "";
 }
 
-Description CausalSessions::check_dependencies(const Session& session, const std::string& key,
-                                               const Writes& shown) const {
+Violation CausalSessions::check_dependencies(const Session& session, const std::string& key,
+                                             const Writes& shown) const {
   for (const std::size_t write : session.dependencies) {
     if (writes_[write].key != key) continue;
     if (!shows(shown, write)) {
-      return describe("it depends on {}, and must see that or a later value (3g.2)",
-                      to_string(write));
+      return describe("it depends on {}, and must see that or a later value", to_string(write)) +
+             cite("3g.2");
     }
     for (const std::size_t old : shown) {
       if (!writes_[write].replaces.contains(old)) continue;
-      return describe("it depends on {}, which has replaced {} (3g.2)", to_string(write),
-                      to_string(old));
+      return describe("it depends on {}, which has replaced {}", to_string(write), to_string(old)) +
+             cite("3g.2");
     }
   }
   return "";

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 
 namespace octet::store::grader {
 
@@ -71,8 +71,8 @@ class CausalSessions {
   std::size_t write(Id session, Write write);
   Description end(std::size_t request);
   Description check_read(Id id, const std::string& key, const GetResult& got);
-  Description check_dependencies(const Session& session, const std::string& key,
-                                 const Writes& shown) const;
+  Violation check_dependencies(const Session& session, const std::string& key,
+                               const Writes& shown) const;
   bool shows(const Writes& shown, std::size_t write) const;
   void observe_deletions(Session& session, const std::string& key, const Writes& shown);
   Writes replacements_of(std::size_t write) const;

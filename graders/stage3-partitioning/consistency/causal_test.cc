@@ -61,7 +61,7 @@ void depends_on_its_own_key(TwoSides& sides) {
 }
 
 GRADED_TEST(Causal, DependenciesWithinAKey, 1,
-            "a value can depend on a sibling of the same key (3g.2)") {
+            "a value can depend on a sibling of the same key" + cite("3g.2")) {
   simulate({}, play_on_two_sides, depends_on_its_own_key);
 }
 
@@ -85,7 +85,7 @@ void many_other_keys(TwoSides& sides) {
 }
 
 GRADED_TEST(Causal, SessionsRememberManyKeys, 1,
-            "a session still remembers a key after it has seen 300 others (3g.2)") {
+            "a session still remembers a key after it has seen 300 others" + cite("3g.2")) {
   grading::simulate_untraced({.max_events = 1'000'000},
                              [](World& world) { play_on_two_sides(world, many_other_keys); });
 }
@@ -109,7 +109,8 @@ void build_dependency_chain(TwoSides& sides) {
 
 GRADED_TEST(Causal, DependenciesAreTransitive, 2,
             "a session depends on everything that the values it has read depend on, directly or "
-            "indirectly (3g.2)") {
+            "indirectly" +
+                cite("3g.2")) {
   simulate({}, play_on_two_sides, build_dependency_chain);
 }
 
@@ -125,13 +126,14 @@ void a_deletion(TwoSides& sides) {
   read_y_and_then_x(sides, sides.far_node);
 
   EXPECT_EQ(sides.read(watcher, sides.near_node, "x").values, Values())
-      << "a causal read must return no value once the replicas it reads have the deletion (3g.2)";
+      << "a causal read must return no value once the replicas it reads have the deletion"
+      << cite("3g.2");
   sides.try_to_read(watcher, sides.far_node, "x");
 }
 
-GRADED_TEST(
-    Causal, SessionsRememberDeletions, 1,
-    "a session that has made or seen a deletion never reads the deleted value again (3g.2)") {
+GRADED_TEST(Causal, SessionsRememberDeletions, 1,
+            "a session that has made or seen a deletion never reads the deleted value again" +
+                cite("3g.2")) {
   simulate({}, play_on_two_sides, a_deletion);
 }
 
@@ -153,7 +155,8 @@ void delete_with_dependency(TwoSides& sides) {
 }
 
 GRADED_TEST(Causal, DeletionsHaveDependencies, 1,
-            "a session that sees a deletion inherits the dependencies of that deletion (3g.2)") {
+            "a session that sees a deletion inherits the dependencies of that deletion" +
+                cite("3g.2")) {
   simulate({}, play_on_two_sides, delete_with_dependency);
 }
 
@@ -171,7 +174,7 @@ void repair_by_anti_entropy(TwoSides& sides) {
 }
 
 GRADED_TEST(Causal, AntiEntropyKeepsDependencies, 1,
-            "a version keeps its dependencies when anti-entropy transfers it (3g.2)") {
+            "a version keeps its dependencies when anti-entropy transfers it" + cite("3g.2")) {
   simulate({}, play_on_two_sides, repair_by_anti_entropy);
 }
 
@@ -190,7 +193,7 @@ void repair_by_a_read(TwoSides& sides) {
 }
 
 GRADED_TEST(Causal, ReadRepairKeepsDependencies, 1,
-            "a version keeps its dependencies when read repair transfers it (3g.2)") {
+            "a version keeps its dependencies when read repair transfers it" + cite("3g.2")) {
   simulate({}, play_on_two_sides, repair_by_a_read);
 }
 
@@ -207,7 +210,8 @@ void restart_the_far_side(TwoSides& sides) {
 }
 
 GRADED_TEST(Causal, RestartsKeepDependencies, 1,
-            "a version keeps its dependencies when all replicas that have it restart (3g.2)") {
+            "a version keeps its dependencies when all replicas that have it restart" +
+                cite("3g.2")) {
   simulate({}, play_on_two_sides, restart_the_far_side);
 }
 
@@ -253,7 +257,8 @@ void fallbacks(World& world) {
 /// diverge. With strict quorums, a read that reaches all owners has to succeed.
 GRADED_TEST(Causal, SessionGuarantees, 4,
             "as sessions roam across network partitions, a causal read never returns less than its "
-            "session has seen or depends on (3g.2)") {
+            "session has seen or depends on" +
+                cite("3g.2")) {
   simulate({.runs = 30}, [](World& world) {
     Setup setup = random_setup(world, /*sloppy=*/world.seed() % 3 == 0);
     setup.reads = 1;
@@ -289,9 +294,9 @@ GRADED_TEST(Causal, SessionGuarantees, 4,
   });
 }
 
-GRADED_TEST(
-    Causal, HintsKeepDependencies, 1,
-    "a version keeps its dependencies while it is stored as a hint and after the handoff (3g.2)") {
+GRADED_TEST(Causal, HintsKeepDependencies, 1,
+            "a version keeps its dependencies while it is stored as a hint and after the handoff" +
+                cite("3g.2")) {
   simulate({}, fallbacks);
 }
 

@@ -48,7 +48,7 @@ void expect_equal_reads(RandomStore& store, CausalSessions& sessions) {
       const NodeId node = store.nodes()[id % store.nodes().size()];
       const Values shown = store.expect_got(sessions.get(id, node, key)).values;
       if (shown.empty() && store.config().sloppy) continue;
-      EXPECT_EQ(shown, held) << "a causal read must return what all replicas hold (3g.3)";
+      EXPECT_EQ(shown, held) << "a causal read must return what all replicas hold" << cite("3g.3");
     }
 
     store.read(owner, key, Level::strong);  // must return at most one sibling
@@ -115,7 +115,8 @@ void mix_levels_with_faults(World& world, bool draws_workload) {
 
 GRADED_TEST(Levels, RandomFaults, 5,
             "under random faults, strong requests stay linearizable and sessions stay causal, and "
-            "afterward all replicas converge (3g.1 to 3g.3)") {
+            "afterward all replicas converge" +
+                cite("3g.1", "3g.2", "3g.3")) {
   grading::expect_marks({"a bare majority must serve strong requests", "a write ends as Unknown"});
   simulate({.runs = 90},
            [](World& world) { mix_levels_with_faults(world, /*draws_workload=*/false); });

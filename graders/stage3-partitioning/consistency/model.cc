@@ -30,28 +30,29 @@ std::vector<Input> next_causal_read(const Output& output) {
   return {Get{number_of(output) + 1, "x", Level::causal, session}};
 }
 
-Description strong_read_goes_back(const model_checker::Snapshot& at) {
+Violation strong_read_goes_back(const model_checker::Snapshot& at) {
   const std::vector<Values> in_order = {{}, {"old"}, {"new"}};
   auto latest = in_order.begin();
   for (const GetResult& got : reads_at(at, /*node=*/9)) {
-    if (got.values.size() > 1) return "a strong read must return at most one value (3g.1)";
+    if (got.values.size() > 1) return "a strong read must return at most one value" + cite("3g.1");
     const auto shown = std::find(latest, in_order.end(), got.values);
     if (shown == in_order.end()) {
       return describe(
-          "a strong read has shown \"{}\", so no later one may show anything older, but read {} "
-          "does (3g.1)",
-          latest->empty() ? "" : latest->front(), got.number);
+                 "a strong read has shown \"{}\", so no later one may show anything older, but "
+                 "read {} does",
+                 latest->empty() ? "" : latest->front(), got.number) +
+             cite("3g.1");
     }
     latest = shown;
   }
   return "";
 }
 
-Description session_misses_its_write(const model_checker::Snapshot& at) {
+Violation session_misses_its_write(const model_checker::Snapshot& at) {
   for (const GetResult& got : reads_at(at, /*node=*/9)) {
     if (!got.values.empty()) continue;
-    return describe("a session must see its own write, but read {} shows no value (3g.2)",
-                    got.number);
+    return describe("a session must see its own write, but read {} shows no value", got.number) +
+           cite("3g.2");
   }
   return "";
 }

@@ -18,7 +18,7 @@ std::string tagged(const std::string& value) {
 }  // namespace
 
 StrongHistory::StrongHistory(StoreCluster& store) : store_(store) {
-  store.check_on_completion("strong requests are linearizable (3g.1)",
+  store.check_on_completion("strong requests are linearizable" + cite("3g.1"),
                             [this](std::size_t request) { return end(request); });
 }
 
@@ -39,7 +39,7 @@ void StrongHistory::record_invocations() {
   }
 }
 
-Description StrongHistory::end(std::size_t request) {
+Violation StrongHistory::end(std::size_t request) {
   record_invocations();
   const Output& end = *store_.call_record(request).end;
   if (std::holds_alternative<Failed>(end)) history_.fail(request);
@@ -50,8 +50,9 @@ Description StrongHistory::end(std::size_t request) {
   if (const auto* got = std::get_if<GetResult>(&end)) {
     if (got->values.size() > 1) {
       return describe(
-          "a strong read must return at most one value, but returned {} values for key {} (3g.1)",
-          got->values.size(), quote(key));
+                 "a strong read must return at most one value, but returned {} values for key {}",
+                 got->values.size(), quote(key)) +
+             cite("3g.1");
     }
     if (!got->values.empty()) value = tagged(got->values.front());
   }

@@ -6,7 +6,7 @@
 
 #include "checker/linearizability/recorder.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 
 namespace octet::store::grader {
 
@@ -20,7 +20,7 @@ class StrongHistory {
 
  private:
   void record_invocations();
-  Description end(std::size_t request);
+  Violation end(std::size_t request);
   checker::Operations relevant_operations(const std::string& key) const;
 
   const StoreCluster& store_;

@@ -19,20 +19,23 @@ void write_with_a_majority(StoreCluster& store, NodeId node) {
 
   fail(
       "a strong write must succeed when a majority of replicas is reachable; 20 attempts have "
-      "failed (3g.4)");
+      "failed" +
+      cite("3g.4"));
 }
 
 void expect_no_success(StoreCluster& store, NodeId node) {
   const Output read = store.wait(store.get(node, "x", Level::strong));
   EXPECT_TRUE(std::holds_alternative<Failed>(read))
       << "a strong read at node " << mention(node)
-      << " must fail, since a majority of the replicas is unreachable (3g.4, safety)";
+      << " must fail, since a majority of the replicas is unreachable"
+      << cite("3g.4").as(FailureKind::safety);
 
   for (const std::size_t write : {store.put(node, "x", "by a few", {}, Level::strong),
                                   store.del(node, "x", {}, Level::strong)}) {
     EXPECT_FALSE(std::holds_alternative<Stored>(store.wait(write)))
         << "a strong write at node " << mention(node)
-        << " must not be Stored, since a majority of the replicas is unreachable (3g.4, safety)";
+        << " must not be Stored, since a majority of the replicas is unreachable"
+        << cite("3g.4").as(FailureKind::safety);
   }
 }
 
@@ -45,7 +48,8 @@ void expect_weaker_levels(StoreCluster& store, NodeId node) {
     store.write(node, key, key, context, level);
     const Values values = store.read(node, key, level).values;
     EXPECT_TRUE(values.empty() || values == Values{key})
-        << "an eventual or causal read returned a value that was never written to its key (3e.2)";
+        << "an eventual or causal read returned a value that was never written to its key"
+        << cite("3e.2");
   }
 }
 
@@ -81,7 +85,7 @@ void isolate_a_minority(World& world, ClusterSize size) {
   for (const std::string& value : store.read(owner, "x").values) {
     EXPECT_TRUE(value == "old" || value == "by a few")
         << "a read returned a value that was not written on its side of the network partition: "
-        << value << " (3g.4)";
+        << value << cite("3g.4");
   }
 
   world.heal();
@@ -92,7 +96,8 @@ void isolate_a_minority(World& world, ClusterSize size) {
 
 GRADED_TEST(Strong, AMajorityOrNothing, 3,
             "a strong request never succeeds on the minority side of a network partition, where "
-            "weaker levels keep working (3g.4)") {
+            "weaker levels keep working" +
+                cite("3g.4")) {
   simulate({}, isolate_a_minority, ClusterSize{.nodes = 5, .replicas = 3});
   simulate({}, isolate_a_minority, ClusterSize{.nodes = 7, .replicas = 5});
   simulate({}, isolate_a_minority, ClusterSize{.nodes = 7, .replicas = 4});
@@ -127,14 +132,16 @@ void two_of_five(World& world, std::size_t messages) {
 
 GRADED_TEST(Strong, WriteBackCountsAllReplicas, 1,
             "a strong read writes back unless a majority of all N replicas, not just of those that "
-            "responded, has the version (3g.1)") {
+            "responded, has the version" +
+                cite("3g.1")) {
   for (const std::size_t messages : {1U, 2U}) simulate({}, two_of_five, messages);
 }
 
 /// With R = W = 3 and one replica isolated, only the strong level can succeed.
-GRADED_TEST(Strong, AMajorityIsEnough, 1,
-            "a strong request completes as soon as a majority has responded, even if R and W are "
-            "larger (3g.4, 3e.6)") {
+GRADED_TEST(
+    Strong, AMajorityIsEnough, 1,
+    "a strong request completes as soon as a majority has responded, even if R and W are larger" +
+        cite("3g.4", "3e.6")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .reads = 3, .writes = 3, .request_timeout = 10s});
     const StrongHistory history(store);
@@ -148,9 +155,9 @@ GRADED_TEST(Strong, AMajorityIsEnough, 1,
     store.expect_got(read);
     const Duration took = store.call_record(read).ended_at - store.call_record(read).at;
     const Duration well_before_the_timeout = store.config().request_timeout / 2;
-    EXPECT_LT(took, well_before_the_timeout)
-        << "two replicas are enough and respond immediately, so a strong read must not wait for "
-           "the third (3e.6)";
+    EXPECT_LT(took, well_before_the_timeout) << "two replicas are enough and respond immediately, "
+                                                "so a strong read must not wait for the third"
+                                             << cite("3e.6");
   });
 }
 
@@ -158,7 +165,8 @@ GRADED_TEST(Strong, AMajorityIsEnough, 1,
 /// requests by delivering just the first message to all owners but one.
 GRADED_TEST(Strong, AnyMajorityWillDo, 2,
             "under random network partitions, strong requests are linearizable and succeed with "
-            "any majority of the owners (3g.1, 3g.4)") {
+            "any majority of the owners" +
+                cite("3g.1", "3g.4")) {
   simulate({.runs = 30}, [](World& world) {
     RandomStore store(world, random_setup(world, /*sloppy=*/world.seed() % 2 == 0));
     const StrongHistory history(store);
@@ -184,14 +192,14 @@ GRADED_TEST(Strong, AnyMajorityWillDo, 2,
   });
 }
 
-GRADED_TEST(
-    Strong, BothPhasesShareOneTimeout, 1,
-    "a strong request ends within request_timeout, even though it takes two round trips (3e.6)") {
+GRADED_TEST(Strong, BothPhasesShareOneTimeout, 1,
+            "a strong request ends within request_timeout, even though it takes two round trips" +
+                cite("3e.6")) {
   for (const bool moved : {false, true}) simulate({}, answer_late, Level::strong, moved);
 }
 
 GRADED_TEST(Strong, FallbacksDoNotCount, 1,
-            "fallbacks never count toward the majority of a strong request (3g.4)") {
+            "fallbacks never count toward the majority of a strong request" + cite("3g.4")) {
   for (const bool sloppy : {false, true}) simulate({}, ask_one_replica, sloppy, Level::strong);
 }
 

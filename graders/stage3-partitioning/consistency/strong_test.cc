@@ -44,7 +44,7 @@ void heal_and_verify(StrongFixture& fixture) {
   fixture.world.run_for(fixture.store.repair_bound());
   fixture.write("the last");
   EXPECT_EQ(fixture.store.expect_got(fixture.read(fixture.reader)).values, Values{"the last"})
-      << "a strong read must return the last strong write (3g.1)";
+      << "a strong read must return the last strong write" << cite("3g.1");
 }
 
 /// Reads twice after a write that reached no replica except possibly `a`. Node `one` reads with `a`
@@ -86,7 +86,8 @@ void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::si
 
 GRADED_TEST(Strong, NoNewOldInversion, 4,
             "once a strong read has returned an incomplete write, no later strong read returns an "
-            "older value (3g.1)") {
+            "older value" +
+                cite("3g.1")) {
   for (const bool deletes : {false, true}) {
     for (const std::size_t write_messages : {0U, 1U, 2U, 3U}) {
       for (const std::size_t read_messages : {0U, 1U, 2U, 100U}) {
@@ -131,9 +132,9 @@ void an_answer_is_late(World& world, Duration by) {
 }
 
 /// Replica `c` is stale but happens to hold the same value as an interrupted write on `a`.
-GRADED_TEST(
-    Strong, WriteBackComparesVersions, 1,
-    "a replica with an equal value but an older version does not count as up to date (3g.1)") {
+GRADED_TEST(Strong, WriteBackComparesVersions, 1,
+            "a replica with an equal value but an older version does not count as up to date" +
+                cite("3g.1")) {
   simulate({}, [](World& world) {
     StrongFixture fixture(world);
     auto& [_, store, history, a, b, c, writer, reader] = fixture;
@@ -158,9 +159,10 @@ GRADED_TEST(
 
 /// After a write reaches only `a`, the coordinator restarts and writes another value while `a` is
 /// isolated. Reads then have to agree, whether `a` responds first, last or not at all.
-GRADED_TEST(Strong, FreshVersionsAfterARestart, 1,
-            "a strong write after a restart is never mistaken for an incomplete write from before "
-            "it (3g.1)") {
+GRADED_TEST(
+    Strong, FreshVersionsAfterARestart, 1,
+    "a strong write after a restart is never mistaken for an incomplete write from before it" +
+        cite("3g.1")) {
   simulate({}, [](World& world) {
     StrongFixture fixture(world);
     auto& [_, store, history, a, b, c, writer, reader] = fixture;
@@ -185,9 +187,10 @@ GRADED_TEST(Strong, FreshVersionsAfterARestart, 1,
   });
 }
 
-GRADED_TEST(Strong, ReadsReturnWhatTheyWroteBack, 1,
-            "a response that arrives during the write-back does not change the result of a strong "
-            "read (3g.1)") {
+GRADED_TEST(
+    Strong, ReadsReturnWhatTheyWroteBack, 1,
+    "a response that arrives during the write-back does not change the result of a strong read" +
+        cite("3g.1")) {
   for (Duration by = 0ms; by <= 40ms; by += 2ms) simulate({.runs = 8}, an_answer_is_late, by);
 }
 
@@ -213,7 +216,7 @@ void messages_are_lost(World& world, bool writes, std::size_t messages) {
 }
 
 GRADED_TEST(Strong, BothPhasesAreRetried, 1,
-            "a strong request retries lost messages in both of its phases (3g.4)") {
+            "a strong request retries lost messages in both of its phases" + cite("3g.4")) {
   for (const std::size_t messages : {0U, 1U, 2U, 3U}) {
     for (const bool writes : {false, true}) simulate({}, messages_are_lost, writes, messages);
   }

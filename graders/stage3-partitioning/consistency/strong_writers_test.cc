@@ -114,9 +114,10 @@ void three_writers(World& world, bool deletes) {
 
 /// Mixes sequential writes with concurrent ones from two nodes or the same node, while wall clocks
 /// are up to two hours apart.
-GRADED_TEST(Strong, WritesAreTotallyOrdered, 4,
-            "strong reads see the writes of several nodes in a single order, regardless of clock "
-            "skew (3g.1)") {
+GRADED_TEST(
+    Strong, WritesAreTotallyOrdered, 4,
+    "strong reads see the writes of several nodes in a single order, regardless of clock skew" +
+        cite("3g.1")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .reads = 1, .writes = 1});
     const StrongHistory history(store);
@@ -134,7 +135,7 @@ GRADED_TEST(Strong, WritesAreTotallyOrdered, 4,
         store.read(node, "x", Level::strong);
         store.expect_stored(put(other));
         EXPECT_EQ(store.read(node, "x", Level::strong).values, Values{fmt::format("{}", values)})
-            << "a strong read must return the last strong write (3g.1)";
+            << "a strong read must return the last strong write" << cite("3g.1");
 
         wait_for_all(store, {put(node), put(other), store.get(node, "x", Level::strong)});
         store.read(node, "x", Level::strong);
@@ -142,15 +143,16 @@ GRADED_TEST(Strong, WritesAreTotallyOrdered, 4,
         for (int i = 0; i < 3; ++i) store.expect_stored(put(node));
         store.remove(other, "x", {}, Level::strong);
         EXPECT_EQ(store.read(node, "x", Level::strong).values, Values())
-            << "a strong read must return no value after a strong deletion (3g.1)";
+            << "a strong read must return no value after a strong deletion" << cite("3g.1");
       }
     }
   });
 }
 
-GRADED_TEST(Strong, IncompleteWritesAreOrdered, 1,
-            "strong reads agree on the order of three overlapping writes that reached different "
-            "replicas (3g.1)") {
+GRADED_TEST(
+    Strong, IncompleteWritesAreOrdered, 1,
+    "strong reads agree on the order of three overlapping writes that reached different replicas" +
+        cite("3g.1")) {
   simulate({.runs = 4}, [](World& world) { three_writers(world, /*deletes=*/false); });
   simulate({.runs = 2}, [](World& world) { three_writers(world, /*deletes=*/true); });
 }
@@ -178,7 +180,8 @@ void write_after_an_old_answer(World& world, bool deletes, bool at_the_replica) 
 
 GRADED_TEST(Strong, WritesReplaceAllSiblings, 2,
             "a strong write replaces the values it finds, and weaker writes can use the context of "
-            "a strong read (3g.1, 3e.4)") {
+            "a strong read" +
+                cite("3g.1", "3e.4")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4});
     const NodeId first = store.nodes().front();
@@ -192,30 +195,30 @@ GRADED_TEST(Strong, WritesReplaceAllSiblings, 2,
       for (const char* value : {"c", "", "d"}) {
         store.write(node, key, value, old, Level::strong);
         EXPECT_EQ(store.read(last, key).values, Values{value})
-            << "a strong write must replace all the values that it finds on a majority of replicas "
-               "(3g.1)";
+            << "a strong write must replace all the values that it finds on a majority of replicas"
+            << cite("3g.1");
         EXPECT_EQ(store.read(last, key, Level::strong).values, Values{value})
-            << "a strong read must return the last strong write (3g.1)";
+            << "a strong read must return the last strong write" << cite("3g.1");
       }
 
       const GetResult got = store.read(node, key, Level::strong);
       store.write(first, key, "e", got.context);
       EXPECT_EQ(store.read(last, key).values, Values{"e"})
-          << "a write with the context of a strong read must replace the values that the read saw "
-             "(3e.4)";
+          << "a write with the context of a strong read must replace the values that the read saw"
+          << cite("3e.4");
 
       store.write(last, key, "f");
       store.remove(node, key, {}, Level::strong);
       EXPECT_EQ(store.read(last, key).values, Values())
-          << "a strong deletion must remove all the values that it finds on a majority of replicas "
-             "(3g.1)";
+          << "a strong deletion must remove all the values that it finds on a majority of replicas"
+          << cite("3g.1");
     }
   });
 }
 
-GRADED_TEST(
-    Strong, WritesReadAMajorityFirst, 1,
-    "a strong write supersedes the latest version even if a stale replica responds first (3g.1)") {
+GRADED_TEST(Strong, WritesReadAMajorityFirst, 1,
+            "a strong write supersedes the latest version even if a stale replica responds first" +
+                cite("3g.1")) {
   for (const bool deletes : {false, true}) {
     for (const bool at_the_replica : {false, true})
       simulate({}, write_after_an_old_answer, deletes, at_the_replica);

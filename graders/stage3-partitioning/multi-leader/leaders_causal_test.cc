@@ -59,9 +59,9 @@ void write_causal_chain(World& world, Group& group, int round, bool crash, Durat
   group.expect_agreement();
 }
 
-GRADED_TEST(
-    MultiLeader, NoEffectWithoutItsCause, 3,
-    "with Config::causal, no leader shows a write before the writes that it depends on (3d.4)") {
+GRADED_TEST(MultiLeader, NoEffectWithoutItsCause, 3,
+            "with Config::causal, no leader shows a write before the writes that it depends on" +
+                cite("3d.4")) {
   for (const Topology& topology : {line(2), mesh(3), ring(4), mesh(4), line(4)}) {
     simulate(once, [&](World& world) {
       Group group(world, topology, {.causal = true});
@@ -73,7 +73,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(MultiLeader, AnEffectWaitsIndefinitely, 1,
-            "a write stays hidden until its causes arrive, even if that takes hours (3d.4)") {
+            "a write stays hidden until its causes arrive, even if that takes hours" +
+                cite("3d.4")) {
   simulate(once, [](World& world) {
     Group group(world, mesh(3), {.causal = true, .sync_interval = 1min});
     for (int round = 0; round < 4; ++round)

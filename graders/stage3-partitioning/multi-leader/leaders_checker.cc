@@ -18,8 +18,7 @@ InvariantChecker::InvariantChecker(sim::World& world, const std::vector<NodeId>&
 }
 
 void InvariantChecker::check_now() {
-  if (const Description violation = check_all(); !violation.empty())
-    world_.fail(property, violation);
+  if (const Violation violation = check_all(); !violation.empty()) world_.fail(property, violation);
 }
 
 Description InvariantChecker::check_all() {
@@ -33,14 +32,14 @@ Description InvariantChecker::check_all() {
   for (auto& [id, leader] : leaders_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != leader.handled) {
-      if (Description violation = check_node(id, leader); !violation.empty()) return violation;
+      if (Violation violation = check_node(id, leader); !violation.empty()) return violation;
     }
     mark_durable(id, leader);
   }
   return "";
 }
 
-Description InvariantChecker::check_node(NodeId id, Leader& leader) {
+Violation InvariantChecker::check_node(NodeId id, Leader& leader) {
   leader.handled = world_.handled(id);
   View view = world_.view<View>(id);
   const bool has_restarted = leader.incarnation != world_.incarnation(id);
@@ -48,8 +47,9 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
 
   const auto [shown, violation] = writes_.shown_in(view);
   if (!violation.empty())
-    return describe("leaders must show only what clients wrote, but leader {} shows {} (3d.2)", id,
-                    violation);
+    return describe("leaders must show only what clients wrote, but leader {} shows {}", id,
+                    violation) +
+           cite("3d.2");
   if (Description lost = check_no_lost_writes(id, leader, shown); !lost.empty()) return lost;
   if (config_.causal) {
     if (Description early = check_causality(id, shown); !early.empty()) return early;
@@ -74,20 +74,20 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
 
 /// Checks that a running leader drops a write only by replacing it, and that a restarted leader
 /// recovers all durable writes.
-Description InvariantChecker::check_no_lost_writes(NodeId id, const Leader& leader,
-                                                   const Writes::Numbers& shown) const {
+Violation InvariantChecker::check_no_lost_writes(NodeId id, const Leader& leader,
+                                                 const Writes::Numbers& shown) const {
   const bool has_restarted = leader.incarnation != world_.incarnation(id);
   const Description missing = writes_.missing(has_restarted ? leader.on_disk : leader.shown, shown);
   if (missing.empty()) return "";
   return has_restarted
-             ? describe(
-                   "after a restart leader {} must still show {}, which was on its disk (3d.5)", id,
-                   missing)
-             : describe("a leader must not lose a write, but leader {} has lost {} (3d.1, safety)",
-                        id, missing);
+             ? describe("after a restart leader {} must still show {}, which was on its disk", id,
+                        missing) +
+                   cite("3d.5")
+             : describe("a leader must not lose a write, but leader {} has lost {}", id, missing) +
+                   cite("3d.1").as(FailureKind::safety);
 }
 
-Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& shown) const {
+Violation InvariantChecker::check_causality(NodeId id, const Writes::Numbers& shown) const {
   Writes::Numbers causes;  // fast path: check the union of all dependencies first
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (shown[each]) causes |= writes_.causes(each);
@@ -98,8 +98,9 @@ Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& 
     if (!shown[each]) continue;
     const Description missing = writes_.missing(writes_.causes(each), shown);
     if (missing.empty()) continue;
-    return describe("leader {} must show a cause before its effect, but shows {} without {} (3d.4)",
-                    id, writes_.to_string(each), missing);
+    return describe("leader {} must show a cause before its effect, but shows {} without {}", id,
+                    writes_.to_string(each), missing) +
+           cite("3d.4");
   }
   return "";
 }

@@ -6,7 +6,7 @@
 
 #include "graders/stage3-partitioning/multi-leader/leaders_writes.h"
 #include "runtime/sim/world.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 
 namespace octet::multi_leader::grader {
 
@@ -44,10 +44,10 @@ class InvariantChecker {
   };
 
   Description check_all();
-  Description check_node(NodeId id, Leader& leader);
-  Description check_no_lost_writes(NodeId id, const Leader& leader,
-                                   const Writes::Numbers& shown) const;
-  Description check_causality(NodeId id, const Writes::Numbers& shown) const;
+  Violation check_node(NodeId id, Leader& leader);
+  Violation check_no_lost_writes(NodeId id, const Leader& leader,
+                                 const Writes::Numbers& shown) const;
+  Violation check_causality(NodeId id, const Writes::Numbers& shown) const;
   void mark_durable(NodeId id, Leader& leader);
 
   sim::World& world_;

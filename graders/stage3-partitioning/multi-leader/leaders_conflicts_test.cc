@@ -33,7 +33,8 @@ View converged_view(World& world, const Topology& topology, std::size_t late) {
 
 GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 3,
             "all leaders pick the same winner among concurrent writes to a key, whatever order "
-            "they arrive in (3d.1, 3d.3)") {
+            "they arrive in" +
+                cite("3d.1", "3d.3")) {
   for (const Topology& topology : {line(2), line(4), ring(4), star(5), mesh(4)}) {
     simulate(once, [&](World& world) {
       std::vector<View> agreed;
@@ -45,15 +46,17 @@ GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 3,
 
       for (const View& each : agreed) {
         EXPECT_EQ(each, agreed.back())
-            << "the same writes must lead to the same values in whatever order they arrive (3d.3)";
+            << "the same writes must lead to the same values in whatever order they arrive"
+            << cite("3d.3");
       }
     });
   }
 }
 
-GRADED_TEST(MultiLeader, ThreeWritesHaveOneWinner, 1,
-            "leaders agree on a winner when two writes are ordered and a third is concurrent with "
-            "both (3d.3)") {
+GRADED_TEST(
+    MultiLeader, ThreeWritesHaveOneWinner, 1,
+    "leaders agree on a winner when two writes are ordered and a third is concurrent with both" +
+        cite("3d.3")) {
   // The second leader sees the first leader's write, while the third sees neither.
   simulate(once, [](World& world) {
     Group group(world, mesh(3));
@@ -91,12 +94,14 @@ void write_last(World& world, Group& group, NodeId id, int round) {
   group.set(id, "x", value);
   const View agreed = group.expect_agreement();
   EXPECT_EQ(agreed.values.at("x"), value)
-      << "leader " << mention(id) << " had seen all other writes, so its write must win (3d.3)";
+      << "leader " << mention(id) << " had seen all other writes, so its write must win"
+      << cite("3d.3");
   world.jump_clock(id, round % 2 == 0 ? 2h : -2h);
 }
 
 GRADED_TEST(MultiLeader, CausallyLaterWriteWins, 3,
-            "a write beats every write that its leader had seen, regardless of clock skew (3d.3)") {
+            "a write beats every write that its leader had seen, regardless of clock skew" +
+                cite("3d.3")) {
   for (const Topology& topology : {line(2), line(3), mesh(4)}) {
     simulate(once, [&](World& world) {
       Group group(world, topology);
@@ -125,9 +130,10 @@ GRADED_TEST(MultiLeader, CausallyLaterWriteWins, 3,
 
 /// The 12 ms pause lets the last leader receive the second leader's write, typically before a sync
 /// brings the five updates that preceded it. The last leader's own write still has to win.
-GRADED_TEST(MultiLeader, LaterWriteWinsDespiteGaps, 1,
-            "a write beats one that its leader had seen, even if that leader is missing other "
-            "updates (3d.3)") {
+GRADED_TEST(
+    MultiLeader, LaterWriteWinsDespiteGaps, 1,
+    "a write beats one that its leader had seen, even if that leader is missing other updates" +
+        cite("3d.3")) {
   simulate(once, [](World& world) {
     Group group(world, mesh(3));
     for (int round = 0; round < 8; ++round) {

@@ -104,16 +104,17 @@ void Group::write(Writes::Number number) {
   checker_.check_now();
   if (!is_available(at) || checker_.shown(at)[number]) return;
 
-  fail(
-      describe("a write must take effect immediately and beat every write that its leader has "
-               "seen, but after {} leader {} shows {} (3d.1, 3d.3)",
-               checker_.writes().to_string(number), at, to_string(view(at))));
+  fail(describe("a write must take effect immediately and beat every write that its leader has "
+                "seen, but after {} leader {} shows {}",
+                checker_.writes().to_string(number), at, to_string(view(at))) +
+       cite("3d.1", "3d.3"));
 }
 
 void Group::wait_until_converged(NodeId one, NodeId other) {
   if (world_.run_until([&] { return view(one) == view(other); }, bound())) return;
-  fail(describe("leader {} and leader {} must converge within {}, but {} (3d.1)", one, other,
-                codec::duration_text(bound()), difference(one, view(one), other, view(other))));
+  fail(describe("leader {} and leader {} must converge within {}, but {}", one, other,
+                codec::duration_text(bound()), difference(one, view(one), other, view(other))) +
+       cite("3d.1"));
 }
 
 View Group::expect_agreement(Duration within) {
@@ -147,18 +148,18 @@ Description Group::missing_at(NodeId id) const {
                                    checker_.writes().shown_in(view(id)).writes);
 }
 
-Description Group::disagreement() const {
+Violation Group::disagreement() const {
   for (const NodeId id : leaders()) {
     if (!world_.is_up(id)) return describe("leader {} is down", id);
     const Description missing = missing_at(id);
-    if (!missing.empty()) return describe("leader {} lacks {} (3d.1)", id, missing);
+    if (!missing.empty()) return describe("leader {} lacks {}", id, missing) + cite("3d.1");
   }
 
   const NodeId first = leaders().front();
   const auto differs = [&](NodeId id) { return view(id) != view(first); };
   const auto other = std::ranges::find_if(leaders(), differs);
   if (other == leaders().end()) return "";
-  return difference(first, view(first), *other, view(*other)) + " (3d.1)";
+  return difference(first, view(first), *other, view(*other)) + cite("3d.1");
 }
 
 void Group::heal() {

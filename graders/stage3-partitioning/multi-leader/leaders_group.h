@@ -9,7 +9,7 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_checker.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_topology.h"
 #include "graders/stage3-partitioning/scenarios.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::multi_leader::grader {
@@ -68,7 +68,7 @@ class Group {
   sim::Filter on_links(sim::Filter filter) const;
   bool agree() const;
   Description missing_at(NodeId id) const;
-  Description disagreement() const;
+  Violation disagreement() const;
 
   sim::World& world_;
   Topology topology_;

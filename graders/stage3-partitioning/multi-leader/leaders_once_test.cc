@@ -22,7 +22,7 @@ void expect_likes(Group& group, std::int64_t likes) {
   const View view = group.expect_agreement();
   const auto place = view.counters.find("likes");
   const std::int64_t shown = place == view.counters.end() ? 0 : place->second;
-  EXPECT_EQ(shown, likes) << "the counter \"likes\" must be the sum of all Adds (3d.2)";
+  EXPECT_EQ(shown, likes) << "the counter \"likes\" must be the sum of all Adds" << cite("3d.2");
 }
 
 /// Checks that idle leaders send just a few small messages (3d.6).
@@ -39,15 +39,15 @@ void expect_quiescence(World& world, const Group& group) {
 
   EXPECT_LE(messages, max_messages)
       << "too many messages in " << intervals << " intervals without a write, over "
-      << group.links() << " links (3d.6)";
+      << group.links() << " links" << cite("3d.6");
   EXPECT_LE(traffic->bytes, messages * max_average_bytes)
       << "too many bytes in " << messages
-      << " messages between leaders that have no new writes to exchange (3d.6)";
+      << " messages between leaders that have no new writes to exchange" << cite("3d.6");
 }
 
 GRADED_TEST(MultiLeader, DuplicatesCountOnce, 3,
-            "an update counts once no matter how often it arrives, and its duplicates die out "
-            "(3d.2, 3d.6)") {
+            "an update counts once no matter how often it arrives, and its duplicates die out" +
+                cite("3d.2", "3d.6")) {
   for (const Topology& topology : {ring(3), ring(4), mesh(3), mesh(5)}) {
     simulate(once, [&](World& world) {
       const std::size_t size = topology.leaders.size();
@@ -68,7 +68,8 @@ GRADED_TEST(MultiLeader, DuplicatesCountOnce, 3,
 }
 
 GRADED_TEST(MultiLeader, IdleLeadersSendLittle, 1,
-            "idle leaders exchange only a few small messages, however many keys they hold (3d.6)") {
+            "idle leaders exchange only a few small messages, however many keys they hold" +
+                cite("3d.6")) {
   simulate(once, [](World& world) {
     Group group(world, ring(3));
     for (int i = 0; i < 300; ++i) group.set(group[i % 3], "key " + std::to_string(i));
@@ -96,9 +97,10 @@ void crash_while_writing(World& world, Group& group, NodeId id, std::size_t effe
   group.set(id, "x");
 }
 
-GRADED_TEST(MultiLeader, CrashesAnywhere, 3,
-            "a leader can crash between any two effects without a write being lost or counted "
-            "twice (3d.2, 3d.5)") {
+GRADED_TEST(
+    MultiLeader, CrashesAnywhere, 3,
+    "a leader can crash between any two effects without a write being lost or counted twice" +
+        cite("3d.2", "3d.5")) {
   for (std::size_t effects = 0; effects < 6; ++effects) {
     simulate(once, [&](World& world) {
       Group group(world, ring(4));
@@ -120,7 +122,7 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   lose_power(world, group.leaders());
   for (const NodeId id : group.leaders()) {
     EXPECT_EQ(group.view(id), before)
-        << "leader " << mention(id) << " must show the same data after a restart (3d.5)";
+        << "leader " << mention(id) << " must show the same data after a restart" << cite("3d.5");
   }
 
   for (const NodeId id : group.leaders()) group.set(id, "of " + std::to_string(id.value));
@@ -133,8 +135,8 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
 }
 
 GRADED_TEST(MultiLeader, RestartsLoseNothing, 2,
-            "restarted leaders show the same data as before, and their next writes count as new "
-            "(3d.2, 3d.5)") {
+            "restarted leaders show the same data as before, and their next writes count as new" +
+                cite("3d.2", "3d.5")) {
   for (const bool causal : {false, true}) {
     for (const Topology& topology : {line(1), ring(3), line(4)}) {
       simulate(once, [=](World& world) {
@@ -147,7 +149,7 @@ GRADED_TEST(MultiLeader, RestartsLoseNothing, 2,
 
 /// We write enough to trigger log compaction, if the solution implements it, before restarting.
 GRADED_TEST(MultiLeader, StateSurvivesCompaction, 1,
-            "leaders with long logs still have every update after a restart (3d.5)") {
+            "leaders with long logs still have every update after a restart" + cite("3d.5")) {
   grading::simulate_untraced({}, [](World& world) {
     Group group(world, line(2));
     for (int i = 0; i < 500; ++i) {
@@ -177,7 +179,7 @@ void write_the_same_again(World& world, bool causal) {
     std::set<std::string> last_values;
     for (const NodeId id : group.leaders()) {
       ASSERT_EQ(group.view(id), before)
-          << "leader " << mention(id) << " must keep all writes (3d.5)";
+          << "leader " << mention(id) << " must keep all writes" << cite("3d.5");
       for (std::uint64_t left = random.below(4); left > 0; --left) {
         const std::string& value = values[random.below(values.size())];
         const std::int64_t amount = static_cast<std::int64_t>(random.below(3)) - 1;
@@ -196,13 +198,14 @@ void write_the_same_again(World& world, bool causal) {
     expect_likes(group, likes);
     ASSERT_TRUE(last_values.empty() || last_values.contains(group.view(group[0]).values["same"]))
         << "the winning value must be some leader's last write, since that write supersedes the "
-           "leader's earlier ones (3d.3)";
+           "leader's earlier ones"
+        << cite("3d.3");
   }
 }
 
 GRADED_TEST(MultiLeader, RedundantWritesStillCount, 1,
-            "a write that leaves a value unchanged is persisted and replicated like any other "
-            "(3d.3, 3d.5)") {
+            "a write that leaves a value unchanged is persisted and replicated like any other" +
+                cite("3d.3", "3d.5")) {
   for (const bool causal : {false, true}) simulate(once, write_the_same_again, causal);
 }
 

@@ -33,8 +33,9 @@ void write_with_faults(World& world) {
       if (world.run_until([&] { return group.view(id).values.contains(key); }, group.bound()))
         continue;
       fail(describe(
-          "leader {} must receive its neighbor's latest write, but did not show it in time (3d.1)",
-          id));
+               "leader {} must receive its neighbor's latest write, but did not show it in time",
+               id) +
+           cite("3d.1"));
     }
   };
 
@@ -92,7 +93,8 @@ void write_drawn_values(World& world) {
 
 GRADED_TEST(MultiLeader, RandomFaults, 3,
             "after crashes, network partitions and message loss, all leaders converge and each "
-            "write has taken effect once (3d.1 to 3d.5)") {
+            "write has taken effect once" +
+                cite("3d.1", "3d.2", "3d.3", "3d.4", "3d.5")) {
   grading::expect_marks({"a write must spread while a leader is away", "a crash undoes a write"});
   simulate({.options = limited, .runs = 150}, write_with_faults);
   simulate({.runs = 40}, write_drawn_values);

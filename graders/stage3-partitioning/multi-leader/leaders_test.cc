@@ -43,7 +43,8 @@ void write_everywhere(World& world, Group& group) {
 
 GRADED_TEST(MultiLeader, AnyTopology, 3,
             "in any connected topology, a write takes effect immediately at its own leader and "
-            "exactly once at every other (3d.1, 3d.2)") {
+            "exactly once at every other" +
+                cite("3d.1", "3d.2")) {
   for (std::size_t which = 0; which < topologies(0).size(); ++which) {
     simulate(once, [=](World& world) {
       Group group(world, topologies(world.seed())[which], {.causal = which % 2 == 1});
@@ -51,7 +52,7 @@ GRADED_TEST(MultiLeader, AnyTopology, 3,
       write_everywhere(world, group);
       const std::size_t shared_keys = 3;  // besides one private key per leader
       EXPECT_EQ(group.expect_agreement().values.size(), group.size() + shared_keys)
-          << "all leaders must show every key that was written (3d.1)";
+          << "all leaders must show every key that was written" << cite("3d.1");
 
       // A very large value is expensive, so we try it in just one topology.
       group.set(group[0], "shared", std::string(which == 3 ? 1'500'000 : 5'000, 'l'));
@@ -59,7 +60,8 @@ GRADED_TEST(MultiLeader, AnyTopology, 3,
 
       group.set(group.leaders().back(), "shared", "");
       EXPECT_EQ(group.expect_agreement().values.at("shared"), "")
-          << "writing an empty value must replace the value that the leader had seen (3d.3)";
+          << "writing an empty value must replace the value that the leader had seen"
+          << cite("3d.3");
     });
   }
 }
@@ -86,9 +88,10 @@ void diverge_and_reconnect(World& world, Group& group) {
   group.wait_until_converged(group[1], last);
 }
 
-GRADED_TEST(MultiLeader, IsolatedLeadersCatchUp, 3,
-            "isolated leaders keep accepting writes, and every leader catches up once they "
-            "reconnect (3d.1)") {
+GRADED_TEST(
+    MultiLeader, IsolatedLeadersCatchUp, 3,
+    "isolated leaders keep accepting writes, and every leader catches up once they reconnect" +
+        cite("3d.1")) {
   for (const Topology& topology : {line(3), line(4), ring(5), mesh(4)}) {
     for (const Config& config : {Config{}, Config{.causal = true, .sync_interval = 30ms}}) {
       simulate(once, [=](World& world) {
@@ -96,7 +99,7 @@ GRADED_TEST(MultiLeader, IsolatedLeadersCatchUp, 3,
         diverge_and_reconnect(world, group);
         const View shown = group.view(group.leaders().back());
         EXPECT_TRUE(shown.values.contains("x") && shown.values.contains("y"))
-            << "a leader must get the writes that it has missed (3d.1)";
+            << "a leader must get the writes that it has missed" << cite("3d.1");
 
         world.restart(group.leaders().front());
         group.expect_agreement();
@@ -108,7 +111,7 @@ GRADED_TEST(MultiLeader, IsolatedLeadersCatchUp, 3,
 /// Drops one update and then keeps both leaders busy, which starves a solution that syncs only when
 /// idle.
 GRADED_TEST(MultiLeader, BusyLeadersRecoverLostUpdates, 1,
-            "a lost update is recovered even while clients keep writing (3d.1)") {
+            "a lost update is recovered even while clients keep writing" + cite("3d.1")) {
   simulate(once, [](World& world) {
     Group group(world, line(2));
     world.run_for(330ms);
@@ -124,7 +127,7 @@ GRADED_TEST(MultiLeader, BusyLeadersRecoverLostUpdates, 1,
     }
     EXPECT_TRUE(group.view(group[1]).values.contains("early"))
         << "leader " << mention(group[1])
-        << " must learn of a lost update while clients go on writing (3d.1)";
+        << " must learn of a lost update while clients go on writing" << cite("3d.1");
   });
 }
 
@@ -154,14 +157,14 @@ void miss_many_updates(World& world, bool is_silent) {
         << "leader " << mention(id)
         << " must show all 900 values when it has been connected for 800ms, "
         << "but it shows " << view.values.size() << " values: " << to_string(view)
-        << " (3d.1, 3d.7)";
+        << cite("3d.1", "3d.7");
   }
 }
 
 /// Two leaders alternate 240 dependent writes while the third is isolated.
 GRADED_TEST(MultiLeader, LongCausalChainsCatchUp, 1,
-            "in causal mode, a leader quickly catches up on a long chain of dependent writes "
-            "(3d.1, 3d.4)") {
+            "in causal mode, a leader quickly catches up on a long chain of dependent writes" +
+                cite("3d.1", "3d.4")) {
   simulate(once, [](World& world) {
     Group group(world, line(3), {.causal = true});
     world.isolate(group[2]);
@@ -175,9 +178,9 @@ GRADED_TEST(MultiLeader, LongCausalChainsCatchUp, 1,
   });
 }
 
-GRADED_TEST(
-    MultiLeader, LargeBacklogsCatchUp, 1,
-    "a leader quickly catches up on hundreds of updates, including a very large one (3d.1, 3d.7)") {
+GRADED_TEST(MultiLeader, LargeBacklogsCatchUp, 1,
+            "a leader quickly catches up on hundreds of updates, including a very large one" +
+                cite("3d.1", "3d.7")) {
   for (const bool is_silent : {false, true}) {
     grading::simulate_untraced(limited, [=](World& world) { miss_many_updates(world, is_silent); });
   }

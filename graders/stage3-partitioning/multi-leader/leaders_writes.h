@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage3-partitioning/api/multi_leader.h"
 
 namespace octet::multi_leader::grader {
@@ -37,7 +37,7 @@ class Writes {
   /// wrote, `violation` describes it.
   struct Shown {
     Numbers writes;
-    Description violation = {};
+    Violation violation = {};
   };
   Shown shown_in(const View& view) const;
 

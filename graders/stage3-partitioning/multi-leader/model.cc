@@ -30,28 +30,29 @@ std::string written_by(NodeId id) {
   return fmt::format("from {}", id.value);
 }
 
-Description add_counts_twice(const Snapshot& at) {
+Violation add_counts_twice(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     const std::int64_t sum = sum_at(at, id);
     if (sum <= sum_of_all_adds && std::to_string(sum).find_first_not_of("01") == std::string::npos)
       continue;
-    return describe("1, 10 and 100 must each count once, but leader {} shows the sum {} (3d.2)", id,
-                    sum);
+    return describe("1, 10 and 100 must each count once, but leader {} shows the sum {}", id, sum) +
+           cite("3d.2");
   }
   return "";
 }
 
 /// Because each Add depends on the preceding Set, a leader that shows all Adds has seen all Sets
 /// (3d.4).
-Description winners_differ(const Snapshot& at) {
+Violation winners_differ(const Snapshot& at) {
   for (const NodeId one : at.nodes()) {
     for (const NodeId other : at.nodes()) {
       if (sum_at(at, one) != sum_of_all_adds || sum_at(at, other) != sum_of_all_adds) continue;
       if (x_at(at, one) == x_at(at, other)) continue;
       return describe(
-          "leaders {} and {} show the last write of every leader, so they must agree on x, but "
-          "they differ (3d.3, 3d.4)",
-          one, other);
+                 "leaders {} and {} show the last write of every leader, so they must agree on x, "
+                 "but they differ",
+                 one, other) +
+             cite("3d.3", "3d.4");
     }
   }
   return "";

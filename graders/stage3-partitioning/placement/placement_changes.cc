@@ -17,10 +17,10 @@ void expect_moves(const Owners& before, const Owners& after, std::optional<NodeI
   for (const auto& [key, owner] : before) {
     const NodeId now = after.at(key);
     if (now == owner || now == gainer || owner == loser) continue;
-    fail(
-        fmt::format("when {}, keys may move only to or from that node, but the key {} moves from "
-                    "{} to {} (3a.4)",
-                    what, quote_key(key), to_text(owner), to_text(now)));
+    fail(fmt::format(
+             "when {}, keys may move only to or from that node, but the key {} moves from {} to {}",
+             what, quote_key(key), to_text(owner), to_text(now)) +
+         cite("3a.4"));
   }
 }
 
@@ -30,10 +30,10 @@ void expect_one_list(const Lists& lists) {
   const auto& [first, expected] = *lists.begin();
   for (const auto& [key, list] : lists) {
     if (list == expected) continue;
-    fail(
-        fmt::format("all keys must have the same preference list, but the key {} has {}, and the "
-                    "key {} has {}; use the given hash function for all keys (3a.1)",
-                    quote_key(first), to_text(expected), quote_key(key), to_text(list)));
+    fail(fmt::format("all keys must have the same preference list, but the key {} has {}, and the "
+                     "key {} has {}; use the given hash function for all keys",
+                     quote_key(first), to_text(expected), quote_key(key), to_text(list)) +
+         cite("3a.1"));
   }
 }
 
@@ -86,10 +86,10 @@ void expect_stable_list_order(const Kind& kind) {
         std::vector<NodeId> expected = before.at(key);
         std::erase(expected, removed);
         if (list == expected) continue;
-        fail(
-            fmt::format("the remaining nodes must keep their order when {} is removed, but the "
-                        "preference list of the key {} was {} and is now {} (3a.5)",
-                        to_text(removed), quote_key(key), to_text(before.at(key)), to_text(list)));
+        fail(fmt::format("the remaining nodes must keep their order when {} is removed, but the "
+                         "preference list of the key {} was {} and is now {}",
+                         to_text(removed), quote_key(key), to_text(before.at(key)), to_text(list)) +
+             cite("3a.5"));
       }
     }
   });
@@ -110,10 +110,10 @@ void expect_collisions_harmless(const Kind& kind) {
         const bool are_all_there = std::ranges::all_of(
             left, [&](const Member& member) { return contains(list, member.id); });
         if (are_all_there && list.size() == left.size()) continue;
-        fail(
-            fmt::format("the preference list of the key {} must contain all {} remaining members, "
-                        "but it is {} (3a.9)",
-                        quote_key(key), left.size(), to_text(list)));
+        fail(fmt::format("the preference list of the key {} must contain all {} remaining members, "
+                         "but it is {}",
+                         quote_key(key), left.size(), to_text(list)) +
+             cite("3a.9"));
       }
     }
 

@@ -15,14 +15,15 @@ namespace {
 void expect_empty(const AnyPlacement& placement, const std::string& when) {
   for (const std::string key : {"", "a", "user/7"}) {
     if (const auto owner = placement.owner(key)) {
-      fail(fmt::format("without members a key has no owner, but {} the key {} belongs to {} (3a.2)",
-                       when, quote_key(key), to_text(*owner)));
+      fail(fmt::format("without members a key has no owner, but {} the key {} belongs to {}", when,
+                       quote_key(key), to_text(*owner)) +
+           cite("3a.2"));
     }
     if (const auto list = placement.preference_list(key, 3); !list.empty()) {
-      fail(
-          fmt::format("with no members, preference lists must be empty, but {} the list of the key "
-                      "{} contains {} (3a.2)",
-                      when, quote_key(key), to_text(list)));
+      fail(fmt::format("with no members, preference lists must be empty, but {} the list of the "
+                       "key {} contains {}",
+                       when, quote_key(key), to_text(list)) +
+           cite("3a.2"));
     }
   }
 }
@@ -32,15 +33,16 @@ void expect_members(const AnyPlacement& placement, const std::vector<NodeId>& me
   for (const std::string& key : keys) {
     const NodeId owner = owner_of(placement, key);
     if (!contains(members, owner)) {
-      fail(fmt::format("the key {} must belong to one of {}, but it belongs to {} (3a.2)",
-                       quote_key(key), to_text(members), to_text(owner)));
+      fail(fmt::format("the key {} must belong to one of {}, but it belongs to {}", quote_key(key),
+                       to_text(members), to_text(owner)) +
+           cite("3a.2"));
     }
     const std::vector<NodeId> list = placement.preference_list(key, 1);
     if (list != std::vector{owner}) {
-      fail(
-          fmt::format("a list of one node must contain the owner, but the key {} belongs to {} and "
-                      "its list has {} (3a.5)",
-                      quote_key(key), to_text(owner), to_text(list)));
+      fail(fmt::format("a list of one node must contain the owner, but the key {} belongs to {} "
+                       "and its list has {}",
+                       quote_key(key), to_text(owner), to_text(list)) +
+           cite("3a.5"));
     }
   }
 }
@@ -54,19 +56,21 @@ void expect_list(const AnyPlacement& placement, const std::string& key, std::siz
       members.size(), nodes, quote_key(key), to_text(list));
 
   if (std::set(list.begin(), list.end()).size() != list.size()) {
-    fail("a list must not contain a node twice, but " + got + " (3a.5)");
+    fail("a list must not contain a node twice, but " + got + cite("3a.5"));
   }
 
   const std::size_t expected = std::min(nodes, members.size());
   if (list.size() != expected) {
-    fail(fmt::format("{}, but the list must have length {}; the greatest weight is {} (3a.5)", got,
-                     expected, std::ranges::max(members, {}, &Member::weight).weight));
+    fail(fmt::format("{}, but the list must have length {}; the greatest weight is {}", got,
+                     expected, std::ranges::max(members, {}, &Member::weight).weight) +
+         cite("3a.5"));
   }
 
   const bool is_prefix =
       list.size() <= all.size() && std::equal(list.begin(), list.end(), all.begin());
   if (is_prefix) return;
-  fail(fmt::format("{}, but it must be a prefix of the full list, {} (3a.5)", got, to_text(all)));
+  fail(fmt::format("{}, but it must be a prefix of the full list, {}", got, to_text(all)) +
+       cite("3a.5"));
 }
 
 /// Randomly adds, removes and reweights nodes, looking up the same key before and after to expose
@@ -151,10 +155,10 @@ void expect_lists_of_different_nodes(const Kind& kind) {
 
         for (const Member& member : members) {
           if (contains(all, member.id)) continue;
-          fail(
-              fmt::format("a full preference list must contain all {} members, but the list of the "
-                          "key {} is {}, which omits {} (3a.5)",
-                          size, quote_key(key), to_text(all), to_text(member.id)));
+          fail(fmt::format("a full preference list must contain all {} members, but the list of "
+                           "the key {} is {}, which omits {}",
+                           size, quote_key(key), to_text(all), to_text(member.id)) +
+               cite("3a.5"));
         }
       }
     }
@@ -171,16 +175,16 @@ Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& ke
     constexpr std::size_t more_than_any_cluster = 100;
     lists[key] = placement.preference_list(key, more_than_any_cluster);
     if (lists[key].empty()) {
-      fail(fmt::format(
-          "every key must have a preference list, but the list of the key {} is empty (3a.5)",
-          quote_key(key)));
+      fail(fmt::format("every key must have a preference list, but the list of the key {} is empty",
+                       quote_key(key)) +
+           cite("3a.5"));
     }
 
     if (const NodeId owner = owner_of(placement, key); owner != lists[key][0]) {
-      fail(
-          fmt::format("a list must begin with the owner, but the key {} belongs to {} and its list "
-                      "begins with {} (3a.5)",
-                      quote_key(key), to_text(owner), to_text(lists[key][0])));
+      fail(fmt::format("a list must begin with the owner, but the key {} belongs to {} and its "
+                       "list begins with {}",
+                       quote_key(key), to_text(owner), to_text(lists[key][0])) +
+           cite("3a.5"));
     }
   }
   return lists;

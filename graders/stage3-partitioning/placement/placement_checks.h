@@ -37,7 +37,8 @@ void expect_collisions_harmless(const Kind& kind);
 template <class Placement>
 NodeId owner_of(const Placement& placement, const std::string& key) {
   if (const std::optional<NodeId> owner = placement.owner(key)) return *owner;
-  fail("every key must have an owner, but the key " + quote_key(key) + " has no owner (3a.2)");
+  fail("every key must have an owner, but the key " + quote_key(key) + " has no owner" +
+       cite("3a.2"));
 }
 
 using Owners = std::map<std::string, NodeId>;

@@ -16,8 +16,9 @@ using placement::jump_bucket;
 std::uint32_t checked_bucket(std::uint64_t hash, std::uint32_t buckets) {
   const std::uint32_t bucket = jump_bucket(hash, buckets);
   if (bucket < buckets) return bucket;
-  fail(fmt::format("jump_bucket({:#x}, {}) must be below {}, but it is {} (3a.2)", hash, buckets,
-                   buckets, bucket));
+  fail(fmt::format("jump_bucket({:#x}, {}) must be below {}, but it is {}", hash, buckets, buckets,
+                   bucket) +
+       cite("3a.2"));
 }
 
 std::vector<std::uint64_t> random_hashes(const char* stream, int count, std::uint64_t bits) {
@@ -47,10 +48,10 @@ void expect_bucket_to_stay_or_be_new(std::uint64_t hash, std::uint32_t few, std:
   const std::uint32_t before = checked_bucket(hash, few);
   const std::uint32_t now = checked_bucket(hash, more);
   if (now == before || now >= few) return;
-  fail(
-      fmt::format("when buckets are added, a hash may move only to a new one, but {:#x} moves from "
-                  "bucket {} of {} to bucket {} of {} (3a.8)",
-                  hash, before, few, now, more));
+  fail(fmt::format("when buckets are added, a hash may move only to a new one, but {:#x} moves "
+                   "from bucket {} of {} to bucket {} of {}",
+                   hash, before, few, now, more) +
+       cite("3a.8"));
 }
 
 void expect_lower_bits_to_count() {
@@ -59,14 +60,16 @@ void expect_lower_bits_to_count() {
   }
   fail(
       "all 64 bits of a hash must count, but 100 hashes keep their buckets when their lower bits "
-      "change (3a.8)");
+      "change" +
+      cite("3a.8"));
 }
 
 GRADED_TEST(Jump, BucketsAreEven, 2,
-            "every hash maps to a bucket, and the buckets get nearly equal shares (3a.2, 3a.3)") {
+            "every hash maps to a bucket, and the buckets get nearly equal shares" +
+                cite("3a.2", "3a.3")) {
   for (const std::uint64_t hash : {std::uint64_t{0}, std::uint64_t{1}, UINT64_MAX}) {
     EXPECT_EQ(jump_bucket(hash, 1), 0)
-        << "with a single bucket, every hash must map to bucket 0 (3a.8)";
+        << "with a single bucket, every hash must map to bucket 0" << cite("3a.8");
   }
 
   // Chance of a false alarm per bucket (placement_shares.h defines B): B(20000, 0.1, 0.085) = 5e-12
@@ -81,10 +84,11 @@ GRADED_TEST(Jump, BucketsAreEven, 2,
     for (const std::uint64_t bits : {UINT64_MAX, 0xffff'ffff'0000'0000}) {
       for (const double share : shares_of_buckets(buckets, 20'000, bits)) {
         if (share > low && share < high) continue;
-        fail(fmt::format(
-            "{} buckets must get nearly equal shares, but one gets {:.2f} times its fair share of "
-            "20000 random hashes{} (3a.3)",
-            buckets, share, bits == UINT64_MAX ? "" : " that differ only in their upper 32 bits"));
+        fail(fmt::format("{} buckets must get nearly equal shares, but one gets {:.2f} times its "
+                         "fair share of 20000 random hashes{}",
+                         buckets, share,
+                         bits == UINT64_MAX ? "" : " that differ only in their upper 32 bits") +
+             cite("3a.3"));
       }
     }
   }
@@ -107,15 +111,16 @@ void expect_every_bucket_to_give_a_share() {
   constexpr double max_share = 1.5;
   for (std::size_t bucket = 0; bucket < from.size(); ++bucket) {
     if (from[bucket] > min_share && from[bucket] < max_share) continue;
-    fail(
-        fmt::format("each of 10 buckets must give 1/11 of its hashes to a new one, "
-                    "but bucket {} gives {:.2f} times that (3a.8)",
-                    bucket, from[bucket]));
+    fail(fmt::format("each of 10 buckets must give 1/11 of its hashes to a new one, but bucket {} "
+                     "gives {:.2f} times that",
+                     bucket, from[bucket]) +
+         cite("3a.8"));
   }
 }
 
 GRADED_TEST(Jump, MinimalMovement, 5,
-            "a new bucket takes its share from all the others, and no other hash moves (3a.8)") {
+            "a new bucket takes its share from all the others, and no other hash moves" +
+                cite("3a.8")) {
   Random random(seed(), "growth");
   for (int i = 0; i < 300; ++i) {
     const std::uint64_t hash = i < 64 ? std::uint64_t{1} << i : random.next();
@@ -130,7 +135,7 @@ GRADED_TEST(Jump, MinimalMovement, 5,
 }
 
 GRADED_TEST(Jump, AnyNumberOfBuckets, 1,
-            "any number of buckets up to 2^32 - 1 works (3a.2, 3a.8)") {
+            "any number of buckets up to 2^32 - 1 works" + cite("3a.2", "3a.8")) {
   Random random(seed(), "many");
   const std::uint32_t half = std::uint32_t{1} << 31;
   int in_upper_half = 0;
@@ -154,10 +159,10 @@ GRADED_TEST(Jump, AnyNumberOfBuckets, 1,
     return count >= expected - max_deviation && count <= expected + max_deviation;
   };
   if (!is_half(in_upper_half) || !is_half(odd)) {
-    fail(
-        fmt::format("with 2^32 - 1 buckets, about 2000 of 4000 random hashes must land in the "
-                    "upper half and about 2000 in odd buckets, but the counts are {} and {} (3a.3)",
-                    in_upper_half, odd));
+    fail(fmt::format("with 2^32 - 1 buckets, about 2000 of 4000 random hashes must land in the "
+                     "upper half and about 2000 in odd buckets, but the counts are {} and {}",
+                     in_upper_half, odd) +
+         cite("3a.3"));
   }
 
   for (const std::uint64_t hash : {std::uint64_t{0}, std::uint64_t{1}, UINT64_MAX}) {
@@ -166,15 +171,16 @@ GRADED_TEST(Jump, AnyNumberOfBuckets, 1,
 }
 
 GRADED_TEST(Jump, LowerBitsCount, 1,
-            "the bucket also depends on the lower bits of the hash (3a.8)") {
+            "the bucket also depends on the lower bits of the hash" + cite("3a.8")) {
   expect_lower_bits_to_count();
 }
 
 void expect_no_moves(const Owners& before, const Owners& now, const std::string& when) {
   for (const auto& [key, owner] : before) {
     if (now.at(key) == owner) continue;
-    fail(fmt::format("no key may move when {}, but the key {} moves from {} to {} (3a.8)", when,
-                     quote_key(key), to_text(owner), to_text(now.at(key))));
+    fail(fmt::format("no key may move when {}, but the key {} moves from {} to {}", when,
+                     quote_key(key), to_text(owner), to_text(now.at(key))) +
+         cite("3a.8"));
   }
 }
 
@@ -182,8 +188,9 @@ void expect_refused(AnyJumpPlacement& placement, NodeId id, const std::vector<st
                     const std::string& why) {
   const Owners before = owners_of(placement, keys);
   if (placement.remove(id)) {
-    fail(fmt::format("remove({}) must return false because {}, but it returns true (3a.8)",
-                     id.value, why));
+    fail(
+        fmt::format("remove({}) must return false because {}, but it returns true", id.value, why) +
+        cite("3a.8"));
   }
   expect_no_moves(before, owners_of(placement, keys),
                   fmt::format("remove({}) returns false", id.value));
@@ -192,8 +199,9 @@ void expect_refused(AnyJumpPlacement& placement, NodeId id, const std::vector<st
 void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>& ids,
                           const std::vector<std::string>& keys) {
   EXPECT_EQ(placement.owner("a"), std::nullopt)
-      << "a key has no owner before a node is added (3a.2)";
-  EXPECT_FALSE(placement.remove(ids[0])) << "remove() must return false if there is no node (3a.8)";
+      << "a key has no owner before a node is added" << cite("3a.2");
+  EXPECT_FALSE(placement.remove(ids[0]))
+      << "remove() must return false if there is no node" << cite("3a.8");
 
   std::vector<Owners> with;  // with[n]: owners with the first n nodes
   with.emplace_back();
@@ -204,8 +212,9 @@ void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>
       const bool is_new = owner == id;
       if (is_new || (with.size() > 2 && owner == with[with.size() - 2].at(key))) continue;
       fail(fmt::format(
-          "when {} is added, keys may move only to that node, but the key {} moves to {} (3a.4)",
-          to_text(id), quote_key(key), to_text(owner)));
+               "when {} is added, keys may move only to that node, but the key {} moves to {}",
+               to_text(id), quote_key(key), to_text(owner)) +
+           cite("3a.4"));
     }
   }
 
@@ -220,14 +229,14 @@ void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>
 
   for (std::size_t left = ids.size() - 1; left > 0; --left) {
     if (!placement.remove(ids[left]))
-      fail("remove() must return true for the last node, but it returns false (3a.8)");
+      fail("remove() must return true for the last node, but it returns false" + cite("3a.8"));
     expect_no_moves(with[left], owners_of(placement, keys), "the last node was added and removed");
   }
 
   EXPECT_TRUE(placement.remove(ids[0]))
-      << "remove() must return true for the only node, which is the last one (3a.8)";
+      << "remove() must return true for the only node, which is the last one" << cite("3a.8");
   EXPECT_EQ(placement.owner("a"), std::nullopt)
-      << "a key has no owner after all nodes were removed (3a.2)";
+      << "a key has no owner after all nodes were removed" << cite("3a.2");
 
   for (const NodeId id : ids) placement.add(id);
   expect_no_moves(with.back(), owners_of(placement, keys),
@@ -235,8 +244,8 @@ void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>
 }
 
 GRADED_TEST(Jump, OnlyTheLastNodeGoes, 2,
-            "only the last node can be removed, and its keys return to their previous owners "
-            "(3a.4, 3a.8)") {
+            "only the last node can be removed, and its keys return to their previous owners" +
+                cite("3a.4", "3a.8")) {
   with_every_hash([](HashKind hash, Random& random) {
     const std::vector<std::string> keys = edge_case_keys(random);
     for (const std::size_t size : sizes) {
@@ -245,7 +254,8 @@ GRADED_TEST(Jump, OnlyTheLastNodeGoes, 2,
   });
 }
 
-GRADED_TEST(Jump, NodesGetEvenShares, 1, "ten nodes get nearly equal shares of the keys (3a.3)") {
+GRADED_TEST(Jump, NodesGetEvenShares, 1,
+            "ten nodes get nearly equal shares of the keys" + cite("3a.3")) {
   Random random(seed(), "shares");
   const std::vector<NodeId> ids = random_ids(random, 10);
   const auto placement = placement::make_jump(HashKind::usual);
@@ -257,7 +267,7 @@ GRADED_TEST(Jump, NodesGetEvenShares, 1, "ten nodes get nearly equal shares of t
 }
 
 GRADED_TEST(Jump, UsesTheGivenHash, 1,
-            "JumpPlacement hashes keys with the function that it was given (3a.1)") {
+            "JumpPlacement hashes keys with the function that it was given" + cite("3a.1")) {
   Random random(seed(), "shares");
   const std::vector<NodeId> ids = random_ids(random, 10);
   const auto constant = placement::make_jump(HashKind::always_0);
@@ -265,10 +275,10 @@ GRADED_TEST(Jump, UsesTheGivenHash, 1,
 
   for (const auto& [key, owner] : owners_of(*constant, edge_case_keys(random))) {
     if (owner == constant->owner("")) continue;
-    fail(
-        fmt::format("with a constant hash all keys must have one owner, but the keys {} and {} do "
-                    "not; use the given hash function (3a.1)",
-                    quote_key(""), quote_key(key)));
+    fail(fmt::format("with a constant hash all keys must have one owner, but the keys {} and {} do "
+                     "not; use the given hash function",
+                     quote_key(""), quote_key(key)) +
+         cite("3a.1"));
   }
 }
 

@@ -33,16 +33,16 @@ void expect_remainders(const AnyPlacement& placement, std::vector<NodeId> member
     const NodeId expected = members[hash % members.size()];
     const auto owner = placement.owner(key_of(hash));
     if (owner == expected) continue;
-    fail(
-        fmt::format("a key with the hash {} must belong to number {} % {} = {} of the members {}, "
-                    "but it belongs to {} (3a.10)",
-                    hash, hash, members.size(), hash % members.size(), to_text(members),
-                    owner ? to_text(*owner) : "nobody"));
+    fail(fmt::format("a key with the hash {} must belong to number {} % {} = {} of the members {}, "
+                     "but it belongs to {}",
+                     hash, hash, members.size(), hash % members.size(), to_text(members),
+                     owner ? to_text(*owner) : "nobody") +
+         cite("3a.10"));
   }
 }
 
 GRADED_TEST(Modulo, TheRemainderDecides, 2,
-            "with n members sorted by id, member number hash % n owns the key (3a.10)") {
+            "with n members sorted by id, member number hash % n owns the key" + cite("3a.10")) {
   Random random(seed(), "modulo");
   for (const std::size_t size : {1, 2, 3, 4, 5, 7, 60}) {
     std::vector<NodeId> members = random_ids(random, size);
@@ -60,19 +60,20 @@ GRADED_TEST(Modulo, TheRemainderDecides, 2,
 }
 
 GRADED_TEST(Modulo, DependsOnlyOnMembers, 1,
-            "every key has one owner, which depends only on the members and the key (3a.1, 3a.2)") {
+            "every key has one owner, which depends only on the members and the key" +
+                cite("3a.1", "3a.2")) {
   expect_one_owner(modulo());
   expect_history_independence(modulo());
 }
 
 GRADED_TEST(Modulo, ListsHaveDifferentNodes, 1,
-            "a preference list starts with the owner and contains no node twice (3a.5)") {
+            "a preference list starts with the owner and contains no node twice" + cite("3a.5")) {
   expect_lists_of_different_nodes(modulo());
 }
 
 GRADED_TEST(Modulo, SharesAreEvenAndNearlyAllMoves, 1,
-            "shares are nearly equal, but adding an eleventh member moves 10 out of 11 keys (3a.3, "
-            "3a.10)") {
+            "shares are nearly equal, but adding an eleventh member moves 10 out of 11 keys" +
+                cite("3a.3", "3a.10")) {
   Random random(seed(), "modulo");
   const std::vector<NodeId> members = random_ids(random, 11);
   const std::vector<std::string> keys = user_keys(random, 20'000);

@@ -68,8 +68,9 @@ void expect_later_epochs(const std::vector<Range>& before, const std::vector<Ran
       const bool has_changed = !has_same_bounds(now, then);
       if (has_changed ? now.epoch > then.epoch : now.epoch == then.epoch) continue;
       fail(fmt::format(
-          "{}: {}\nbecomes {},\nwhich must have {} (3a.7)", what, with_epoch(then), with_epoch(now),
-          has_changed ? "a later epoch" : "the same epoch, because it has not changed"));
+               "{}: {}\nbecomes {},\nwhich must have {}", what, with_epoch(then), with_epoch(now),
+               has_changed ? "a later epoch" : "the same epoch, because it has not changed") +
+           cite("3a.7"));
     }
   }
 }
@@ -146,8 +147,9 @@ void CheckedRanges::make(const Change& change) {
   log_step(change.call);
 
   if (result != change.is_possible) {
-    fail(fmt::format("{} must return {}, but it returns {} (3a.11)", change.call,
-                     change.is_possible, result));
+    fail(fmt::format("{} must return {}, but it returns {}", change.call, change.is_possible,
+                     result) +
+         cite("3a.11"));
   }
 
   const std::vector<Range> after = ranges();
@@ -172,10 +174,10 @@ void CheckedRanges::look_up(const std::vector<std::string>& keys) const {
   for (const std::string& key : keys) {
     const Range got = map_->range_of(key);
     if (is_in(key, got) && octet::contains(all, got)) continue;
-    fail(
-        fmt::format("range_of({}) must return the range that contains this key, but it returns {}; "
-                    "the ranges are{} (3a.7)",
-                    quote_key(key), with_epoch(got), all_bounds(all)));
+    fail(fmt::format("range_of({}) must return the range that contains this key, but it returns "
+                     "{}; the ranges are{}",
+                     quote_key(key), with_epoch(got), all_bounds(all)) +
+         cite("3a.7"));
   }
 }
 

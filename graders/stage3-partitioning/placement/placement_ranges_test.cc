@@ -14,9 +14,9 @@ using namespace std::string_literals;
 const std::vector<std::string> words = {"",  "a",  "b",  "c",  "d", "da", "dz", "e",  "l",
                                         "m", "ma", "mm", "mz", "n", "t",  "u",  "zz", "\xff"};
 
-GRADED_TEST(
-    Ranges, EveryKeyIsInOneRange, 2,
-    "every key is in exactly one range, which includes its start but not its end (3a.2, 3a.7)") {
+GRADED_TEST(Ranges, EveryKeyIsInOneRange, 2,
+            "every key is in exactly one range, which includes its start but not its end" +
+                cite("3a.2", "3a.7")) {
   CheckedRanges map(/*first_owner=*/7);
   map.look_up(words);
 
@@ -34,9 +34,10 @@ GRADED_TEST(
   map.look_up(words);
 }
 
-GRADED_TEST(Ranges, SplitMergeAndMove, 2,
-            "split, merge and move assign the right owners, or else return false and change "
-            "nothing (3a.11)") {
+GRADED_TEST(
+    Ranges, SplitMergeAndMove, 2,
+    "split, merge and move assign the right owners, or else return false and change nothing" +
+        cite("3a.11")) {
   CheckedRanges map(/*first_owner=*/7);
 
   log_step("calling split, merge and move where they cannot apply");
@@ -73,7 +74,7 @@ GRADED_TEST(Ranges, SplitMergeAndMove, 2,
 }
 
 GRADED_TEST(Ranges, BytewiseOrder, 2,
-            "keys are compared byte by byte, with each byte treated as unsigned (3a.7)") {
+            "keys are compared byte by byte, with each byte treated as unsigned" + cite("3a.7")) {
   const std::vector<std::string> in_order = {"",
                                              "\0"s,
                                              "\0\0"s,
@@ -120,7 +121,8 @@ GRADED_TEST(Ranges, BytewiseOrder, 2,
 
 GRADED_TEST(Ranges, EpochsRise, 2,
             "a changed range gets a higher epoch than the ranges it came from, while other ranges "
-            "keep theirs (3a.7)") {
+            "keep theirs" +
+                cite("3a.7")) {
   CheckedRanges map(/*first_owner=*/1, CheckedRanges::Epochs::checked);
   map.split("m", 2);
   map.split("d", 3);  // the range above "m" is now older than the one below
@@ -178,8 +180,8 @@ void change_at_random(Random& random) {
 }
 
 GRADED_TEST(Ranges, RandomChangesFollowTheRules, 2,
-            "after random changes, every key is in the right range with the right owner (3a.2, "
-            "3a.7, 3a.11)") {
+            "after random changes, every key is in the right range with the right owner" +
+                cite("3a.2", "3a.7", "3a.11")) {
   Random random(seed(), "changes");
   for (int run = 0; run < 20; ++run) {
     std::vector<std::string> test_log;  // printed only if this run fails

@@ -15,7 +15,7 @@ namespace {
 constexpr std::uint32_t few_tokens = 8;  // for tests in which balance doesn't matter
 
 GRADED_TEST(HashRing, EveryKeyHasOneOwner, 2,
-            "every key has exactly one owner, even a key after the last token (3a.2)") {
+            "every key has exactly one owner, even a key after the last token" + cite("3a.2")) {
   expect_one_owner(hash_ring(few_tokens));
   expect_one_owner(hash_ring(/*tokens=*/1));
 
@@ -25,15 +25,16 @@ GRADED_TEST(HashRing, EveryKeyHasOneOwner, 2,
   placement->add({alone[0]});
   for (const std::string& key : user_keys(random, 200)) {
     if (placement->owner(key) == alone[0]) continue;
-    fail(
-        fmt::format("all keys must belong to {}, which has the only token of the ring, but the key "
-                    "{} does not (3a.2)",
-                    to_text(alone[0]), quote_key(key)));
+    fail(fmt::format("all keys must belong to {}, which has the only token of the ring, but the "
+                     "key {} does not",
+                     to_text(alone[0]), quote_key(key)) +
+         cite("3a.2"));
   }
 }
 
 GRADED_TEST(HashRing, DependsOnlyOnMembers, 2,
-            "the same members produce the same ring, regardless of earlier changes (3a.1)") {
+            "the same members produce the same ring, regardless of earlier changes" +
+                cite("3a.1")) {
   expect_history_independence(hash_ring(few_tokens));
 }
 
@@ -49,7 +50,7 @@ void log_largest_share(Random& random) {
 }
 
 GRADED_TEST(HashRing, VirtualNodesBalanceLoad, 2,
-            "ten nodes with 1,000 tokens each get nearly equal shares of the keys (3a.3)") {
+            "ten nodes with 1,000 tokens each get nearly equal shares of the keys" + cite("3a.3")) {
   Random random(seed(), "tokens");
   // Chance of a false alarm (placement_shares.h defines B): a node's part of the ring is outside
   // 0.8 to 1.2 times a fair share with probability B(9999, 0.08, 0.1) = 1e-11 plus B(9999, 0.12,
@@ -61,9 +62,9 @@ GRADED_TEST(HashRing, VirtualNodesBalanceLoad, 2,
   log_largest_share(random);
 }
 
-GRADED_TEST(
-    HashRing, MinimalMovement, 5,
-    "adding or removing a node moves that node's share of the keys and nothing else (3a.4)") {
+GRADED_TEST(HashRing, MinimalMovement, 5,
+            "adding or removing a node moves that node's share of the keys and nothing else" +
+                cite("3a.4")) {
   expect_no_other_moves(hash_ring(few_tokens));
 
   // Chance of a false alarm: with eleven nodes, a node's part of the ring is outside 0.6 to 1.5
@@ -73,9 +74,10 @@ GRADED_TEST(
   expect_one_share_to_move(hash_ring(/*tokens=*/200), /*key_count=*/8'000, /*low=*/0.4, /*high=*/2);
 }
 
-GRADED_TEST(HashRing, ListsHaveDifferentNodes, 2,
-            "a preference list contains distinct nodes, which keep their order when one is removed "
-            "(3a.5)") {
+GRADED_TEST(
+    HashRing, ListsHaveDifferentNodes, 2,
+    "a preference list contains distinct nodes, which keep their order when one is removed" +
+        cite("3a.5")) {
   expect_lists_of_different_nodes(hash_ring(few_tokens));
   expect_lists_of_different_nodes(hash_ring(/*tokens=*/1));
   expect_stable_list_order(hash_ring(few_tokens));
@@ -83,7 +85,7 @@ GRADED_TEST(HashRing, ListsHaveDifferentNodes, 2,
 }
 
 GRADED_TEST(HashRing, SharesFollowWeights, 2,
-            "shares are nearly proportional to weights, even after weights change (3a.6)") {
+            "shares are nearly proportional to weights, even after weights change" + cite("3a.6")) {
   Random random(seed(), "weights");
   const std::vector<NodeId> ids = random_ids(random, 4);
 
@@ -101,7 +103,7 @@ GRADED_TEST(HashRing, SharesFollowWeights, 2,
 }
 
 GRADED_TEST(HashRing, TokenCollisions, 2,
-            "colliding tokens all stay on the ring as other nodes join and leave (3a.9)") {
+            "colliding tokens all stay on the ring as other nodes join and leave" + cite("3a.9")) {
   expect_collisions_harmless(hash_ring(few_tokens));
   expect_collisions_harmless(hash_ring(/*tokens=*/1));
 }

@@ -16,10 +16,10 @@ void expect_shares(const Owners& owners, const std::vector<Member>& members, dou
     const double low = (1 - tolerance) * fair;
     const double high = (1 + tolerance) * fair;
     if (counts[id] >= low && counts[id] <= high) continue;
-    fail(
-        fmt::format("{} must own about {:.0f} of {} keys (between {:.0f} and {:.0f}), but it owns "
-                    "{:.0f} (3a.3, 3a.6)",
-                    to_text(id), fair, owners.size(), low, high, counts[id]));
+    fail(fmt::format(
+             "{} must own about {:.0f} of {} keys (between {:.0f} and {:.0f}), but it owns {:.0f}",
+             to_text(id), fair, owners.size(), low, high, counts[id]) +
+         cite("3a.3", "3a.6"));
   }
 }
 
@@ -65,8 +65,9 @@ void expect_moved(const Owners& before, const Owners& after, double low, double 
   for (const auto& [key, owner] : before) moved += after.at(key) != owner ? 1 : 0;
   moved /= static_cast<double>(before.size());
   if (moved >= low && moved <= high) return;
-  fail(fmt::format("{:.1f} % to {:.1f} % of the keys must move when {}, but {:.1f} % do (3a.4)",
-                   100 * low, 100 * high, what, 100 * moved));
+  fail(fmt::format("{:.1f} % to {:.1f} % of the keys must move when {}, but {:.1f} % do", 100 * low,
+                   100 * high, what, 100 * moved) +
+       cite("3a.4"));
 }
 
 void expect_one_share_to_move(const Kind& kind, std::size_t key_count, double low, double high) {

@@ -35,7 +35,7 @@ std::vector<Input> read_after_write(const Output& output) {
   return {};
 }
 
-Description missed_item(const model_checker::Snapshot& at) {
+Violation missed_item(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const GetResult& got : reads_at(at, id)) {
       if (!reads_an_item(got.number)) continue;  // check_request_numbers() reports it
@@ -43,9 +43,10 @@ Description missed_item(const model_checker::Snapshot& at) {
       const char* const item = packing_list.at(got.number / 2 - 1);
       if (shows(item) || shows(packing_list.back())) continue;
       return describe(
-          "read {} at node {} began after \"{}\" was Stored, but shows neither it nor a value that "
-          "replaced it (3e.3)",
-          got.number, id, item);
+                 "read {} at node {} began after \"{}\" was Stored, but shows neither it nor a "
+                 "value that replaced it",
+                 got.number, id, item) +
+             cite("3e.3");
     }
   }
   return "";
@@ -95,7 +96,7 @@ std::vector<Input> continue_round(NodeId client, const Output& output) {
 }
 
 /// A write can replace only values that some read has returned, so all others must stay visible.
-Description missed_value(const model_checker::Snapshot& at) {
+Violation missed_value(const model_checker::Snapshot& at) {
   std::set<std::string> seen;
   for (const NodeId id : at.nodes()) {
     for (const GetResult& got : reads_at(at, id)) seen.insert(got.values.begin(), got.values.end());
@@ -105,8 +106,9 @@ Description missed_value(const model_checker::Snapshot& at) {
     for (const GetResult& got : reads_at(at, id)) {
       const std::string value = sandbox_value(id, got.number - 1);
       if (!is_sandbox_read(got.number) || seen.contains(value)) continue;
-      return describe("a read at node {} began after \"{}\" was Stored, but doesn't show it (3e.3)",
-                      id, value);
+      return describe("a read at node {} began after \"{}\" was Stored, but doesn't show it", id,
+                      value) +
+             cite("3e.3");
     }
   }
   return "";
@@ -177,21 +179,21 @@ void add_client(model_checker::Model& model, NodeId node, const std::vector<Inpu
 }
 
 void check_request_numbers(model_checker::Model& model, IsRequest is_read, IsRequest is_write) {
-  model.invariant(
-      "responses match requests", [=](const model_checker::Snapshot& at) -> Description {
-        for (const NodeId id : at.nodes()) {
-          for (const Output& output : at.outputs<Output>(id)) {
-            const std::uint64_t number = number_of(output);
-            const bool has_read = std::holds_alternative<GetResult>(output);
-            if (!is_success(output) || (has_read ? is_read : is_write)(number)) continue;
+  model.invariant("responses match requests", [=](const model_checker::Snapshot& at) -> Violation {
+    for (const NodeId id : at.nodes()) {
+      for (const Output& output : at.outputs<Output>(id)) {
+        const std::uint64_t number = number_of(output);
+        const bool has_read = std::holds_alternative<GetResult>(output);
+        if (!is_success(output) || (has_read ? is_read : is_write)(number)) continue;
 
-            return describe(
-                "node {} responds with {} to request {}, but no {} has that number (3e.6)", id,
-                has_read ? "GetResult" : "Stored", number, has_read ? "Get" : "Put or Delete");
-          }
-        }
-        return "";
-      });
+        return describe("node {} responds with {} to request {}, but no {} has that number", id,
+                        has_read ? "GetResult" : "Stored", number,
+                        has_read ? "Get" : "Put or Delete") +
+               cite("3e.6");
+      }
+    }
+    return "";
+  });
 }
 
 std::vector<GetResult> reads_at(const model_checker::Snapshot& at, NodeId node) {

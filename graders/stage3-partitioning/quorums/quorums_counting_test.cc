@@ -23,9 +23,10 @@ void write_and_crash(World& world, StoreCluster& store, NodeId node) {
   lose_power(world, store.nodes());
 }
 
-GRADED_TEST(Quorums, StoredIsOnDisk, 3,
-            "a Stored write is on the disks of W replicas, so it survives an immediate crash of "
-            "all nodes (3e.1)") {
+GRADED_TEST(
+    Quorums, StoredIsOnDisk, 3,
+    "a Stored write is on the disks of W replicas, so it survives an immediate crash of all nodes" +
+        cite("3e.1")) {
   simulate({.runs = 2}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3, .reads = 1, .writes = 3});
     write_and_crash(world, store, store.others("k").front());
@@ -33,9 +34,9 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 3,
     for (const NodeId owner : store.owners("k")) {
       world.partition({{owner}});
       EXPECT_EQ(store.read(owner, "k").values, Values{"b"})
-          << "a Stored write must be on the disks of W replicas (3e.1)";
+          << "a Stored write must be on the disks of W replicas" << cite("3e.1");
       EXPECT_EQ(store.read(owner, "gone").values, Values())
-          << "a Stored deletion must be on the disks of W replicas (3e.1)";
+          << "a Stored deletion must be on the disks of W replicas" << cite("3e.1");
       world.heal();
     }
   });
@@ -54,9 +55,9 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 3,
       world.heal();
       world.partition({{owners[one], owners[2]}});
       EXPECT_EQ(store.read(owners[2], "k").values, Values{"b"})
-          << "a Stored write must be on the disks of W replicas (3e.1)";
+          << "a Stored write must be on the disks of W replicas" << cite("3e.1");
       EXPECT_EQ(store.read(owners[2], "gone").values, Values())
-          << "a Stored deletion must be on the disks of W replicas (3e.1)";
+          << "a Stored deletion must be on the disks of W replicas" << cite("3e.1");
     }
   });
 }
@@ -74,7 +75,7 @@ void write_and_read(StoreCluster& store, NodeId node, bool reaches_enough) {
 }
 
 GRADED_TEST(Quorums, DuplicateRepliesCountOnce, 2,
-            "duplicate responses from one replica count only once toward a quorum (3e.1)") {
+            "duplicate responses from one replica count only once toward a quorum" + cite("3e.1")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId outside = store.others("k").front();
@@ -91,7 +92,7 @@ GRADED_TEST(Quorums, DuplicateRepliesCountOnce, 2,
 }
 
 GRADED_TEST(Quorums, EachNodeCountsOnce, 1,
-            "two replicas on the same node count as one toward a quorum (3e.1)") {
+            "two replicas on the same node count as one toward a quorum" + cite("3e.1")) {
   for (const std::size_t nodes : {1U, 2U}) {
     for (const std::size_t quorum : {1U, 2U, 3U}) {
       simulate({}, [=](World& world) {
@@ -126,7 +127,8 @@ struct SloppyCase {
 
 GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 3,
             "in a sloppy quorum, other nodes stand in for unreachable owners; each counts once and "
-            "keeps its hint on disk (3e.7)") {
+            "keeps its hint on disk" +
+                cite("3e.7")) {
   const std::vector<SloppyCase> cases = {
       {.quorum = 2, .owners = 1, .others = 1}, {.quorum = 2, .owners = 0, .others = 2},
       {.quorum = 2, .owners = 0, .others = 1}, {.quorum = 2, .owners = 1, .others = 0},
@@ -157,7 +159,8 @@ GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 3,
       store.write(reached.front(), "k", "the last");
       lose_power(world, reached);
       EXPECT_GE(holders(store, reached, "the last"), test_case.quorum)
-          << "every node that counted toward the write quorum must have the value on disk (3e.7)";
+          << "every node that counted toward the write quorum must have the value on disk"
+          << cite("3e.7");
     });
   }
 }
@@ -165,7 +168,7 @@ GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 3,
 /// Taking over a slot of another partition adds the node to the map, making it eligible as a
 /// fallback.
 GRADED_TEST(Quorums, NewNodesBecomeFallbacks, 1,
-            "a node that joins the map can serve as a fallback (3e.7, 3e.8)") {
+            "a node that joins the map can serve as a fallback" + cite("3e.7", "3e.8")) {
   simulate({}, [](World& world) {
     StoreCluster store(world,
                        {.nodes = 4, .members = 3, .partitions = 2, .writes = 3, .sloppy = true});
@@ -182,7 +185,7 @@ GRADED_TEST(Quorums, NewNodesBecomeFallbacks, 1,
 /// With all owners unreachable, two fallbacks accept writes separately and then serve reads
 /// together.
 GRADED_TEST(Quorums, ReadsMergeHints, 1,
-            "a read merges the hints of several fallbacks, including deletions (3e.7)") {
+            "a read merges the hints of several fallbacks, including deletions" + cite("3e.7")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .partitions = 5, .writes = 1, .sloppy = true});
     const std::vector<NodeId> two = store.others("k");
@@ -195,7 +198,7 @@ GRADED_TEST(Quorums, ReadsMergeHints, 1,
     world.partition({two});
     const GetResult both = store.read(two[0], "k");
     EXPECT_EQ(both.values, (Values{"a", "b"}))
-        << "a read must merge the hints of both fallbacks (3e.7)";
+        << "a read must merge the hints of both fallbacks" << cite("3e.7");
 
     world.partition({});
     store.remove(two[0], "k", both.context);
@@ -203,7 +206,8 @@ GRADED_TEST(Quorums, ReadsMergeHints, 1,
     world.heal();
     world.partition({two});
     EXPECT_EQ(store.read(two[1], "k").values, Values())
-        << "the read must return no value, since one fallback holds the deletion as a hint (3e.7)";
+        << "the read must return no value, since one fallback holds the deletion as a hint"
+        << cite("3e.7");
   });
 }
 

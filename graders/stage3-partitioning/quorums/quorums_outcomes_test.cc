@@ -10,7 +10,8 @@ namespace {
 
 GRADED_TEST(Quorums, RequestsTimeOut, 3,
             "a request without a quorum ends once, at request_timeout, and a write that may have "
-            "reached a replica ends as Unknown (3e.6)") {
+            "reached a replica ends as Unknown" +
+                cite("3e.6")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 400ms});
     const NodeId node = store.others("k").front();
@@ -46,7 +47,7 @@ GRADED_TEST(Quorums, RequestsTimeOut, 3,
 
 /// The first run isolates one of the three replicas, whereas the second has no faults.
 GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
-            "a request completes as soon as a quorum has responded (3e.6)") {
+            "a request completes as soon as a quorum has responded" + cite("3e.6")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 10s});
     world.isolate(store.owners("k").back());
@@ -64,7 +65,8 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
           const ClientCall& asked = store.call_record(request);
           EXPECT_LT(asked.ended_at - asked.at, well_before_the_timeout)
               << "two replicas are enough and respond immediately, so the request must not wait "
-                 "for the third (3e.6)";
+                 "for the third"
+              << cite("3e.6");
         }
       }
     }
@@ -75,13 +77,13 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
     const Duration well_before_a_retry = store.config().retry_interval / 2;
     store.replace(store.nodes().front(), "k", "a");
     EXPECT_LT(world.now(), well_before_a_retry)
-        << "without faults, a request must not wait for a retry (3e.6)";
+        << "without faults, a request must not wait for a retry" << cite("3e.6");
   });
 }
 
 /// Drops and counts all messages for twenty retry intervals.
 GRADED_TEST(Quorums, RetriesFollowTheInterval, 1,
-            "a coordinator retransmits about once per retry_interval (3e.6)") {
+            "a coordinator retransmits about once per retry_interval" + cite("3e.6")) {
   // One attempt per interval takes three messages (3e.6). We allow about three times as many
   // messages, or an attempt in only about every other interval.
   static constexpr std::size_t intervals = 20;
@@ -100,18 +102,18 @@ GRADED_TEST(Quorums, RetriesFollowTheInterval, 1,
     });
 
     store.expect_failure(store.put(node, "k", "a"));
-    EXPECT_LE(sent.size(), max_messages)
-        << "the coordinator sends too many messages for one write to "
-           "three replicas in 20 retry intervals (3e.6)";
+    EXPECT_LE(sent.size(), max_messages) << "the coordinator sends too many messages for one write "
+                                            "to three replicas in 20 retry intervals"
+                                         << cite("3e.6");
     EXPECT_GE(std::set(sent.begin(), sent.end()).size(), min_attempts)
-        << "the coordinator makes too few attempts in 20 retry intervals (3e.6)";
+        << "the coordinator makes too few attempts in 20 retry intervals" << cite("3e.6");
   });
 }
 
 /// Starts requests at 0, 400 and 950 ms while the network is down, and heals it when the first
 /// times out at 1 s. Later requests must neither extend that deadline nor expire with it.
 GRADED_TEST(Quorums, EachRequestHasItsOwnTimeout, 1,
-            "overlapping requests time out independently of one another (3e.6)") {
+            "overlapping requests time out independently of one another" + cite("3e.6")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
     const NodeId node = store.others("k").front();
@@ -133,7 +135,8 @@ GRADED_TEST(Quorums, EachRequestHasItsOwnTimeout, 1,
 }
 
 GRADED_TEST(Quorums, NothingExtendsTheTimeout, 1,
-            "late responses, rejections and new maps do not extend request_timeout (3e.6)") {
+            "late responses, rejections and new maps do not extend request_timeout" +
+                cite("3e.6")) {
   for (const bool moved : {false, true}) simulate({}, answer_late, Level::eventual, moved);
 }
 
@@ -166,13 +169,15 @@ void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<R
     if (is_success(store.wait(request)))
       fail(
           "after its coordinator restarted and the wall clock jumped back, a request succeeded "
-          "although no replica received it (3e.1)");
+          "although no replica received it" +
+          cite("3e.1"));
   }
 }
 
 GRADED_TEST(Quorums, RepliesToAnOldIncarnation, 2,
             "after a restart, responses meant for the node's previous incarnation do not count "
-            "toward its new requests (3e.1)") {
+            "toward its new requests" +
+                cite("3e.1")) {
   simulate({.runs = 2}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
     constexpr RequestKind put = RequestKind::put;
@@ -185,7 +190,7 @@ GRADED_TEST(Quorums, RepliesToAnOldIncarnation, 2,
 }
 
 GRADED_TEST(Quorums, TakesEffectOnce, 2,
-            "a write that the coordinator has to retry leaves a single value (3e.5)") {
+            "a write that the coordinator has to retry leaves a single value" + cite("3e.5")) {
   simulate({}, [](World& world) {  // the responses are dropped
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
@@ -197,13 +202,14 @@ GRADED_TEST(Quorums, TakesEffectOnce, 2,
     store.expect_stored(put);
 
     EXPECT_EQ(store.read(node, "k").values, Values{"a"})
-        << "a retried write must leave exactly one value, not a sibling per attempt (3e.5)";
+        << "a retried write must leave exactly one value, not a sibling per attempt"
+        << cite("3e.5");
   });
 }
 
-GRADED_TEST(
-    Quorums, LateDuplicatesChangeNothing, 2,
-    "delayed duplicates never bring back a value that was replaced or deleted (3e.3, 3e.5)") {
+GRADED_TEST(Quorums, LateDuplicatesChangeNothing, 2,
+            "delayed duplicates never bring back a value that was replaced or deleted" +
+                cite("3e.3", "3e.5")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
@@ -218,9 +224,9 @@ GRADED_TEST(
     world.run_for(2s);
     for (const NodeId any : store.nodes()) {
       EXPECT_EQ(store.read(any, "k").values, Values{"b"})
-          << "a late duplicate must not undo a write (3e.3)";
+          << "a late duplicate must not undo a write" << cite("3e.3");
       EXPECT_EQ(store.read(any, "d").values, Values())
-          << "a late duplicate must not undo a deletion (3e.3)";
+          << "a late duplicate must not undo a deletion" << cite("3e.3");
     }
   });
 }

@@ -80,7 +80,8 @@ void run_under_partitions(World& world, bool sloppy) {
 
 GRADED_TEST(Quorums, StrictRandomFaults, 3,
             "with strict quorums, reads return every Stored value that has not been replaced, "
-            "despite crashes and message loss (3e.1 to 3e.4)") {
+            "despite crashes and message loss" +
+                cite("3e.1", "3e.2", "3e.3", "3e.4")) {
   grading::expect_marks(
       {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
   simulate({.runs = 80},
@@ -89,22 +90,25 @@ GRADED_TEST(Quorums, StrictRandomFaults, 3,
 
 GRADED_TEST(Quorums, StrictRandomPartitions, 2,
             "under random network partitions, a strict request succeeds if and only if it reaches "
-            "a quorum (3e.1 to 3e.4)") {
+            "a quorum" +
+                cite("3e.1", "3e.2", "3e.3", "3e.4")) {
   simulate({.runs = 30}, [](World& world) { run_under_partitions(world, /*sloppy=*/false); });
 }
 
 GRADED_TEST(Quorums, SloppyRandomFaults, 3,
             "with sloppy quorums, reads return only values that were written, and never one "
-            "alongside its replacement (3e.2, 3e.4)") {
+            "alongside its replacement" +
+                cite("3e.2", "3e.4")) {
   grading::expect_marks(
       {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
   simulate({.runs = 80},
            [](World& world) { request_with_faults(world, /*sloppy=*/true, /*moves=*/false); });
 }
 
-GRADED_TEST(Quorums, SloppyRandomPartitions, 2,
-            "under random network partitions, a sloppy request needs a quorum of owners and "
-            "fallbacks (3e.2, 3e.4, 3e.7)") {
+GRADED_TEST(
+    Quorums, SloppyRandomPartitions, 2,
+    "under random network partitions, a sloppy request needs a quorum of owners and fallbacks" +
+        cite("3e.2", "3e.4", "3e.7")) {
   simulate({.runs = 80}, [](World& world) { run_under_partitions(world, /*sloppy=*/true); });
 }
 

@@ -14,7 +14,8 @@ namespace {
 
 GRADED_TEST(Quorums, ReadAfterWrite, 3,
             "any node can read what another has stored, for any key and value, even with many "
-            "requests in flight (3e.1)") {
+            "requests in flight" +
+                cite("3e.1")) {
   for (const std::size_t nodes : {1U, 2U, 3U, 5U, 7U}) {
     simulate({}, [=](World& world) {
       const std::uint32_t replicas = nodes < 3 ? 1 : 3;
@@ -31,7 +32,7 @@ GRADED_TEST(Quorums, ReadAfterWrite, 3,
           store.put(store.nodes().back(), "large", std::string(5000, 'v'))};
       for (const std::string& key : keys) {
         EXPECT_EQ(store.read(store.nodes().back(), key).values, Values())
-            << "a key that was never written has no value (3e.2)";
+            << "a key that was never written has no value" << cite("3e.2");
         for (const std::string& end : suffixes) {
           puts.push_back(store.put(store.nodes()[puts.size() % nodes], key, key + end));
         }
@@ -42,16 +43,16 @@ GRADED_TEST(Quorums, ReadAfterWrite, 3,
       for (const std::string& key : keys) gets.push_back(store.get(store.nodes().back(), key));
       for (const std::size_t get : gets)
         EXPECT_EQ(store.expect_got(get).values.size(), suffixes.size())
-            << "a read must return every concurrent value of its key (3e.2)";
+            << "a read must return every concurrent value of its key" << cite("3e.2");
 
       world.run_for(2 * store.request_bound());  // catch a second response to any request
     });
   }
 }
 
-GRADED_TEST(
-    Quorums, ManyWritesToOneKey, 1,
-    "a key that is read and overwritten 300 times ends up with just its last value (3e.3, 3e.5)") {
+GRADED_TEST(Quorums, ManyWritesToOneKey, 1,
+            "a key that is read and overwritten 300 times ends up with just its last value" +
+                cite("3e.3", "3e.5")) {
   grading::simulate_untraced({}, [](World& world) {
     StoreCluster store(world, one_node);
     const NodeId node = store.nodes().front();
@@ -60,7 +61,8 @@ GRADED_TEST(
       store.write(node, "k", fmt::format("{}", i), got.context);
     }
     EXPECT_EQ(store.read(node, "k").values, Values{"299"})
-        << "writes that each use the context of a fresh read must leave no siblings (3e.5)";
+        << "writes that each use the context of a fresh read must leave no siblings"
+        << cite("3e.5");
   });
 }
 
@@ -103,7 +105,8 @@ void put_and_get_reaching(World& world, StoreCluster& store, bool is_owner, std:
 
 GRADED_TEST(Quorums, QuorumSizes, 3,
             "a strict write needs W replicas and a strict read needs R; with fewer, the request "
-            "does not succeed (3e.1, 3e.6)") {
+            "does not succeed" +
+                cite("3e.1", "3e.6")) {
   const std::vector<Case> cases = {
       {.replicas = 3, .reads = 1, .writes = 1}, {.replicas = 3, .reads = 1, .writes = 3},
       {.replicas = 3, .reads = 3, .writes = 1}, {.replicas = 3, .reads = 2, .writes = 2},
@@ -146,12 +149,13 @@ void read_late_and_early(World& world, bool stale_is_last) {
   const NodeId late = stale_is_last ? owners[2] : owners[1];
   world.delay(sent_by(late), 30ms);
   EXPECT_EQ(store.read(node, "k").values, (Values{"b", "c"}))
-      << "a read must merge what R replicas know (3e.1)";
+      << "a read must merge what R replicas know" << cite("3e.1");
 }
 
-GRADED_TEST(Quorums, ReadsMergeResponses, 2,
-            "a read merges the responses of R replicas, whether the stale one responds first or "
-            "last (3e.1)") {
+GRADED_TEST(
+    Quorums, ReadsMergeResponses, 2,
+    "a read merges the responses of R replicas, whether the stale one responds first or last" +
+        cite("3e.1")) {
   for (const bool stale_is_last : {true, false}) simulate({}, read_late_and_early, stale_is_last);
 }
 

@@ -76,8 +76,9 @@ class Outages {
       const ClientCall& call = store_.call_record(request);
       const Duration took = (call.end ? call.ended_at : world_.now()) - call.at;
       if (took <= timeout_ + StoreCluster::disk_allowance) continue;
-      fail(describe("node {} keeps request {} open for {}, although request_timeout is {} (3e.6)",
-                    node_, call.number, duration_text(took), duration_text(timeout_)));
+      fail(describe("node {} keeps request {} open for {}, although request_timeout is {}", node_,
+                    call.number, duration_text(took), duration_text(timeout_)) +
+           cite("3e.6"));
     }
   }
 
@@ -137,10 +138,10 @@ class Outages {
     const bool is_slow = is_waiting && attempts + 1 < intervals / max_retry_slowdown;
     if (!is_eager && !is_slow) return;
 
-    fail(
-        describe("node {} must retransmit about once per retry_interval, but it makes {} attempts "
-                 "in {} intervals (3e.6)",
-                 node_, attempts, intervals));
+    fail(describe("node {} must retransmit about once per retry_interval, but it makes {} attempts "
+                  "in {} intervals",
+                  node_, attempts, intervals) +
+         cite("3e.6"));
   }
 
   /// Returns how many attempts per retry interval we accept during the last `time`.
@@ -169,8 +170,9 @@ class Outages {
     for (std::size_t request = first_new; request < store_.requests(); ++request) {
       const ClientCall& call = store_.call_record(request);
       if (!call.end || !is_success(*call.end)) continue;
-      fail(describe("request {} of node {} succeeds although no replica has received it (3e.1)",
-                    call.number, node_));
+      fail(describe("request {} of node {} succeeds although no replica has received it",
+                    call.number, node_) +
+           cite("3e.1"));
     }
   }
 
@@ -200,14 +202,14 @@ class Outages {
     for (const NodeId peer : peers_) {
       const View view = store_.view(peer);
       if (givers.contains(peer) && view.epoch != map_.epoch)
-        fail(describe("node {} must show the epoch of its newest map (3e.8)", peer));
+        fail(describe("node {} must show the epoch of its newest map", peer) + cite("3e.8"));
 
       const auto owned = std::ranges::count(map_.owners, peer);
       if (std::ssize(view.slots) == owned) continue;
-      fail(
-          describe("100 retry intervals after the old owners were given a new map, node {} serves "
-                   "{} instead of {} (3e.8)",
-                   peer, count_of(view.slots.size(), "slot"), owned));
+      fail(describe("100 retry intervals after the old owners were given a new map, node {} serves "
+                    "{} instead of {}",
+                    peer, count_of(view.slots.size(), "slot"), owned) +
+           cite("3e.8"));
     }
   }
 
@@ -225,7 +227,8 @@ class Outages {
 
 GRADED_TEST(Quorums, RandomOutages, 3,
             "overlapping requests are retried, succeed and time out on schedule, despite outages, "
-            "restarts and outdated maps (3e.1, 3e.6, 3e.8)") {
+            "restarts and outdated maps" +
+                cite("3e.1", "3e.6", "3e.8")) {
   simulate({.runs = 80}, [](World& world) { Outages(world).run(); });
 }
 

@@ -111,10 +111,10 @@ class SequentialClient {
     store_.wait(request);
     const ClientCall& call = store_.call_record(request);
     if (call.ended_at <= deadline_) return request;
-    fail(
-        describe("a request must end once a quorum can respond, or else at request_timeout, but "
-                 "node {} takes {} ms, where {} ms are enough (3e.6)",
-                 call.node, (call.ended_at - call.at) / 1ms, (deadline_ - call.at) / 1ms));
+    fail(describe("a request must end once a quorum can respond, or else at request_timeout, but "
+                  "node {} takes {} ms, where {} ms are enough",
+                  call.node, (call.ended_at - call.at) / 1ms, (deadline_ - call.at) / 1ms) +
+         cite("3e.6"));
   }
 
   void write_with_damaged(std::string context, NodeId node, const std::string& key) {
@@ -124,7 +124,7 @@ class SequentialClient {
       context.push_back('x');
     }
     EXPECT_TRUE(std::holds_alternative<Failed>(store_.wait(store_.del(node, key, context))))
-        << "a write with an invalid context must end as Failed (3e.2)";
+        << "a write with an invalid context must end as Failed" << cite("3e.2");
   }
 
   RandomStore& store_;
@@ -160,7 +160,8 @@ void request_drawn_data(World& world, const grading::Magnitudes& limits) {
 
 GRADED_TEST(Quorums, RandomWorkloads, 2,
             "reads return exactly the values that no write has replaced, with hot keys and with "
-            "long, empty or repeated values (3e.1 to 3e.6, 3e.9)") {
+            "long, empty or repeated values" +
+                cite("3e.1", "3e.2", "3e.3", "3e.4", "3e.5", "3e.6", "3e.9")) {
   simulate({.runs = 40}, request_drawn_data, many_requests);
   simulate({.runs = 6}, request_drawn_data, large_values);
 }

@@ -18,8 +18,8 @@ Description name_of(const std::optional<std::string>& value) {
   return value ? in_quotes(*value) : "a deletion";
 }
 
-Description shows_unwritten(const std::string& value) {
-  return "it shows " + in_quotes(value) + ", which was never written (3e.2)";
+Violation shows_unwritten(const std::string& value) {
+  return "it shows " + in_quotes(value) + ", which was never written" + cite("3e.2");
 }
 
 }  // namespace
@@ -60,13 +60,13 @@ SiblingChecker::WriteIndex SiblingChecker::begin_write(Key& key, std::optional<s
   return place;
 }
 
-Description SiblingChecker::end(std::size_t number, const Output& how) {
+Violation SiblingChecker::end(std::size_t number, const Output& how) {
   const Request& request = requests_.at(number);
   const bool has_failed = std::holds_alternative<Failed>(how);
   if (!has_failed && request.write.has_value() == std::holds_alternative<GetResult>(how)) {
     return "a Get must end as GetResult or Failed, and a write as Stored, Failed or Unknown, but "
            "it ended as " +
-           codec::shown(how).name + " (3e.6)";
+           codec::shown(how).name + cite("3e.6");
   }
 
   if (!request.write) return has_failed ? "" : end_read(request, std::get<GetResult>(how));
@@ -76,13 +76,14 @@ Description SiblingChecker::end(std::size_t number, const Output& how) {
   Write& write = key.writes[*request.write];
   write.has_failed = has_failed;
   if (!has_failed || !write.was_read) return "";
-  return "it Failed, but a read has shown " + name_of(write.value) + " (3e.6)";
+  return "it Failed, but a read has shown " + name_of(write.value) + cite("3e.6");
 }
 
-Description SiblingChecker::end_read(const Request& request, const GetResult& got) {
+Violation SiblingChecker::end_read(const Request& request, const GetResult& got) {
   Key& key = keys_.at(request.key);
   if (!key.is_checkable) return "";
-  if (!std::ranges::is_sorted(got.values)) return "its values are not sorted by their bytes (3e.9)";
+  if (!std::ranges::is_sorted(got.values))
+    return "its values are not sorted by their bytes" + cite("3e.9");
 
   std::set<WriteIndex> shown;
   for (const std::string& value : got.values) {
@@ -91,10 +92,11 @@ Description SiblingChecker::end_read(const Request& request, const GetResult& go
     Write& write = key.writes[place->second];
     write.was_read = true;
     if (write.has_failed)
-      return "it shows " + in_quotes(value) + ", whose write had Failed (3e.6, safety)";
+      return "it shows " + in_quotes(value) + ", whose write had Failed" +
+             cite("3e.6").as(FailureKind::safety);
     if (!shown.insert(place->second).second) {
-      return "it shows " + in_quotes(value) +
-             " twice, although that value was written only once (3e.5)";
+      return "it shows " + in_quotes(value) + " twice, although that value was written only once" +
+             cite("3e.5");
     }
   }
 
@@ -102,11 +104,11 @@ Description SiblingChecker::end_read(const Request& request, const GetResult& go
   return check(key, shown, quorums_overlap_ ? request.stored_before : 0);
 }
 
-Description SiblingChecker::check_final_values(const std::string& name,
-                                               const std::vector<std::string>& values) const {
+Violation SiblingChecker::check_final_values(const std::string& name,
+                                             const std::vector<std::string>& values) const {
   const auto place = keys_.find(name);
   if (place == keys_.end())
-    return values.empty() ? "" : "it shows a key that was never written (3e.2)";
+    return values.empty() ? "" : "it shows a key that was never written" + cite("3e.2");
   const Key& key = place->second;
   if (!key.is_checkable) return "";
 
@@ -127,8 +129,8 @@ bool SiblingChecker::may_be_replaced(const std::string& key, const std::string& 
 
 /// Checks that the `shown` writes are concurrent and account for the first `stored` acknowledged
 /// writes.
-Description SiblingChecker::check(const Key& key, const std::set<WriteIndex>& shown,
-                                  std::size_t stored) {
+Violation SiblingChecker::check(const Key& key, const std::set<WriteIndex>& shown,
+                                std::size_t stored) {
   const auto replaced_by = [&](const Write& write) -> const Write* {
     for (const WriteIndex one : shown) {
       if (one < write.had_seen.size() && write.had_seen[one]) return &key.writes[one];
@@ -139,8 +141,9 @@ Description SiblingChecker::check(const Key& key, const std::set<WriteIndex>& sh
   for (const WriteIndex place : shown) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
-      return describe("it shows {0} beside {1}, whose writer had seen {0} (3e.2, 3e.4)",
-                      name_of(old->value), name_of(write.value));
+      return describe("it shows {0} beside {1}, whose writer had seen {0}", name_of(old->value),
+                      name_of(write.value)) +
+             cite("3e.2", "3e.4");
     }
   }
 
@@ -148,15 +151,14 @@ Description SiblingChecker::check(const Key& key, const std::set<WriteIndex>& sh
   for (const WriteIndex place : std::span(key.stored).first(stored)) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
-      return describe(
-          "it shows {0}, although {1} replaced that value and had already been Stored (3e.2)",
-          name_of(old->value), name_of(write.value));
+      return describe("it shows {0}, although {1} replaced that value and had already been Stored",
+                      name_of(old->value), name_of(write.value)) +
+             cite("3e.2");
     }
     if (!is_explained[place]) {
-      return describe(
-          "it shows neither {}, which was Stored before, nor a value that replaced it "
-          "(3e.3)",
-          name_of(write.value));
+      return describe("it shows neither {}, which was Stored before, nor a value that replaced it",
+                      name_of(write.value)) +
+             cite("3e.3");
     }
   }
   return "";

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage3-partitioning/api/store.h"
 
 namespace octet::store::grader {
@@ -30,12 +30,12 @@ class SiblingChecker {
   void begin(std::size_t request, const Input& asked);
 
   /// Records a response and describes the violation, if any, that it reveals.
-  Description end(std::size_t request, const Output& how);
+  Violation end(std::size_t request, const Output& how);
 
   /// Describes the violation, if any, in values that should reflect every Stored write, such as the
   /// contents of fully repaired replicas.
-  Description check_final_values(const std::string& key,
-                                 const std::vector<std::string>& values) const;
+  Violation check_final_values(const std::string& key,
+                               const std::vector<std::string>& values) const;
 
   /// Whether some write's context has seen this value.
   bool may_be_replaced(const std::string& key, const std::string& value) const;
@@ -65,8 +65,8 @@ class SiblingChecker {
 
   static WriteIndex begin_write(Key& key, std::optional<std::string> value,
                                 const std::string& context);
-  Description end_read(const Request& request, const GetResult& got);
-  static Description check(const Key& key, const std::set<WriteIndex>& shown, std::size_t stored);
+  Violation end_read(const Request& request, const GetResult& got);
+  static Violation check(const Key& key, const std::set<WriteIndex>& shown, std::size_t stored);
   static std::vector<bool> explained(const Key& key, const std::set<WriteIndex>& shown);
 
   bool quorums_overlap_;

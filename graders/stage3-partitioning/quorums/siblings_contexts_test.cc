@@ -46,29 +46,31 @@ void write_with_partial_context(World& world, bool restarts) {
 
   connect_only(world, {roles.reader, roles.replicas[1], roles.replicas[2]});
   const GetResult seen = store.read(roles.reader, "k");
-  expect_value(seen.values, "b", "a replica that responded has it (3e.1)");
+  expect_value(seen.values, "b", "a replica that responded has it" + cite("3e.1"));
   store.write(roles.reader, "k", "c", seen.context);
   world.run_for(50ms);
 
   connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
   const GetResult all = store.read(roles.reader, "k");
-  expect_value(all.values, "c", "the second replica has it (3e.1)");
+  expect_value(all.values, "c", "the second replica has it" + cite("3e.1"));
   if (!contains(seen.values, "a")) {
     expect_value(
         all.values, "a",
-        "the client that wrote \"c\" had not read this value, so \"c\" must not replace it (3e.2)");
+        "the client that wrote \"c\" had not read this value, so \"c\" must not replace it" +
+            cite("3e.2"));
   }
 
   connect_only(world, {roles.writer, roles.replicas[0]});
   store.write(roles.writer, "k", "d", all.context);
   connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
   EXPECT_EQ(store.read(roles.reader, "k").values, Values{"d"})
-      << "only \"d\" may remain, since its context covered all the other values (3e.4)";
+      << "only \"d\" may remain, since its context covered all the other values" << cite("3e.4");
 }
 
 GRADED_TEST(Siblings, ContextsCoverOnlyValuesRead, 3,
             "a context covers only what its reader was shown, not the same node's earlier versions "
-            "on other replicas (3e.2, 3e.3)") {
+            "on other replicas" +
+                cite("3e.2", "3e.3")) {
   simulate({.runs = 2},
            [](World& world) { write_with_partial_context(world, /*restarts=*/false); });
   simulate({.runs = 2}, [](World& world) { write_with_partial_context(world, /*restarts=*/true); });
@@ -77,9 +79,10 @@ GRADED_TEST(Siblings, ContextsCoverOnlyValuesRead, 3,
 /// After a write reaches only the first replica, the coordinator restarts and writes to the other
 /// two. Reusing the version id could lose the second value, depending on which replica responds
 /// first.
-GRADED_TEST(Siblings, FreshVersionsAfterARestart, 3,
-            "a restarted node's new versions are never mistaken for those of its previous "
-            "incarnations (3e.3)") {
+GRADED_TEST(
+    Siblings, FreshVersionsAfterARestart, 3,
+    "a restarted node's new versions are never mistaken for those of its previous incarnations" +
+        cite("3e.3")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const Roles roles(store);
@@ -98,16 +101,17 @@ GRADED_TEST(Siblings, FreshVersionsAfterARestart, 3,
     for (const NodeId late : {roles.replicas[0], roles.replicas[1]}) {
       connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
       world.delay(sent_by(late), 30ms);
-      expect_value(store.read(roles.reader, "k").values, "b",
-                   "it was Stored, and must not be mistaken for the version written before the "
-                   "restart (3e.3)");
+      expect_value(
+          store.read(roles.reader, "k").values, "b",
+          "it was Stored, and must not be mistaken for the version written before the restart" +
+              cite("3e.3"));
     }
   });
 }
 
-GRADED_TEST(
-    Siblings, FreshVersionsWhenTheClockRepeats, 1,
-    "versions stay unique even if the wall clock shows the same time after a restart (3e.3)") {
+GRADED_TEST(Siblings, FreshVersionsWhenTheClockRepeats, 1,
+            "versions stay unique even if the wall clock shows the same time after a restart" +
+                cite("3e.3")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, one_node);
     const NodeId node = store.nodes().front();
@@ -120,14 +124,15 @@ GRADED_TEST(
 
     store.write(node, "k", "b");
     EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}))
-        << "a read must return both concurrent values (3e.2, 3e.3)";
+        << "a read must return both concurrent values" << cite("3e.2", "3e.3");
   });
 }
 
 /// Between two writes to "k", we write 1,500 other keys, which would evict the state for "k" from a
 /// small cache.
 GRADED_TEST(Siblings, FreshVersionsAmongManyKeys, 1,
-            "versions of a key stay unique however many other keys are written in between (3e.3)") {
+            "versions of a key stay unique however many other keys are written in between" +
+                cite("3e.3")) {
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
     StoreCluster store(world, one_node);
     const NodeId node = store.nodes().front();
@@ -138,15 +143,15 @@ GRADED_TEST(Siblings, FreshVersionsAmongManyKeys, 1,
 
     store.write(node, "k", "b");
     EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}))
-        << "a read must return both concurrent values (3e.2, 3e.3)";
+        << "a read must return both concurrent values" << cite("3e.2", "3e.3");
   });
 }
 
 /// Writes 70 siblings with a restart after each, and 230 more from one node. We then replace them
 /// all with a large value and restart the cluster.
 GRADED_TEST(Siblings, HundredsOfSiblings, 1,
-            "a key keeps 300 siblings from many incarnations until one write replaces them all "
-            "(3e.2, 3e.3)") {
+            "a key keeps 300 siblings from many incarnations until one write replaces them all" +
+                cite("3e.2", "3e.3")) {
   grading::simulate_untraced(limited, [](World& world) {
     StoreCluster store(world, {.nodes = 4});
 
@@ -160,12 +165,13 @@ GRADED_TEST(Siblings, HundredsOfSiblings, 1,
     store.replace(store.nodes().back(), "k", std::string(1'500'000, 'v'));
     lose_power(world, store.nodes());
     EXPECT_EQ(store.read(store.nodes().front(), "k").values.size(), 1U)
-        << "a write must replace all siblings that its context has seen (3e.2)";
+        << "a write must replace all siblings that its context has seen" << cite("3e.2");
   });
 }
 
 GRADED_TEST(Siblings, Deletions, 3,
-            "a deletion removes exactly the values that its context has seen (3e.2, 3e.3)") {
+            "a deletion removes exactly the values that its context has seen" +
+                cite("3e.2", "3e.3")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     for (const NodeId node : store.nodes()) {
@@ -174,28 +180,29 @@ GRADED_TEST(Siblings, Deletions, 3,
       store.write(node, key, "a");
       const GetResult one = store.read(node, key);
       EXPECT_EQ(one.values, Values{"a"})
-          << "the deletion had an empty context, so it replaces nothing (3e.2)";
+          << "the deletion had an empty context, so it replaces nothing" << cite("3e.2");
 
       store.write(store.nodes().front(), key, "b");
       store.remove(node, key);
       EXPECT_EQ(store.read(node, key).values, (Values{"a", "b"}))
-          << "the deletion had an empty context, so it removes nothing (3e.2)";
+          << "the deletion had an empty context, so it removes nothing" << cite("3e.2");
 
       store.remove(node, key, one.context);
       const GetResult other = store.read(node, key);
       EXPECT_EQ(other.values, Values{"b"})
-          << "a deletion must remove exactly what its context has seen (3e.2)";
+          << "a deletion must remove exactly what its context has seen" << cite("3e.2");
 
       store.remove(store.nodes().back(), key, other.context);
       EXPECT_EQ(store.read(node, key).values, Values())
-          << "a read must not show a value whose deletion was Stored (3e.3)";
+          << "a read must not show a value whose deletion was Stored" << cite("3e.3");
     }
   });
 }
 
 GRADED_TEST(Siblings, ContextsCoverDeletedValues, 1,
             "the context of a read that saw a deletion covers the deleted value, so that value "
-            "never comes back (3e.3, 3e.4)") {
+            "never comes back" +
+                cite("3e.3", "3e.4")) {
   simulate({}, [](World& world) {  // the deletion will reach only the first replica
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const Roles roles(store);
@@ -209,13 +216,14 @@ GRADED_TEST(Siblings, ContextsCoverDeletedValues, 1,
     connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
     const GetResult seen = store.read(roles.reader, "k");
     EXPECT_TRUE(seen.values.empty() || seen.values == Values{"a"})
-        << "the deletion was not Stored, so a read must return \"a\" or nothing (3e.3)";
+        << "the deletion was not Stored, so a read must return \"a\" or nothing" << cite("3e.3");
 
     connect_only(world, {roles.writer, roles.replicas[1], roles.replicas[2]});
     store.write(roles.replicas[1], "k", "b", seen.context);
     EXPECT_EQ(store.read(roles.replicas[2], "k").values, Values{"b"})
         << "a read's context must also cover deleted values, so that a write with that context "
-           "replaces them (3e.3, 3e.4)";
+           "replaces them"
+        << cite("3e.3", "3e.4");
   });
 }
 

@@ -16,9 +16,9 @@ void write_two(StoreCluster& store, NodeId one, NodeId other, bool together, con
   store.expect_stored(second);
 }
 
-GRADED_TEST(
-    Siblings, ConcurrentWritesAreKept, 3,
-    "two writes with the same context, or with none, are both kept as siblings (3e.2, 3e.3)") {
+GRADED_TEST(Siblings, ConcurrentWritesAreKept, 3,
+            "two writes with the same context, or with none, are both kept as siblings" +
+                cite("3e.2", "3e.3")) {
   for (const bool together : {true, false}) {
     simulate({}, [=](World& world) {
       StoreCluster store(world, {.nodes = 5, .members = 3});
@@ -31,22 +31,22 @@ GRADED_TEST(
           write_two(store, one, other, together, values, before.context);
           const GetResult both = store.read(one, "k");
           EXPECT_EQ(both.values, (Values{name + " a", name + " b"}))
-              << "a read must return both concurrent values (3e.2, 3e.3)";
+              << "a read must return both concurrent values" << cite("3e.2", "3e.3");
 
           // A write with the old context replaces only what that context has seen.
           store.write(other, "k", name + " c", before.context);
           write_two(store, one, other, together, {name + " e", name + " d"}, "");
           EXPECT_EQ(store.read(one, "k").values.size(), 5U)
-              << "a write must replace only what its context has seen (3e.2)";
+              << "a write must replace only what its context has seen" << cite("3e.2");
         }
       }
     });
   }
 }
 
-GRADED_TEST(
-    Siblings, EqualValuesAreDistinctVersions, 1,
-    "a write creates a new version even if the key already has an equal value (3e.2, 3e.3)") {
+GRADED_TEST(Siblings, EqualValuesAreDistinctVersions, 1,
+            "a write creates a new version even if the key already has an equal value" +
+                cite("3e.2", "3e.3")) {
   for (const std::size_t nodes : {1U, 4U}) {
     simulate({}, [=](World& world) {
       StoreCluster store(world, nodes == 1 ? one_node : Setup{.nodes = nodes});
@@ -57,7 +57,8 @@ GRADED_TEST(
         store.write(store.nodes().front(), key, "same");
         store.write(node, key, "other", one.context);
         EXPECT_EQ(store.read(node, key).values, (Values{"other", "same"}))
-            << "a write must not replace an equal value that its context has not seen (3e.2)";
+            << "a write must not replace an equal value that its context has not seen"
+            << cite("3e.2");
 
         // Replacing a value with an equal one also creates a new version.
         store.replace(node, key, "same");
@@ -65,7 +66,7 @@ GRADED_TEST(
         store.write(store.nodes().front(), key, "same", old.context);
         store.write(store.nodes().back(), key, "third", old.context);
         EXPECT_EQ(store.read(node, key).values, (Values{"same", "third"}))
-            << "a value that replaces an equal one must be a new version (3e.2)";
+            << "a value that replaces an equal one must be a new version" << cite("3e.2");
       }
     });
   }
@@ -73,7 +74,8 @@ GRADED_TEST(
 
 GRADED_TEST(Siblings, AWriteResolvesSiblings, 3,
             "a write with the context of a read replaces all the values that the read returned, so "
-            "a lone client leaves no siblings (3e.4, 3e.5)") {
+            "a lone client leaves no siblings" +
+                cite("3e.4", "3e.5")) {
   simulate({.runs = 2}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     for (int round = 0; round < 3; ++round) {
@@ -89,14 +91,15 @@ GRADED_TEST(Siblings, AWriteResolvesSiblings, 3,
         const std::string merged = fmt::format("{} merged {}", round, step);
         store.write(writes, "k", merged, store.read(reads, "k").context);
         EXPECT_EQ(store.read(writes, "k").values, Values{merged})
-            << "a write that uses the context of a fresh read must leave no siblings (3e.5)";
+            << "a write that uses the context of a fresh read must leave no siblings"
+            << cite("3e.5");
       }
     }
   });
 }
 
 GRADED_TEST(Siblings, InvalidContextsFail, 2,
-            "a write with an invalid context ends as Failed and changes nothing (3e.2)") {
+            "a write with an invalid context ends as Failed and changes nothing" + cite("3e.2")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
     grading::Random random(world.seed(), "contexts");
@@ -118,13 +121,13 @@ GRADED_TEST(Siblings, InvalidContextsFail, 2,
         const std::size_t del = store.del(node, "k", bytes);
         for (const std::size_t request : {put, del}) {
           EXPECT_TRUE(std::holds_alternative<Failed>(store.wait(request)))
-              << "a write with an invalid context must end as Failed (3e.2)";
+              << "a write with an invalid context must end as Failed" << cite("3e.2");
         }
       }
     }
 
     EXPECT_EQ(store.read(store.nodes().front(), "k").values, (Values{"a", "b"}))
-        << "a write with an invalid context must change nothing (3e.2)";
+        << "a write with an invalid context must change nothing" << cite("3e.2");
   });
 }
 

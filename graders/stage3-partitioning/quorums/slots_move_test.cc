@@ -18,14 +18,16 @@ void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& node
   const NodeId left = *std::ranges::find_if(nodes, serves);
 
   fail(
-      describe("node {} has left the map and must give its slots away, but it still serves one "
-               "after {} (3e.8)",
-               left, codec::duration_text(bound)));
+      describe(
+          "node {} has left the map and must give its slots away, but it still serves one after {}",
+          left, codec::duration_text(bound)) +
+      cite("3e.8"));
 }
 
-GRADED_TEST(SlotsMove, ValuesStayReadable, 3,
-            "Stored values stay readable while their slots move, even through a node with an "
-            "outdated map (3e.3, 3e.8)") {
+GRADED_TEST(
+    SlotsMove, ValuesStayReadable, 3,
+    "Stored values stay readable while their slots move, even through a node with an outdated map" +
+        cite("3e.3", "3e.8")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 7, .members = 3, .partitions = 4});
     Values keys;
@@ -48,14 +50,15 @@ GRADED_TEST(SlotsMove, ValuesStayReadable, 3,
     for (const NodeId node : leave) {
       EXPECT_TRUE(store.view(node).epoch == map.epoch)
           << "node " << mention(node) << " must show the epoch of its newest map, but shows "
-          << static_cast<std::uint64_t>(store.view(node).epoch) << " (3e.8)";
+          << static_cast<std::uint64_t>(store.view(node).epoch) << cite("3e.8");
     }
 
     for (const NodeId node : leave) world.crash(node);
     for (const std::string& key : keys) {
       for (const NodeId node : {store.nodes()[3], store.nodes()[5], store.nodes()[6]}) {
         EXPECT_EQ(store.read(node, key).values, Values{"b"})
-            << "a read must return the last Stored value, and none that it replaced (3e.3)";
+            << "a read must return the last Stored value, and none that it replaced"
+            << cite("3e.3");
       }
     }
   });
@@ -89,9 +92,9 @@ struct UnconfirmedMove {
 
 /// After the new owner accepts a write, an old owner that still served reads could form a stale
 /// quorum with the replica that missed the write.
-GRADED_TEST(
-    SlotsMove, TheOldOwnerRejectsReads, 1,
-    "a node does not respond to reads for a slot that it has promised to another node (3e.8)") {
+GRADED_TEST(SlotsMove, TheOldOwnerRejectsReads, 1,
+            "a node does not respond to reads for a slot that it has promised to another node" +
+                cite("3e.8")) {
   simulate({}, [](World& world) {
     UnconfirmedMove moved(world, /*writer_knows=*/true);
     auto& [_, store, owners, new_owner, writer, reader] = moved;
@@ -103,16 +106,16 @@ GRADED_TEST(
     world.isolate(owners[0]);
     world.cut_one_way(new_owner, owners[2]);
     EXPECT_EQ(store.read(reader, "k").values, Values{"new"})
-        << "an old owner must not serve reads of a slot that it has promised to another node "
-           "(3e.8)";
+        << "an old owner must not serve reads of a slot that it has promised to another node"
+        << cite("3e.8");
   });
 }
 
 /// The writer reaches one replica and the old owner, which would complete the quorum if it accepted
 /// the write.
-GRADED_TEST(
-    SlotsMove, TheOldOwnerRejectsWrites, 1,
-    "a node does not store writes for a slot that it has promised to another node (3e.1, 3e.8)") {
+GRADED_TEST(SlotsMove, TheOldOwnerRejectsWrites, 1,
+            "a node does not store writes for a slot that it has promised to another node" +
+                cite("3e.1", "3e.8")) {
   simulate({}, [](World& world) {
     UnconfirmedMove moved(world, /*writer_knows=*/false);
     world.isolate(moved.new_owner);
@@ -123,7 +126,7 @@ GRADED_TEST(
 /// Delays the old owner's response while the slot moves, so that both owners acknowledge the same
 /// write.
 GRADED_TEST(SlotsMove, BothOwnersCountOnce, 1,
-            "the old and the new owner of a slot count as one replica (3e.1, 3e.8)") {
+            "the old and the new owner of a slot count as one replica" + cite("3e.1", "3e.8")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3, .repair_interval = 1h});
     const std::vector<NodeId> owners = store.owners("k");
@@ -145,7 +148,7 @@ GRADED_TEST(SlotsMove, BothOwnersCountOnce, 1,
 /// Moves a slot containing a tombstone, and then reads it together with a replica that missed the
 /// deletion.
 GRADED_TEST(SlotsMove, DeletionsMoveWithTheSlot, 1,
-            "a deleted key stays deleted when its slot moves (3e.3, 3e.8)") {
+            "a deleted key stays deleted when its slot moves" + cite("3e.3", "3e.8")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3, .repair_interval = 1h});
     const std::vector<NodeId> owners = store.owners("k");
@@ -164,13 +167,14 @@ GRADED_TEST(SlotsMove, DeletionsMoveWithTheSlot, 1,
     world.heal();
     world.isolate(owners[0]);
     EXPECT_EQ(store.read(new_owner, "k").values, Values())
-        << "a deletion must move with its slot (3e.3, 3e.8)";
+        << "a deletion must move with its slot" << cite("3e.3", "3e.8");
   });
 }
 
 /// With no client requests, the new owner can learn the map only from the old owner.
 GRADED_TEST(SlotsMove, TheNewOwnerLearnsTheMap, 1,
-            "a slot stays with its new owner even if only the old owner was given the map (3e.8)") {
+            "a slot stays with its new owner even if only the old owner was given the map" +
+                cite("3e.8")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3, .repair_interval = 1h});
     const NodeId old = store.owners("k").front();
@@ -181,13 +185,14 @@ GRADED_TEST(SlotsMove, TheNewOwnerLearnsTheMap, 1,
 
     EXPECT_FALSE(
         world.run_until([&] { return !store.view(old).slots.empty(); }, store.request_bound()))
-        << "the new owner must learn of the new map, but it gives the slot back (3e.8)";
+        << "the new owner must learn of the new map, but it gives the slot back" << cite("3e.8");
   });
 }
 
 GRADED_TEST(SlotsMove, RandomFaults, 3,
             "reads return every Stored value that has not been replaced while nodes join, leave "
-            "and crash, and departed nodes hold nothing (3e.3, 3e.8)") {
+            "and crash, and departed nodes hold nothing" +
+                cite("3e.3", "3e.8")) {
   grading::expect_marks({"a node is down when slots move", "a read shows siblings"});
   simulate({.runs = 55},
            [](World& world) { request_with_faults(world, /*sloppy=*/false, /*moves=*/true); });

@@ -84,7 +84,7 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
       checker_(!setup.sloppy && setup.reads + setup.writes > setup.replicas) {
   check_on_completion("a read shows what was written", [this](std::size_t request) {
     const ClientCall& asked = calls_[request];
-    const Description violation = checker_.end(request, *asked.end);
+    const Violation violation = checker_.end(request, *asked.end);
     if (violation.empty()) return Description();
     return describe("node {} responded to {}: {}", asked.node, to_string(asked.what), violation);
   });
@@ -164,10 +164,10 @@ std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
 void StoreCluster::on_output(NodeId node, const Output& output) {
   const auto request = calls_.end(node, number_of(output), output);
   if (!request) {
-    world_.fail(
-        "each request ends exactly once (3e.6)",
-        describe("node {} responds with {}, but has no such request in flight (3e.6, safety)", node,
-                 to_string(output)));
+    world_.fail("each request ends exactly once (3e.6)",
+                describe("node {} responds with {}, but has no such request in flight", node,
+                         to_string(output)) +
+                    cite("3e.6").as(FailureKind::safety));
     return;
   }
 
@@ -177,7 +177,7 @@ void StoreCluster::on_output(NodeId node, const Output& output) {
       output);
 
   for (const auto& [property, check] : checks_) {
-    if (const Description violation = check(*request); !violation.empty())
+    if (const Violation violation = check(*request); !violation.empty())
       world_.fail(property, violation);
   }
 }
@@ -186,10 +186,11 @@ const Output& StoreCluster::wait(std::size_t request) {
   const Duration left =
       std::max(call_record(request).at + request_bound() - world_.now(), Duration());
   if (!world_.run_until([&] { return call_record(request).end.has_value(); }, left)) {
-    fail(fmt::format(
-        "{} must end within its request_timeout of {}, and is still open after {} (3e.6)",
-        to_string(call_record(request).what), codec::duration_text(config_.request_timeout),
-        codec::duration_text(request_bound())));
+    fail(fmt::format("{} must end within its request_timeout of {}, and is still open after {}",
+                     to_string(call_record(request).what),
+                     codec::duration_text(config_.request_timeout),
+                     codec::duration_text(request_bound())) +
+         cite("3e.6"));
   }
   return *call_record(request).end;
 }

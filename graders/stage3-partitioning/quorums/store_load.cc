@@ -51,8 +51,9 @@ void answer_late(World& world, Level level, bool moved) {
     store.wait(request);
     const Duration took = store.call_record(request).ended_at - store.call_record(request).at;
     if (took <= timeout + StoreCluster::disk_allowance) continue;
-    fail(fmt::format("a request must end within its request_timeout of {}, but takes {} (3e.6)",
-                     codec::duration_text(timeout), codec::duration_text(took)));
+    fail(fmt::format("a request must end within its request_timeout of {}, but takes {}",
+                     codec::duration_text(timeout), codec::duration_text(took)) +
+         cite("3e.6"));
   }
 }
 
@@ -140,7 +141,8 @@ void RandomStore::settle() {
   if (!grading::run_in_steps(world(), have_moved, move_bound(), 100ms))
     fail(
         "each node must serve its slots within 100 retry intervals of the last map, but some slots "
-        "have still not moved (3e.8)");
+        "have still not moved" +
+        cite("3e.8"));
   wait_for_all();
 }
 
@@ -230,7 +232,7 @@ void request_with_faults(World& world, bool sloppy, bool moves) {
     for (const std::string& key : workload_keys) store.read(node, key);
     const bool has_left = !contains(store.latest_map().owners, node);
     if (has_left && !store.view(node).slots.empty())
-      fail(describe("node {} has left the map, but it still serves a slot (3e.8)", node));
+      fail(describe("node {} has left the map, but it still serves a slot", node) + cite("3e.8"));
   }
 }
 

@@ -84,7 +84,8 @@ void inject_fault(StoreWorkload& store, std::size_t round, grading::Random& rand
 
 GRADED_TEST(StoreProcesses, KillsPausesAndMoves, 6,
             "six processes that talk over TCP keep every acknowledged write through kill -9, "
-            "pauses, network partitions and slot moves (3e.1 to 3e.3, 3e.8)") {
+            "pauses, network partitions and slot moves" +
+                cite("3e.1", "3e.2", "3e.3", "3e.8")) {
   grading::Random random(grading::seed(), "processes");
   constexpr std::size_t nodes = 6;
   StoreWorkload store(nodes, grading::Random(grading::seed(), "applications"));

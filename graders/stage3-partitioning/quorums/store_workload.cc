@@ -63,7 +63,7 @@ bool StoreWorkload::on_end(NodeId id, std::size_t call, const Output& output) {
   const Input& asked = calls()[call].what;
   const auto* get = std::get_if<Get>(&asked);
   const std::string key = get != nullptr ? get->key : std::get<Put>(asked).key;
-  if (const Description violation = checker_.end(call, output); !violation.empty()) {
+  if (const Violation violation = checker_.end(call, output); !violation.empty()) {
     fail(describe("node {} responded to a {} of {:?}: {}", id, get != nullptr ? "Get" : "Put", key,
                   violation));
   }

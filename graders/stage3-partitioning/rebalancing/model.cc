@@ -12,20 +12,21 @@ namespace {
 
 using model_checker::Snapshot;
 
-Description check_single_owner(const Snapshot& at) {
+Violation check_single_owner(const Snapshot& at) {
   std::optional<NodeId> first;
   for (const NodeId id : at.nodes()) {
     if (!serves(at, id)) continue;
     if (first)
-      return describe("a slot must have at most one server, but {} and {} both serve slot 0 (3b.2)",
-                      name(*first), name(id));
+      return describe("a slot must have at most one server, but {} and {} both serve slot 0",
+                      name(*first), name(id)) +
+             cite("3b.2");
     first = id;
   }
   return "";
 }
 
 /// Two Appends that report the same version reveal a lost update.
-std::string check_no_lost_append(const Snapshot& at) {
+Violation check_no_lost_append(const Snapshot& at) {
   std::map<std::uint64_t, RequestId> written;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
@@ -36,19 +37,21 @@ std::string check_no_lost_append(const Snapshot& at) {
       const auto [other, is_new] = written.emplace(result->version, done->id);
       if (is_new || other->second == done->id) continue;
       return fmt::format(
-          "no Append may be lost, but those of clients {} and {} both got version {} (3b.1)",
-          other->second.client, done->id.client, result->version);
+                 "no Append may be lost, but those of clients {} and {} both got version {}",
+                 other->second.client, done->id.client, result->version) +
+             cite("3b.1");
     }
   }
   return "";
 }
 
-std::string check_slot_is_held(const Snapshot& at) {
+Violation check_slot_is_held(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->held.contains(Slot{0})) return "";
   }
-  return "a server must hold slot 0, but all servers are up and none does (3b.4, safety)";
+  return "a server must hold slot 0, but all servers are up and none does" +
+         cite("3b.4").as(FailureKind::safety);
 }
 
 model_checker::GivenInput append(NodeId server, std::uint64_t number) {

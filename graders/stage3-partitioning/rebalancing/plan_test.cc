@@ -53,7 +53,7 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
   const auto [least, most] = std::ranges::minmax(shares);
   EXPECT_LE(most, least + 1) << "shares must differ by at most one slot, but members "
                              << to_string(members) << " own " << grader::to_string(map)
-                             << " (3b.6)";
+                             << cite("3b.6");
 
   for (std::size_t first = 0, partition = 0; first < map.owners.size();
        first += map.replicas, ++partition) {
@@ -61,27 +61,29 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
     for (const NodeId id : members) replicas[id] = 0;
     for (std::size_t i = first; i < first + map.replicas; ++i) {
       ASSERT_TRUE(replicas.contains(map.owners[i]))
-          << "slot " << i << " must belong to one of " << to_string(members) << " (3b.6)";
+          << "slot " << i << " must belong to one of " << to_string(members) << cite("3b.6");
       ++replicas[map.owners[i]];
     }
 
     const auto [fewest, many] = std::ranges::minmax(std::views::values(replicas));
     EXPECT_LE(many, fewest + 1) << "the replicas of partition " << partition
                                 << " must be spread evenly over " << to_string(members)
-                                << ", but the map is " << grader::to_string(map) << " (3b.6)";
+                                << ", but the map is " << grader::to_string(map) << cite("3b.6");
   }
 }
 
 void expect_same_plan(const SlotMap& now, std::vector<NodeId> members, const SlotMap& planned) {
   std::ranges::reverse(members);
-  EXPECT_EQ(plan(now, members), planned) << "the order of members must not matter (3b.6)";
+  EXPECT_EQ(plan(now, members), planned) << "the order of members must not matter" << cite("3b.6");
   members.insert(members.begin(), members.back());
-  EXPECT_EQ(plan(now, members), planned) << "a member that is listed twice counts once (3b.6)";
+  EXPECT_EQ(plan(now, members), planned)
+      << "a member that is listed twice counts once" << cite("3b.6");
 }
 
 GRADED_TEST(Plan, SharesAreEqual, 3,
             "plan() gives all members equal shares and puts the replicas of a partition on "
-            "different members (3b.6)") {
+            "different members" +
+                cite("3b.6")) {
   Random random(grading::seed(), "members");
   for (const std::uint32_t replicas : {1U, 2U, 3U, 5U}) {
     SlotMap map = of_one_owner(/*partitions=*/16 + replicas, replicas, /*owner=*/3);
@@ -89,17 +91,18 @@ GRADED_TEST(Plan, SharesAreEqual, 3,
       const std::vector<NodeId> members = random_members(random, count);
       const SlotMap next = plan(map, members);
       ASSERT_EQ(number(next.epoch), number(map.epoch) + 1)
-          << "a plan must increase the epoch by one (3b.6)";
-      ASSERT_EQ(next.replicas, map.replicas) << "a plan must keep the number of replicas (3b.6)";
+          << "a plan must increase the epoch by one" << cite("3b.6");
+      ASSERT_EQ(next.replicas, map.replicas)
+          << "a plan must keep the number of replicas" << cite("3b.6");
       ASSERT_EQ(next.owners.size(), map.owners.size())
-          << "a plan must keep the number of slots (3b.6)";
+          << "a plan must keep the number of slots" << cite("3b.6");
 
       expect_equal_shares(next, members);
       expect_same_plan(map, members, next);
       map = next;
     }
 
-    EXPECT_EQ(plan(map, {}), map) << "without members the map must stay as it is (3b.6)";
+    EXPECT_EQ(plan(map, {}), map) << "without members the map must stay as it is" << cite("3b.6");
   }
   for (const SlotMap& map : {of_one_owner(/*partitions=*/2, /*replicas=*/1, /*owner=*/3),
                              of_one_owner(/*partitions=*/100, /*replicas=*/3, /*owner=*/3)}) {
@@ -128,16 +131,16 @@ std::size_t fewest_moves(const SlotMap& now, const std::vector<NodeId>& members)
   return moves;
 }
 
-GRADED_TEST(
-    Plan, FewSlotsMove, 2,
-    "when a member joins or leaves, plan() moves as few slots as equal shares allow (3b.6)") {
+GRADED_TEST(Plan, FewSlotsMove, 2,
+            "when a member joins or leaves, plan() moves as few slots as equal shares allow" +
+                cite("3b.6")) {
   Random random(grading::seed(), "members");
   for (const std::uint32_t replicas : {1U, 3U}) {
     std::vector<NodeId> members = random_members(random, 5);
     SlotMap map = plan(of_one_owner(/*partitions=*/64, replicas, members.front()), members);
     for (int round = 0; round < 12; ++round) {
       EXPECT_EQ(moved(map, plan(map, members)), 0U)
-          << "no slot may move if the members stay the same (3b.6)";
+          << "no slot may move if the members stay the same" << cite("3b.6");
 
       const std::vector<NodeId> before = members;
       if (members.size() > 4 && random.below(2) == 0) {
@@ -153,29 +156,31 @@ GRADED_TEST(
       const std::size_t max_moves = replicas == 1 ? fewest : 2 * fewest;
       EXPECT_LE(moved(map, next), max_moves)
           << "too many slots move when members " << to_string(before) << " become "
-          << to_string(members) << " (3b.6)";
+          << to_string(members) << cite("3b.6");
       map = next;
     }
   }
 }
 
-GRADED_TEST(Plan, ManyMembersChangeAtOnce, 1,
-            "plan() also moves as few slots as possible when several members join and leave at "
-            "once (3b.6)") {
+GRADED_TEST(
+    Plan, ManyMembersChangeAtOnce, 1,
+    "plan() also moves as few slots as possible when several members join and leave at once" +
+        cite("3b.6")) {
   Random random(grading::seed(), "members");
   const std::vector<NodeId> members = random_members(random, 6);
   SlotMap uneven = of_one_owner(/*partitions=*/50, /*replicas=*/1, members.front());
   for (NodeId& owner : uneven.owners) owner = random.below(3) == 0 ? members[2] : NodeId(999);
 
   EXPECT_EQ(moved(uneven, plan(uneven, members)), fewest_moves(uneven, members))
-      << "plan() may move a slot only if its owner has left or has more than its share (3b.6)";
+      << "plan() may move a slot only if its owner has left or has more than its share"
+      << cite("3b.6");
 
   for (int round = 0; round < 40; ++round) {
     const std::vector<NodeId> next_members = random_members(random, 1 + random.below(12));
     const SlotMap next = plan(uneven, next_members);
     EXPECT_EQ(moved(uneven, next), fewest_moves(uneven, next_members))
         << "plan() must move the minimum number of slots when members " << to_string(next_members)
-        << " take over " << grader::to_string(uneven) << " (3b.6)";
+        << " take over " << grader::to_string(uneven) << cite("3b.6");
     uneven = next;
   }
 }
@@ -196,19 +201,20 @@ void plan_from_any_map(Random& random) {
   grading::shuffle(map.owners, random);
 
   const SlotMap next = plan(map, members);
-  ASSERT_EQ(next.owners.size(), map.owners.size()) << "a plan must keep the number of slots (3b.6)";
-  EXPECT_EQ(plan(map, {}), map) << "without members the map must stay as it is (3b.6)";
+  ASSERT_EQ(next.owners.size(), map.owners.size())
+      << "a plan must keep the number of slots" << cite("3b.6");
+  EXPECT_EQ(plan(map, {}), map) << "without members the map must stay as it is" << cite("3b.6");
   EXPECT_TRUE(replicas > 1 || moved(map, next) == fewest_moves(map, members))
       << "plan() must move the minimum number of slots when members " << to_string(members)
-      << " take over " << grader::to_string(map) << " (3b.6)";
+      << " take over " << grader::to_string(map) << cite("3b.6");
   expect_equal_shares(next, members);
   expect_same_plan(map, members, next);
   EXPECT_EQ(plan(next, members), changed(next, {}))
-      << "only the epoch may change if the members stay the same (3b.6)";
+      << "only the epoch may change if the members stay the same" << cite("3b.6");
 }
 
 GRADED_TEST(Plan, RandomWorkloads, 1,
-            "plan() balances any map, whatever its size, epoch and owners (3b.6)") {
+            "plan() balances any map, whatever its size, epoch and owners" + cite("3b.6")) {
   Random random(grading::seed(), "members");
   for (int i = 0; i < 300 && !testing::Test::HasFailure(); ++i) plan_from_any_map(random);
 }

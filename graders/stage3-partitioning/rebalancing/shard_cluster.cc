@@ -25,7 +25,7 @@ void expect_result(const Operation& operation, const Result& result, const Resul
                    const std::string& why) {
   if (result == expected) return;
   fail(fmt::format("{} must get {}, but gets {}: {}{}", to_string(operation), to_string(expected),
-                   to_string(result), why, why.ends_with(')') ? "" : " (3b.3)"));
+                   to_string(result), why, why.ends_with(')') ? "" : cite("3b.3")));
 }
 
 std::string client_name(std::uint64_t client) {
@@ -98,29 +98,30 @@ ShardCluster::Observed& ShardCluster::observe(NodeId server) {
   return known;
 }
 
-Description ShardCluster::check_map_epochs() {
+Violation ShardCluster::check_map_epochs() {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
     Observed& known = observe(id);
     if (known.epoch < known.durable) {
-      return describe("{} must keep map {}, even after a restart, but it shows map {} (3b.5)",
-                      name(id), number(known.durable), number(known.epoch));
+      return describe("{} must keep map {}, even after a restart, but it shows map {}", name(id),
+                      number(known.durable), number(known.epoch)) +
+             cite("3b.5");
     }
     if (world_.is_durable(id)) known.durable = known.epoch;
   }
   return "";
 }
 
-Description ShardCluster::check_single_owner() {
+Violation ShardCluster::check_single_owner() {
   std::map<Slot, NodeId> servers;
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
     for (const Slot slot : observe(id).serves) {
       const auto [other, is_first] = servers.emplace(slot, id);
       if (is_first) continue;
-      return describe(
-          "a slot must have at most one server, but {} and {} both serve slot {} (3b.2)",
-          name(other->second), name(id), slots::number(slot));
+      return describe("a slot must have at most one server, but {} and {} both serve slot {}",
+                      name(other->second), name(id), slots::number(slot)) +
+             cite("3b.2");
     }
   }
   return "";
@@ -128,15 +129,16 @@ Description ShardCluster::check_single_owner() {
 
 /// Checks that each slot that a server has dropped is held by another. We wait until all servers
 /// are up, since we can't see what the others have on disk.
-Description ShardCluster::check_dropped_slots() {
+Violation ShardCluster::check_dropped_slots() {
   if (!std::ranges::all_of(servers_, [&](NodeId id) { return world_.is_up(id); })) return "";
   for (const NodeId id : servers_) observe(id);
 
   for (const auto& drop : std::exchange(dropped_, {})) {
     const auto still_holds = [&](NodeId id) { return observe(id).holds.contains(drop.first); };
     if (std::ranges::any_of(servers_, still_holds)) continue;
-    return describe("slot {} must not get lost, but {} has dropped the only copy (3b.1, 3b.4)",
-                    slots::number(drop.first), name(drop.second));
+    return describe("slot {} must not get lost, but {} has dropped the only copy",
+                    slots::number(drop.first), name(drop.second)) +
+           cite("3b.1", "3b.4");
   }
   return "";
 }
@@ -158,15 +160,17 @@ void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 
 void ShardCluster::wait_until_settled(const SlotMap& map) {
   if (world_.run_until([&] { return pending_move(map).empty(); }, bound())) return;
-  fail(describe("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
-                to_string(map), codec::duration_text(bound()), pending_move(map)));
+  fail(describe("map {}, {}, must be in place after {}, but {}", number(map.epoch), to_string(map),
+                codec::duration_text(bound()), pending_move(map)) +
+       cite("3b.7"));
 }
 
 void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
   if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
-  fail(describe("{} must {} slot 0 within {}, but its view still shows the slot as {} (3b.7)",
+  fail(describe("{} must {} slot 0 within {}, but its view still shows the slot as {}",
                 name(server), is_serving ? "serve" : "give away", codec::duration_text(bound()),
-                is_serving ? "not served" : "served"));
+                is_serving ? "not served" : "served") +
+       cite("3b.7"));
 }
 
 Description ShardCluster::pending_move(const SlotMap& map) const {
@@ -249,8 +253,9 @@ void ShardCluster::on_output(NodeId server, const Output& output) {
   } else {
     world_.fail("a request has one answer",
                 describe("a request must get one response each time it is sent, but {} responds to "
-                         "request {} of {} more often than that (3b.5)",
-                         name(server), id.number, client_name(id.client)));
+                         "request {} of {} more often than that",
+                         name(server), id.number, client_name(id.client)) +
+                    cite("3b.5"));
     return;
   }
 
@@ -280,11 +285,11 @@ void ShardCluster::end(std::size_t call, const Result& result) {
              result);
 
   if (!result_matches(called.operation, result)) {
-    world_.fail(
-        "a result is what its operation gives",
-        fmt::format("a Get must return Found and a write Written, but {} gets {} for {} (3b.5)",
-                    client_name(called.client), codec::shown(result).name,
-                    to_string(called.operation)));
+    world_.fail("a result is what its operation gives",
+                fmt::format("a Get must return Found and a write Written, but {} gets {} for {}",
+                            client_name(called.client), codec::shown(result).name,
+                            to_string(called.operation)) +
+                    cite("3b.5"));
     return;
   }
 
@@ -305,9 +310,10 @@ Result ShardCluster::wait_until_done(std::size_t call) {
     retry_request(called.client);
 
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
-  fail(fmt::format("{} must complete within {} of retries, but {} still has no result (3b.7)",
+  fail(fmt::format("{} must complete within {} of retries, but {} still has no result",
                    to_string(called.operation), codec::duration_text(bound()),
-                   client_name(called.client)));
+                   client_name(called.client)) +
+       cite("3b.7"));
 }
 
 Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation) {
@@ -316,8 +322,9 @@ Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation
   send_request(server, {id, operation});
 
   if (!world_.run_until([&] { return answer.has_value(); }, bound())) {
-    fail(describe("{} must respond to {}, but it does not within {} (3b.5)", name(server),
-                  to_string(operation), codec::duration_text(bound())));
+    fail(describe("{} must respond to {}, but it does not within {}", name(server),
+                  to_string(operation), codec::duration_text(bound())) +
+         cite("3b.5"));
   }
   return *answer;
 }
@@ -328,8 +335,9 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     const Output answer = ask(server, id, operation);
     if (const auto* done = std::get_if<Done>(&answer)) return done->result;
     if (world_.now() >= end) {
-      fail(describe("{} must execute {}, but it keeps responding with NotOwner for {} (3b.7)",
-                    name(server), to_string(operation), codec::duration_text(bound())));
+      fail(describe("{} must execute {}, but it keeps responding with NotOwner for {}",
+                    name(server), to_string(operation), codec::duration_text(bound())) +
+           cite("3b.7"));
     }
     world_.run_for(redirect_delay);
   }

@@ -10,7 +10,7 @@
 
 #include "graders/stage3-partitioning/rebalancing/shard_history.h"
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::rebalancing::grader {
@@ -125,9 +125,9 @@ class ShardCluster {
   };
 
   Observed& observe(NodeId server);
-  Description check_map_epochs();
-  Description check_single_owner();
-  Description check_dropped_slots();
+  Violation check_map_epochs();
+  Violation check_single_owner();
+  Violation check_dropped_slots();
   void send_request(NodeId server, const Request& request);
   void play_back(NodeId server, const Input& input);
   void retry_request(std::uint64_t client);

@@ -59,7 +59,7 @@ Description ShardHistory::problem(std::size_t call) const {
 
 /// Checks that writes receive distinct versions, which respect real-time order and don't exceed the
 /// number of writes so far.
-std::string ShardHistory::check_versions(std::size_t index) const {
+Violation ShardHistory::check_versions(std::size_t index) const {
   const CallRecord& call = calls_[index];
   const std::uint64_t version = version_of(*call.result);
 
@@ -70,15 +70,16 @@ std::string ShardHistory::check_versions(std::size_t index) const {
     ++writes;
     if (&other == &call || !other.result || version_of(*other.result) != version) continue;
     if (is_get(call.what)) continue;
-    return fmt::format(
-        "each write must get its own version, but {} and {} both got version {} (3b.3)",
-        to_string(other.what), to_string(call.what), version);
+    return fmt::format("each write must get its own version, but {} and {} both got version {}",
+                       to_string(other.what), to_string(call.what), version) +
+           cite("3b.3");
   }
 
   if (version > writes || (version == 0 && !is_get(call.what))) {
-    return fmt::format(
-        "a version must count the writes to its key, but {} got version {} after {} (3b.3)",
-        to_string(call.what), version, count_of(writes, "write of that key", "writes of that key"));
+    return fmt::format("a version must count the writes to its key, but {} got version {} after {}",
+                       to_string(call.what), version,
+                       count_of(writes, "write of that key", "writes of that key")) +
+           cite("3b.3");
   }
 
   // A call can't go back behind one that ended before it began, and a write must advance.
@@ -88,15 +89,16 @@ std::string ShardHistory::check_versions(std::size_t index) const {
     const std::uint64_t before = version_of(*other.result);
     if (before < version || (before == version && is_get(call.what))) continue;
     return fmt::format(
-        "versions must increase, but {} got version {} after {} had already returned version {} "
-        "(3b.1)",
-        to_string(call.what), version, to_string(other.what), before);
+               "versions must increase, but {} got version {} after {} had already returned "
+               "version {}",
+               to_string(call.what), version, to_string(other.what), before) +
+           cite("3b.1");
   }
   return "";
 }
 
 /// Checks that a read returns the value left by the write with the same version.
-Description ShardHistory::check_value(std::size_t index) const {
+Violation ShardHistory::check_value(std::size_t index) const {
   const CallRecord& call = calls_[index];
   if (!is_get(call.what)) return "";
   const auto& found = std::get<Found>(*call.result);
@@ -109,13 +111,15 @@ Description ShardHistory::check_value(std::size_t index) const {
     const auto expected = put == nullptr ? std::nullopt : std::optional(put->value);
     if (found.value == expected) continue;
     return describe(
-        "{} must return the value left by {}, since both report version {}, but it found {} (3b.3)",
-        to_string(call.what), to_string(other.what), found.version, shown(found.value));
+               "{} must return the value left by {}, since both report version {}, but it found {}",
+               to_string(call.what), to_string(other.what), found.version, shown(found.value)) +
+           cite("3b.3");
   }
 
   if (found.version == 0 && found.value) {
-    return describe("{} found {}, but no client has written that key (3b.1)", to_string(call.what),
-                    shown(found.value));
+    return describe("{} found {}, but no client has written that key", to_string(call.what),
+                    shown(found.value)) +
+           cite("3b.1");
   }
   return "";
 }

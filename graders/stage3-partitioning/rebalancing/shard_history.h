@@ -7,7 +7,7 @@
 #include <string>
 
 #include "checker/linearizability/recorder.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage3-partitioning/api/rebalancing.h"
 
 namespace octet::rebalancing::grader {
@@ -31,8 +31,8 @@ class ShardHistory {
     std::optional<Result> result = {};
   };
 
-  std::string check_versions(std::size_t index) const;
-  Description check_value(std::size_t index) const;
+  Violation check_versions(std::size_t index) const;
+  Violation check_value(std::size_t index) const;
 
   std::deque<CallRecord> calls_;
   checker::Recorder history_{"request"};  // uses the same indexes as calls_

@@ -26,7 +26,7 @@ class TrafficMeter {
     const std::size_t max_per_interval = max_copies * content + other_messages;
     EXPECT_LE(traffic_->bytes, max_per_interval * (1 + retries))
         << "servers sent too many bytes to move " << content << " bytes in "
-        << fmt::format("{} retry intervals (3b.8)", retries);
+        << fmt::format("{} retry intervals", retries) << cite("3b.8");
   }
 
  private:
@@ -53,9 +53,10 @@ void announce_around_a_slow_disk(World& world, ShardCluster& cluster, const Slot
   cluster.announce(map);
 }
 
-GRADED_TEST(Shards, TrafficIsBounded, 2,
-            "servers send only the slots that change owner, and resend them about once per "
-            "retry_interval (3b.8)") {
+GRADED_TEST(
+    Shards, TrafficIsBounded, 2,
+    "servers send only the slots that change owner, and resend them about once per retry_interval" +
+        cite("3b.8")) {
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, /*slots=*/4), retry);
@@ -76,7 +77,8 @@ GRADED_TEST(Shards, TrafficIsBounded, 2,
 /// interval.
 GRADED_TEST(Shards, MessagesAreRarelyRepeated, 1,
             "a server does not keep repeating a message within one retry_interval, however many "
-            "maps and requests arrive (3b.8)") {
+            "maps and requests arrive" +
+                cite("3b.8")) {
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/2), /*retry=*/5s);
     const auto times = std::make_shared<std::map<std::string, int>>();
@@ -96,13 +98,13 @@ GRADED_TEST(Shards, MessagesAreRarelyRepeated, 1,
 
     for (const auto& [message, count] : *times) {
       EXPECT_LE(count, max_sends_per_interval)
-          << "server 21 repeats a message too often in one retry interval (3b.8)";
+          << "server 21 repeats a message too often in one retry interval" << cite("3b.8");
     }
   });
 }
 
 GRADED_TEST(Shards, NewMapsCauseNoResends, 1,
-            "a slot in transit is not sent again for every new map (3b.8)") {
+            "a slot in transit is not sent again for every new map" + cite("3b.8")) {
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, /*slots=*/4), retry);
@@ -122,13 +124,13 @@ GRADED_TEST(Shards, NewMapsCauseNoResends, 1,
     cluster.announce_and_settle(map);
     sent.expect_at_most(content, retry);
     EXPECT_EQ(cluster.found(1, key_in(map, Slot{0})).version, 1U)
-        << "an acknowledged write must survive the move (3b.1)";
+        << "an acknowledged write must survive the move" << cite("3b.1");
   });
 }
 
-GRADED_TEST(
-    Shards, RetriesFollowTheInterval, 1,
-    "a server sends only a few messages per retry_interval to a new owner that is down (3b.8)") {
+GRADED_TEST(Shards, RetriesFollowTheInterval, 1,
+            "a server sends only a few messages per retry_interval to a new owner that is down" +
+                cite("3b.8")) {
   simulate(once, [](World& world) {
     constexpr Duration long_retry = 5s;
     constexpr std::size_t retries = 20;
@@ -139,12 +141,13 @@ GRADED_TEST(
     cluster.announce(reassigned(cluster.initial_map(), {4}));
     world.run_for(retries * long_retry);
     EXPECT_LE(traffic->messages, max_sends_per_interval * retries)
-        << "too many messages in " << retries << " retry intervals to a server that is down (3b.8)";
+        << "too many messages in " << retries << " retry intervals to a server that is down"
+        << cite("3b.8");
   });
 }
 
 GRADED_TEST(Shards, RequestsCauseNoResends, 1,
-            "a slot in transit is not sent again for every client request (3b.8)") {
+            "a slot in transit is not sent again for every client request" + cite("3b.8")) {
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1), retry);
@@ -164,9 +167,9 @@ GRADED_TEST(Shards, RequestsCauseNoResends, 1,
   });
 }
 
-GRADED_TEST(
-    Shards, AStuckSlotBlocksNoOther, 2,
-    "a slot that cannot move does not prevent other slots from being served or moved (3b.7)") {
+GRADED_TEST(Shards, AStuckSlotBlocksNoOther, 2,
+            "a slot that cannot move does not prevent other slots from being served or moved" +
+                cite("3b.7")) {
   simulate(twice, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21, 4}, /*slots=*/8));
     const SlotMap& initial_map = cluster.initial_map();
@@ -186,9 +189,9 @@ GRADED_TEST(
 
     const auto moved = [&] { return cluster.serves(37, Slot{2}) && cluster.serves(37, Slot{3}); };
     EXPECT_TRUE(world.run_until(moved, cluster.bound()))
-        << "server 37 must get slots 2 and 3 although server 9 is down (3b.7)";
+        << "server 37 must get slots 2 and 3 although server 9 is down" << cite("3b.7");
     EXPECT_TRUE(world.run_until([&] { return !cluster.holds(21, Slot{2}); }, cluster.bound()))
-        << "server 21 must delete slot 2, which has moved (3b.4)";
+        << "server 21 must delete slot 2, which has moved" << cite("3b.4");
 
     world.run_for(20s);
     world.restart(9);
@@ -196,12 +199,12 @@ GRADED_TEST(
     cluster.wait_until_settled(map);
     cluster.wait_until_done(call);
     cluster.expect(2, Get{key_in(map, Slot{0})}, Found{"ab", 2},
-                   "an acknowledged write must survive a move (3b.1)");
+                   "an acknowledged write must survive a move" + cite("3b.1"));
   });
 }
 
 GRADED_TEST(Shards, ASlowServerBlocksNoOther, 1,
-            "a server with a slow disk does not delay moves to other servers (3b.7)") {
+            "a server with a slow disk does not delay moves to other servers" + cite("3b.7")) {
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, /*slots=*/13));
     const SlotMap map = changed(reassigned(cluster.initial_map(), {4, 9}), {{Slot{12}, 21}});
@@ -214,11 +217,11 @@ GRADED_TEST(Shards, ASlowServerBlocksNoOther, 1,
       return true;
     };
     EXPECT_TRUE(world.run_until(moved, cluster.bound()))
-        << "server 9 must get its slots although server 4 is slow (3b.7)";
+        << "server 9 must get its slots although server 4 is slow" << cite("3b.7");
 
     cluster.expect(1, Put{key_in(map, Slot{1}), "a"}, Written{1});
     EXPECT_EQ(cluster.written(1, Put{key_in(map, Slot{12}), "a"}), 1U)
-        << "slot 12 does not move and must be served (3b.7)";
+        << "slot 12 does not move and must be served" << cite("3b.7");
   });
 }
 

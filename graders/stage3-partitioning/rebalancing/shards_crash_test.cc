@@ -40,7 +40,7 @@ class SlotMover {
     cluster_.wait_until_settled(next);
     map_ = next;
     cluster_.expect(2, Get{key}, Found{"ab", 2},
-                    "an acknowledged write must survive a move (3b.1)");
+                    "an acknowledged write must survive a move" + cite("3b.1"));
   }
 
  private:
@@ -88,12 +88,13 @@ void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
   world.heal();
   cluster.wait_until_settled(map);
   cluster.expect_at(owner_of(map, Slot{0}), {901, 1}, Get{key}, Found{"a", 1},
-                    "an acknowledged write must survive a move (3b.1)");
+                    "an acknowledged write must survive a move" + cite("3b.1"));
 }
 
 GRADED_TEST(Shards, CrashesAtEveryStep, 4,
             "if either server crashes at any step of a move, the move still completes and no "
-            "acknowledged write is lost (3b.1, 3b.4)") {
+            "acknowledged write is lost" +
+                cite("3b.1", "3b.4")) {
   const sim::WorldOptions options{.disk_latency = 5ms, .max_events = 100'000};
   simulate({.options = options}, [](World& world) {
     SlotMover slot(world);
@@ -108,15 +109,17 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 4,
 
 GRADED_TEST(Shards, TheReceiverLeavesForGood, 1,
             "a move completes even if its receiver passes the slot on and shuts down before its "
-            "acknowledgment gets through (3b.4)") {
+            "acknowledgment gets through" +
+                cite("3b.4")) {
   grading::expect_marks({"a server passes a slot on and stops"});
   simulate(once, stop_the_new_owner, std::vector<NodeId>{9});
   simulate(once, stop_the_new_owner, std::vector<NodeId>{9, 37});
 }
 
-GRADED_TEST(Shards, CrashesBeforeTheSlotIsDurable, 2,
-            "a slot survives when its new owner crashes after receiving it but before writing it "
-            "to disk (3b.1, 3b.4)") {
+GRADED_TEST(
+    Shards, CrashesBeforeTheSlotIsDurable, 2,
+    "a slot survives when its new owner crashes after receiving it but before writing it to disk" +
+        cite("3b.1", "3b.4")) {
   simulate(twice, [](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
     const std::string key = key_in(cluster.initial_map(), Slot{0});
@@ -137,14 +140,16 @@ GRADED_TEST(Shards, CrashesBeforeTheSlotIsDurable, 2,
 
     world.slow_disk(4, 1ms);
     cluster.wait_until_settled(next);
-    cluster.expect(2, Get{key}, Found{"a", 1}, "an acknowledged write must survive a move (3b.1)");
+    cluster.expect(2, Get{key}, Found{"a", 1},
+                   "an acknowledged write must survive a move" + cite("3b.1"));
 
     // Once a server holds no slots, it has to be safe to shut down.
     world.crash(21);
     cluster.expect(2, Append{key, "b"}, Written{2});
     world.crash(4);
     world.restart(4);
-    cluster.expect(2, Get{key}, Found{"ab", 2}, "an acknowledged write must survive a move (3b.1)");
+    cluster.expect(2, Get{key}, Found{"ab", 2},
+                   "an acknowledged write must survive a move" + cite("3b.1"));
   });
 }
 

@@ -39,7 +39,8 @@ void write_and_read(ShardCluster& cluster, const std::string& key) {
 }
 
 GRADED_TEST(Shards, KeysHaveVersions, 3,
-            "each write, including a deletion, increments the version of its key by one (3b.3)") {
+            "each write, including a deletion, increments the version of its key by one" +
+                cite("3b.3")) {
   for (const std::size_t size : {1U, 2U, 5U}) {
     simulate(once, [=](World& world) {
       const auto servers = ids_of_size(size);
@@ -50,7 +51,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 3,
 
       cluster.written(1, Put{"large", std::string(200'000, 'x')});
       EXPECT_EQ(cluster.found(1, "large").value->size(), 200'000U)
-          << "a large value must be read as it was written (3b.1)";
+          << "a large value must be read as it was written" << cite("3b.1");
     });
   }
 }
@@ -75,9 +76,10 @@ class SingleServer {
   ShardCluster cluster_;
 };
 
-GRADED_TEST(Shards, RetriesTakeEffectOnce, 3,
-            "a retried write gets its original response and takes effect only once, even hours "
-            "later (3b.3)") {
+GRADED_TEST(
+    Shards, RetriesTakeEffectOnce, 3,
+    "a retried write gets its original response and takes effect only once, even hours later" +
+        cite("3b.3")) {
   simulate(once, [](World& world) {
     SingleServer ask(world);
     ask.expect(alice, 1, Append{"once", "a"}, Written{1});
@@ -106,7 +108,8 @@ GRADED_TEST(Shards, RetriesTakeEffectOnce, 3,
 }
 
 GRADED_TEST(Shards, ValuesExpire, 2,
-            "a value disappears exactly at its expiry time, but the key keeps its version (3b.3)") {
+            "a value disappears exactly at its expiry time, but the key keeps its version" +
+                cite("3b.3")) {
   simulate(once, [](World& world) {
     SingleServer ask(world);
     const Duration due = world.now() + 1s;
@@ -139,7 +142,8 @@ GRADED_TEST(Shards, ValuesExpire, 2,
 /// Setting the wall clock a day ahead catches solutions that expire values using the monotonic
 /// clock.
 GRADED_TEST(Shards, APutSetsTheExpiryTime, 1,
-            "each Put replaces the expiry time, which is measured by the wall clock (3b.3)") {
+            "each Put replaces the expiry time, which is measured by the wall clock" +
+                cite("3b.3")) {
   simulate(once, [](World& world) {
     SingleServer ask(world);
     world.jump_clock(6, 24h);
@@ -167,9 +171,10 @@ GRADED_TEST(Shards, APutSetsTheExpiryTime, 1,
   });
 }
 
-GRADED_TEST(Shards, RetriesAfterTheValueIsGone, 1,
-            "a retry gets its original response even if the value has since been deleted or has "
-            "expired (3b.3)") {
+GRADED_TEST(
+    Shards, RetriesAfterTheValueIsGone, 1,
+    "a retry gets its original response even if the value has since been deleted or has expired" +
+        cite("3b.3")) {
   simulate(once, [](World& world) {
     SingleServer ask(world);
     ask.expect(alice, 1, Append{"gone", "a"}, Written{1});
@@ -197,7 +202,7 @@ GRADED_TEST(Shards, RetriesAfterTheValueIsGone, 1,
 
 /// Uses ids that are 0 or that collide when truncated to 32 bits.
 GRADED_TEST(Shards, UnusualRequestIds, 1,
-            "client ids and request numbers may be 0 and use all 64 bits (3b.3, 3b.9)") {
+            "client ids and request numbers may be 0 and use all 64 bits" + cite("3b.3", "3b.9")) {
   simulate(once, [](World& world) {
     SingleServer ask(world);
     constexpr std::uint64_t far = std::uint64_t{1} << 32;
@@ -209,7 +214,7 @@ GRADED_TEST(Shards, UnusualRequestIds, 1,
 
     for (int time = 0; time < 2; ++time) {
       ask.expect(alice, UINT64_MAX, Append{"wide", "d"}, Written{4},
-                 "request numbers use all their 64 bits (3b.9)");
+                 "request numbers use all their 64 bits" + cite("3b.9"));
       ask.expect(carol, 0, Append{"none", "a"}, Written{1},
                  "a client may begin with request number 0");
       ask.expect(0, 1, Append{"none", "b"}, Written{2}, "0 is a valid client id");
@@ -218,7 +223,8 @@ GRADED_TEST(Shards, UnusualRequestIds, 1,
 }
 
 GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
-            "versions, deletions and expiry times survive a move, however long it takes (3b.3)") {
+            "versions, deletions and expiry times survive a move, however long it takes" +
+                cite("3b.3")) {
   simulate(twice, [](World& world) {
     const NodeId from = 21;
     const NodeId to = 4;
@@ -276,7 +282,7 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
 }
 
 GRADED_TEST(Shards, EveryKeyMoves, 2,
-            "a slot with hundreds of keys moves without losing any (3b.1)") {
+            "a slot with hundreds of keys moves without losing any" + cite("3b.1")) {
   simulate(once, [](World& world) {
     constexpr int many = 300;
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
@@ -286,14 +292,15 @@ GRADED_TEST(Shards, EveryKeyMoves, 2,
     cluster.announce_and_settle(reassigned(cluster.initial_map(), {4}));
 
     for (int i = 0; i < many; ++i) {
-      cluster.expect(2, Get{key(i)}, Found{std::to_string(i), 1}, "a move must lose no key (3b.1)");
+      cluster.expect(2, Get{key(i)}, Found{std::to_string(i), 1},
+                     "a move must lose no key" + cite("3b.1"));
     }
   });
 }
 
-GRADED_TEST(
-    Shards, RetryAtTheNewOwner, 3,
-    "a request that is retried at the new owner of its slot still takes effect only once (3b.3)") {
+GRADED_TEST(Shards, RetryAtTheNewOwner, 3,
+            "a request that is retried at the new owner of its slot still takes effect only once" +
+                cite("3b.3")) {
   simulate(twice, [](World& world) {
     const auto servers = ids_of_size(3);
     ShardCluster cluster(world, servers, assigned_to({servers[0]}, /*slots=*/3));
@@ -335,7 +342,8 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(Shards, ASlotMovesManyTimes, 1, "a slot can move back and forth 300 times (3b.7)") {
+GRADED_TEST(Shards, ASlotMovesManyTimes, 1,
+            "a slot can move back and forth 300 times" + cite("3b.7")) {
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
     SlotMap map = cluster.initial_map();

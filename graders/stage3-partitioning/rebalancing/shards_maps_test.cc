@@ -23,13 +23,13 @@ void append_to_all(ShardCluster& cluster, const std::string& value) {
 void expect_all(ShardCluster& cluster, const std::string& value) {
   for (const std::string& key : keys_of(cluster.initial_map())) {
     EXPECT_EQ(cluster.found(2, key).value, value)
-        << key << " must keep all acknowledged writes (3b.1)";
+        << key << " must keep all acknowledged writes" << cite("3b.1");
   }
 }
 
 GRADED_TEST(Shards, MapsInAnyOrder, 3,
-            "the latest map wins, even if servers receive maps late, twice, out of order or never "
-            "(3b.2, 3b.5)") {
+            "the latest map wins, even if servers receive maps late, twice, out of order or never" +
+                cite("3b.2", "3b.5")) {
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
     simulate(once, [=](World& world) {
       const auto servers = ids_of_size(size);
@@ -75,10 +75,10 @@ GRADED_TEST(Shards, MapsInAnyOrder, 3,
       lose_power(world, servers);
       world.run_for(cluster.bound());
       EXPECT_EQ(cluster.pending_move(last), "")
-          << "old maps and restarts must change nothing (3b.5)";
+          << "old maps and restarts must change nothing" << cite("3b.5");
       for (const NodeId id : servers) {
         EXPECT_EQ(number(cluster.view(id).epoch), number(last.epoch))
-            << name(id) << " must keep its latest map (3b.5)";
+            << name(id) << " must keep its latest map" << cite("3b.5");
       }
       expect_all(cluster, "abc");
     });
@@ -89,15 +89,17 @@ void expect_not_owner(ShardCluster& cluster, NodeId server, const SlotMap& expec
                       std::uint64_t number, const Operation& what) {
   const Output output = cluster.ask(server, {902, number}, what);
   const auto* const refused = std::get_if<NotOwner>(&output);
-  ASSERT_NE(refused, nullptr)
-      << name(server) << " must respond with NotOwner, because it does not own that slot (3b.5)";
+  ASSERT_NE(refused, nullptr) << name(server)
+                              << " must respond with NotOwner, because it does not own that slot"
+                              << cite("3b.5");
   EXPECT_EQ(refused->map, expected_map)
-      << "NotOwner must have the latest map of " << name(server) << " (3b.5)";
+      << "NotOwner must have the latest map of " << name(server) << cite("3b.5");
 }
 
 GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
             "a server that does not serve a slot responds with NotOwner and its latest map, and "
-            "the request has no effect (3b.5)") {
+            "the request has no effect" +
+                cite("3b.5")) {
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, /*slots=*/2));
     const std::string key = key_in(cluster.initial_map(), Slot{0});
@@ -113,7 +115,7 @@ GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
     expect_not_owner(cluster, 21, next, 4, Get{key});
     expect_not_owner(cluster, 4, next, 5, Put{key, "b"});
     EXPECT_EQ(cluster.ask(9, {903, 1}, Get{key}), Output(Done{{903, 1}, Found{"a", 1}}))
-        << "a request that got NotOwner must never take effect (3b.5)";
+        << "a request that got NotOwner must never take effect" << cite("3b.5");
 
     // Compacting the log and restarting must not resurrect a slot that has moved away.
     const std::string other = key_in(next, Slot{1});
@@ -127,7 +129,7 @@ GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
     }
     expect_not_owner(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
     cluster.expect_at(21, {903, 2}, Get{other}, much,
-                      "compacting the log must lose no write (3b.1)");
+                      "compacting the log must lose no write" + cite("3b.1"));
   });
 }
 
@@ -175,24 +177,26 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
     cluster.ask(21, {902, i}, Put{keys[8], "more often than servers retry"});
     world.run_for(cluster.bound() / requests);
   }
-  ASSERT_EQ(cluster.pending_move(last), "") << "all moves must end in 40 retry intervals (3b.7)";
+  ASSERT_EQ(cluster.pending_move(last), "")
+      << "all moves must end in 40 retry intervals" << cite("3b.7");
 
   // 4. The servers have to become idle and still be able to move the slots later.
   const Duration time_to_become_idle = 10 * cluster.bound();  // generous, since 3b.8 sets no limit
   world.run_for(time_to_become_idle);
   const std::uint64_t events = world.events();
   world.run_for(1min);
-  EXPECT_EQ(world.events(), events)
-      << "servers with no slots left to hand off must stop setting timers, but they are still "
-         "handling events (3b.8)";
+  EXPECT_EQ(world.events(), events) << "servers with no slots left to hand off must stop setting "
+                                       "timers, but they are still handling events"
+                                    << cite("3b.8");
 
   cluster.announce_and_settle(reassigned(last, {4, 4, 21, 21, 21}));
   for (std::size_t i = 0; i < 8; ++i) cluster.found(2, keys[i]);
 }
 
-GRADED_TEST(Shards, InterruptedMovesComplete, 2,
-            "moves that are interrupted by a network partition, later maps and restarts still "
-            "complete (3b.2, 3b.7)") {
+GRADED_TEST(
+    Shards, InterruptedMovesComplete, 2,
+    "moves that are interrupted by a network partition, later maps and restarts still complete" +
+        cite("3b.2", "3b.7")) {
   const sim::WorldOptions steady = {.network = {.min_latency = 10ms, .max_latency = 10ms},
                                     .max_events = 100'000};
   for (Duration time = 5ms; time < 80ms; time += 10ms) {
@@ -205,9 +209,9 @@ GRADED_TEST(Shards, InterruptedMovesComplete, 2,
 
 /// We delay a response from server 9 by 700 ms, so that it arrives two moves later, when the slot
 /// is headed for server 9 a second time.
-GRADED_TEST(
-    Shards, LateResponses, 1,
-    "a delayed response from an earlier move does not disturb the current one (3b.1, 3b.2)") {
+GRADED_TEST(Shards, LateResponses, 1,
+            "a delayed response from an earlier move does not disturb the current one" +
+                cite("3b.1", "3b.2")) {
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, /*slots=*/1), /*retry=*/1s);
     SlotMap map = cluster.initial_map();
@@ -233,7 +237,7 @@ GRADED_TEST(
     cluster.written(1, Append{key_in(map, Slot{0}), "a"});
     cluster.wait_until_settled(map);
     cluster.expect(2, Get{key_in(map, Slot{0})}, Found{"a", 1},
-                   "an acknowledged write must survive a move (3b.1)");
+                   "an acknowledged write must survive a move" + cite("3b.1"));
   });
 }
 
@@ -241,7 +245,8 @@ GRADED_TEST(
 /// original transfer arrives.
 GRADED_TEST(Shards, LateDuplicatesAfterCompaction, 1,
             "a server still recognizes a duplicate of an old transfer after compacting its log and "
-            "restarting (3b.2)") {
+            "restarting" +
+                cite("3b.2")) {
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, /*slots=*/2));
     SlotMap map = cluster.initial_map();
@@ -256,7 +261,7 @@ GRADED_TEST(Shards, LateDuplicatesAfterCompaction, 1,
     world.restart(4);
     world.run_for(21s);
     EXPECT_EQ(cluster.pending_move(map), "")
-        << "duplicates of old messages must change nothing (3b.2)";
+        << "duplicates of old messages must change nothing" << cite("3b.2");
   });
 }
 
@@ -280,12 +285,13 @@ void move_without_an_answer(World& world, bool arrives) {
   world.heal();
 
   cluster.wait_until_settled(next);
-  cluster.expect(2, Get{key}, Found{"a", 1}, "an acknowledged write must survive a move (3b.1)");
+  cluster.expect(2, Get{key}, Found{"a", 1},
+                 "an acknowledged write must survive a move" + cite("3b.1"));
 }
 
-GRADED_TEST(
-    Shards, LateDuplicates, 3,
-    "delayed duplicates of old messages never bring back a slot that has moved on (3b.1, 3b.2)") {
+GRADED_TEST(Shards, LateDuplicates, 3,
+            "delayed duplicates of old messages never bring back a slot that has moved on" +
+                cite("3b.1", "3b.2")) {
   for (const Duration late : {30ms, 400ms, 1500ms}) {
     simulate(once, [=](World& world) {
       const std::vector<NodeId> servers = {21, 4, 9};
@@ -315,16 +321,17 @@ GRADED_TEST(
       }
       world.run_for(2 * late);
       EXPECT_EQ(cluster.pending_move(map), "")
-          << "duplicates of old messages must change nothing (3b.2)";
+          << "duplicates of old messages must change nothing" << cite("3b.2");
       cluster.expect(2, Get{key_in(map, Slot{0})}, Found{value, value.size()},
-                     "an acknowledged write must survive a move (3b.1)");
+                     "an acknowledged write must survive a move" + cite("3b.1"));
     });
   }
 }
 
-GRADED_TEST(Shards, HoursWithoutAResponse, 1,
-            "an old owner that hears nothing for hours neither serves the slot again nor deletes "
-            "it (3b.2, 3b.4)") {
+GRADED_TEST(
+    Shards, HoursWithoutAResponse, 1,
+    "an old owner that hears nothing for hours neither serves the slot again nor deletes it" +
+        cite("3b.2", "3b.4")) {
   for (const bool arrives : {true, false}) simulate(once, move_without_an_answer, arrives);
 }
 

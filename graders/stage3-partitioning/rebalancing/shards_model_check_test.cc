@@ -18,7 +18,8 @@ std::size_t count_done(const Snapshot& at, NodeId id) {
 
 GRADED_TEST(Shards, ModelCheck, 4,
             "in every order of events, including a crash, at most one server serves a slot and no "
-            "acknowledged write is lost (3b.1, 3b.2, 3b.4)") {
+            "acknowledged write is lost" +
+                cite("3b.1", "3b.2", "3b.4")) {
   constexpr std::size_t max_states = 30'000;
 
   // The slot moves from server 21 to server 4, which has to learn the map from its peer.

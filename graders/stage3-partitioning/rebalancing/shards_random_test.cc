@@ -78,12 +78,14 @@ void move_with_faults(World& world) {
   // The history checks the results of these final reads.
   for (const std::string& key : keys) cluster.found(9, key);
   for (int i = 0; i < large_keys; ++i)
-    cluster.expect(9, Get{std::to_string(i)}, Found{large, 1}, "a move must lose no key (3b.1)");
+    cluster.expect(9, Get{std::to_string(i)}, Found{large, 1},
+                   "a move must lose no key" + cite("3b.1"));
 }
 
-GRADED_TEST(Shards, RandomFaults, 4,
-            "clients get linearizable results while slots move, messages are lost and servers "
-            "crash (3b.1 to 3b.7)") {
+GRADED_TEST(
+    Shards, RandomFaults, 4,
+    "clients get linearizable results while slots move, messages are lost and servers crash" +
+        cite("3b.1", "3b.2", "3b.3", "3b.4", "3b.5", "3b.6", "3b.7")) {
   grading::expect_marks(
       {"a server restarts while it gives a slot away", "the faults end during a move"});
   simulate({.options = limited, .runs = 370}, move_with_faults);

@@ -64,7 +64,8 @@ class SequentialClients {
 
     const Output output = cluster_.ask(id, {++last_stray_client_, 1}, Append{key, "rejected"});
     if (!std::holds_alternative<NotOwner>(output))
-      fail(name(id) + " must respond with NotOwner for a slot that it doesn't serve (3b.5)");
+      fail(name(id) + " must respond with NotOwner for a slot that it doesn't serve" +
+           cite("3b.5"));
   }
 
   /// Retries each client's latest write as if the response had been lost.
@@ -123,8 +124,9 @@ class SequentialClients {
       if (const auto* done = std::get_if<Done>(&output)) return done->result;
       if (is_stale) continue;
       if (cluster_.serves(id, slot) && owner_of(std::get<NotOwner>(output).map, slot) == id)
-        fail(describe("{} owns and serves slot {}, but responds with NotOwner (3b.5, 3b.7)",
-                      name(id), slots::number(slot)));
+        fail(describe("{} owns and serves slot {}, but responds with NotOwner", name(id),
+                      slots::number(slot)) +
+             cite("3b.5", "3b.7"));
     }
     return std::nullopt;
   }
@@ -148,16 +150,17 @@ class SequentialClients {
 };
 
 /// Checks that a server would neither take back a slot nor lose the only copy of one in a restart.
-Description check_recovered_slots(const World& world, const ShardCluster& cluster, NodeId id,
-                                  const View& recovered) {
+Violation check_recovered_slots(const World& world, const ShardCluster& cluster, NodeId id,
+                                const View& recovered) {
   const std::vector<NodeId> others = without(cluster.servers(), {id});
   const View running = cluster.view(id);
   for (const auto& [slot, held] : recovered.held) {
     if (!held.serves || (running.held.contains(slot) && running.held.at(slot).serves)) continue;
     for (const NodeId other : others) {
       if (!cluster.serves(other, slot)) continue;
-      return describe("if {} restarted now, it would serve slot {}, which {} also serves (3b.2)",
-                      name(id), slots::number(slot), name(other));
+      return describe("if {} restarted now, it would serve slot {}, which {} also serves", name(id),
+                      slots::number(slot), name(other)) +
+             cite("3b.2");
     }
   }
 
@@ -166,8 +169,9 @@ Description check_recovered_slots(const World& world, const ShardCluster& cluste
       return !world.is_up(other) || cluster.holds(other, each.first);
     };
     if (recovered.held.contains(each.first) || std::ranges::any_of(others, may_hold)) continue;
-    return describe("if {} restarted now, it would lose the only copy of slot {} (3b.1)", name(id),
-                    slots::number(each.first));
+    return describe("if {} restarted now, it would lose the only copy of slot {}", name(id),
+                    slots::number(each.first)) +
+           cite("3b.1");
   }
   return "";
 }
@@ -225,15 +229,17 @@ void move_drawn_data(World& world) {
   const std::uint64_t handled = world.handled(servers.front());
   world.run_for(cluster.bound());
 
-  EXPECT_EQ(traffic->messages, 0U) << "servers still send messages long after the last move (3b.8)";
+  EXPECT_EQ(traffic->messages, 0U)
+      << "servers still send messages long after the last move" << cite("3b.8");
   constexpr std::uint64_t max_stray_timers = 20;  // half as many as one timer per retry interval
   EXPECT_LE(world.handled(servers.front()) - handled, max_stray_timers)
-      << name(servers.front()) << " keeps setting timers long after the last move (3b.8)";
+      << name(servers.front()) << " keeps setting timers long after the last move" << cite("3b.8");
 }
 
 GRADED_TEST(Shards, RandomWorkloads, 2,
             "values, versions, expiry times and completed requests survive random moves and "
-            "crashes, whatever their number and size (3b.1 to 3b.9)") {
+            "crashes, whatever their number and size" +
+                cite("3b.1", "3b.2", "3b.3", "3b.4", "3b.5", "3b.6", "3b.7", "3b.8", "3b.9")) {
   simulate({.runs = 60}, move_drawn_data);
 }
 

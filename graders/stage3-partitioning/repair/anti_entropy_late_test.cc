@@ -46,12 +46,13 @@ void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
 
   wait_until_equal(store);
   EXPECT_EQ(local_values(store, owners[2], "y"), Values{"1"})
-      << "\"y\" was never deleted, so the replica must have it (3f.1)";
+      << "\"y\" was never deleted, so the replica must have it" << cite("3f.1");
 }
 
 GRADED_TEST(AntiEntropy, DeletedKeysStayDeleted, 3,
             "a replica that missed a deletion learns of it and never resurrects the key, however "
-            "long it was away (3f.4)") {
+            "long it was away" +
+                cite("3f.4")) {
   for (const Recovery how : {Recovery::crashed, Recovery::crashed_later, Recovery::cut_off,
                              Recovery::without_last, Recovery::to_one}) {
     simulate({}, miss_a_deletion, how, /*repair_interval=*/1s);
@@ -61,7 +62,8 @@ GRADED_TEST(AntiEntropy, DeletedKeysStayDeleted, 3,
 
 GRADED_TEST(AntiEntropy, DeletionsOutliveManyRestarts, 1,
             "a deleted key stays deleted even if its writer restarted a hundred times while a "
-            "replica was away (3e.3, 3f.4)") {
+            "replica was away" +
+                cite("3e.3", "3f.4")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 3});
     const auto owners = store.owners("x");
@@ -84,9 +86,10 @@ GRADED_TEST(AntiEntropy, DeletionsOutliveManyRestarts, 1,
 }
 
 /// Delays repair messages by 20 s, during which the values that they carry become obsolete.
-GRADED_TEST(AntiEntropy, LateMessagesChangeNothing, 2,
-            "delayed messages from an earlier comparison never overwrite a newer or concurrent "
-            "value (3f.1)") {
+GRADED_TEST(
+    AntiEntropy, LateMessagesChangeNothing, 2,
+    "delayed messages from an earlier comparison never overwrite a newer or concurrent value" +
+        cite("3f.1")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.reads = 1, .writes = 1});
     const auto nodes = store.nodes();
@@ -114,7 +117,7 @@ GRADED_TEST(AntiEntropy, LateMessagesChangeNothing, 2,
     world.run_for(20s);
     wait_until_equal(store);
     EXPECT_EQ(local_values(store, nodes[0], "both"), (Values{"OLD", "OLD too", "mine"}))
-        << "a late repair must keep all concurrent values (3f.1)";
+        << "a late repair must keep all concurrent values" << cite("3f.1");
   });
 }
 

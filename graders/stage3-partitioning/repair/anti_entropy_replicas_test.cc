@@ -29,7 +29,8 @@ void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t p
 }
 
 GRADED_TEST(AntiEntropy, AnyTwoReplicasConverge, 3,
-            "any two replicas of a partition converge, even if all the others are down (3f.4)") {
+            "any two replicas of a partition converge, even if all the others are down" +
+                cite("3f.4")) {
   for (std::size_t one = 0; one < 5; ++one) {
     for (std::size_t other = one + 1; other < 5; ++other) {
       simulate({}, [=](World& world) { leave_two(world, one, other, /*partitions=*/1); });
@@ -41,9 +42,9 @@ GRADED_TEST(AntiEntropy, AnyTwoReplicasConverge, 3,
 }
 
 /// While the slot is away, it receives a write that the other replica misses.
-GRADED_TEST(
-    AntiEntropy, AReturningSlotConverges, 1,
-    "replicas converge after one of them has moved away, changed, and moved back (3f.3, 3f.4)") {
+GRADED_TEST(AntiEntropy, AReturningSlotConverges, 1,
+            "replicas converge after one of them has moved away, changed, and moved back" +
+                cite("3f.3", "3f.4")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 3, .members = 2, .replicas = 2, .reads = 1, .writes = 1});
     const auto owners = store.owners("x");
@@ -66,7 +67,8 @@ GRADED_TEST(
 
     world.heal();
     wait_until_equal(store);
-    wait_until_held(store, owners[1], "x", {"2"}, "the other replica has that value (3f.4)");
+    wait_until_held(store, owners[1], "x", {"2"},
+                    "the other replica has that value" + cite("3f.4"));
   });
 }
 
@@ -101,14 +103,15 @@ void expect_repair_after_isolation(World& world, Layout layout) {
     const std::string key = "early" + std::to_string(i);
     for (const NodeId owner : store.owners(key)) {
       EXPECT_EQ(local_values(store, owner, key), Values{"v"})
-          << name(owner) << " must get the value of " << key << " (3f.4)";
+          << name(owner) << " must get the value of " << key << cite("3f.4");
     }
   }
 }
 
-GRADED_TEST(AntiEntropy, ReplicasMayShareNodes, 1,
-            "replicas converge even if a node holds several partitions, or several replicas of one "
-            "(3f.4)") {
+GRADED_TEST(
+    AntiEntropy, ReplicasMayShareNodes, 1,
+    "replicas converge even if a node holds several partitions, or several replicas of one" +
+        cite("3f.4")) {
   const std::vector<Layout> layouts = {
       {.nodes = 2, .partitions = 2, .replicas = 3}, {.nodes = 1, .partitions = 1, .replicas = 3},
       {.nodes = 3, .partitions = 2, .replicas = 1}, {.nodes = 4, .partitions = 7, .replicas = 2},

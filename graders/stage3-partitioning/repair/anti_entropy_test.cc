@@ -70,9 +70,10 @@ void expect_complete_context(World& world, StoreCluster& store, NodeId here, Nod
   }
 }
 
-GRADED_TEST(AntiEntropy, FindsEveryDifference, 3,
-            "replicas that differ in a single key, value, version or deletion converge without "
-            "being read (3f.3, 3f.4)") {
+GRADED_TEST(
+    AntiEntropy, FindsEveryDifference, 3,
+    "replicas that differ in a single key, value, version or deletion converge without being read" +
+        cite("3f.3", "3f.4")) {
   for (const std::uint32_t replicas : {2U, 3U}) {
     for (const Difference& difference : differences()) {
       simulate({}, [&](World& world) {
@@ -99,7 +100,8 @@ GRADED_TEST(AntiEntropy, FindsEveryDifference, 3,
 }
 
 GRADED_TEST(AntiEntropy, ComparesInEveryInterval, 1,
-            "replicas are compared in every repair_interval, even if nothing has changed (3f.4)") {
+            "replicas are compared in every repair_interval, even if nothing has changed" +
+                cite("3f.4")) {
   simulate({}, [](World& world) {
     constexpr int intervals = 100;
     StoreCluster store(world, {.nodes = 2, .replicas = 2, .repair_interval = 100ms});
@@ -113,14 +115,15 @@ GRADED_TEST(AntiEntropy, ComparesInEveryInterval, 1,
     constexpr std::uint64_t min_messages = intervals / 2;
     EXPECT_GE(traffic->messages, min_messages)
         << "too few messages in " << intervals
-        << " intervals; replicas must be compared in each of them (3f.4)";
+        << " intervals; replicas must be compared in each of them" << cite("3f.4");
   });
 }
 
 /// The 1.5 MB value exceeds the default max_batch_bytes.
-GRADED_TEST(AntiEntropy, RepairsLargeValues, 1,
-            "anti-entropy repairs a value that is larger than a batch, along with the keys around "
-            "it (3f.4)") {
+GRADED_TEST(
+    AntiEntropy, RepairsLargeValues, 1,
+    "anti-entropy repairs a value that is larger than a batch, along with the keys around it" +
+        cite("3f.4")) {
   grading::simulate_untraced({}, [](World& world) {
     StoreCluster store(world, {.nodes = 3, .reads = 1, .writes = 1});
     const auto owners = store.owners("x");
@@ -134,9 +137,9 @@ GRADED_TEST(AntiEntropy, RepairsLargeValues, 1,
     world.heal();
     wait_until_equal(store);
     EXPECT_EQ(local_values(store, owners.back(), "y").size(), 1U)
-        << "a large value must reach the replica that missed it (3f.4)";
+        << "a large value must reach the replica that missed it" << cite("3f.4");
     EXPECT_EQ(local_values(store, owners.back(), "z"), Values{"v"})
-        << "a large value must not block the repair of other keys (3f.4)";
+        << "a large value must not block the repair of other keys" << cite("3f.4");
   });
 }
 

@@ -12,9 +12,8 @@ namespace {
 NodeId holder_of_the_hint(const OwnerAway& store) {
   const std::vector<NodeId> hinted = hint_holders(store, store.slot, "");
   if (hinted.empty())
-    fail(
-        "some node must hold a hint while the slot's owner is unreachable, but no view shows one "
-        "(3f.2)");
+    fail("some node must hold a hint while the slot's owner is unreachable, but no view shows one" +
+         cite("3f.2"));
   return hinted.front();
 }
 
@@ -47,16 +46,16 @@ void reassign_the_slot(World& world, bool to_the_fallback) {
   world.run_for(3 * store.config().repair_interval);
   world.heal();
   keep_apart();
-  wait_until_held(
-      store, new_owner, "", {"hinted"},
-      fmt::format("this node now owns slot {}, for which a fallback holds a hint (3f.2)",
-                  slots::number(store.slot)));
+  wait_until_held(store, new_owner, "", {"hinted"},
+                  fmt::format("this node now owns slot {}, for which a fallback holds a hint",
+                              slots::number(store.slot)) +
+                      cite("3f.2"));
   store.drain_hints();
 }
 
-GRADED_TEST(
-    Hints, FollowTheSlot, 2,
-    "a hint goes to the current owner of its slot, even if that is the fallback itself (3f.2)") {
+GRADED_TEST(Hints, FollowTheSlot, 2,
+            "a hint goes to the current owner of its slot, even if that is the fallback itself" +
+                cite("3f.2")) {
   for (const bool to_the_fallback : {false, true}) {
     simulate({}, reassign_the_slot, to_the_fallback);
   }
@@ -65,7 +64,7 @@ GRADED_TEST(
 /// The slot has moved, but the acknowledgment of the transfer is lost. A fallback with the old map
 /// reaches the old owner three repair intervals before it can reach the new one.
 GRADED_TEST(Hints, TheOldOwnerRejectsThem, 1,
-            "a node does not acknowledge hints for a slot that it has given away (3f.2)") {
+            "a node does not acknowledge hints for a slot that it has given away" + cite("3f.2")) {
   simulate({}, [](World& world) {
     OwnerAway store(world, write_all(/*replicas=*/3, /*nodes=*/5));
     const NodeId old = store.replicas[2];
@@ -90,8 +89,9 @@ GRADED_TEST(Hints, TheOldOwnerRejectsThem, 1,
     world.heal_one_way(new_owner, fallback);
     world.heal_one_way(new_owner, old);
 
-    wait_until_held(store, new_owner, "", {"hinted"},
-                    "it owns the slot, and the old owner must not acknowledge a hint (3f.2)");
+    wait_until_held(
+        store, new_owner, "", {"hinted"},
+        "it owns the slot, and the old owner must not acknowledge a hint" + cite("3f.2"));
     store.drain_hints();
   });
 }
@@ -109,18 +109,19 @@ void let_the_fallback_leave(World& world, bool restarts) {
 
   store.reconnect_owner();
   wait_until_held(store, store.away, "", {"hinted"},
-                  "its fallback has left the map and must still hand off the hint (3f.2)");
+                  "its fallback has left the map and must still hand off the hint" + cite("3f.2"));
   store.drain_hints();
 }
 
 GRADED_TEST(Hints, ADepartedFallbackHandsOff, 1,
-            "a fallback still hands off its hints after it has left the map (3f.2)") {
+            "a fallback still hands off its hints after it has left the map" + cite("3f.2")) {
   for (const bool restarts : {false, true}) simulate({}, let_the_fallback_leave, restarts);
 }
 
-GRADED_TEST(Hints, OldHintsChangeNothing, 2,
-            "an old hint never overwrites a newer or concurrent value, or resurrects a deleted one "
-            "(3f.1)") {
+GRADED_TEST(
+    Hints, OldHintsChangeNothing, 2,
+    "an old hint never overwrites a newer or concurrent value, or resurrects a deleted one" +
+        cite("3f.1")) {
   simulate({}, [](World& world) {
     OwnerAway store(world);
     const NodeId owner = store.replicas[2];
@@ -146,11 +147,12 @@ GRADED_TEST(Hints, OldHintsChangeNothing, 2,
     expect_to_stay(store, {owner}, deleted, {});
     store.drain_hints();
     wait_until_held(store, owner, both, {"hinted", "mine"},
-                    "neither writer had seen the other value (3f.1)");
+                    "neither writer had seen the other value" + cite("3f.1"));
   });
 }
 
-GRADED_TEST(Hints, DoNotCountAsReplicas, 2, "hints never count toward a strict quorum (3f.2)") {
+GRADED_TEST(Hints, DoNotCountAsReplicas, 2,
+            "hints never count toward a strict quorum" + cite("3f.2")) {
   for (const Level level : {Level::eventual, Level::causal}) {
     simulate({}, [=](World& world) { ask_one_replica(world, /*sloppy=*/false, level); });
   }

@@ -12,9 +12,9 @@ namespace {
 
 void expect_hinted(const OwnerAway& store, const std::string& key, const std::string& reason) {
   if (!hint_holders(store, store.slot, key).empty()) return;
-  fail(describe(
-      "some node must show a hint of key {} for slot {}, since {}; none does (3f.2, safety)",
-      in_quotes(key), slots::number(store.slot), reason));
+  fail(describe("some node must show a hint of key {} for slot {}, since {}; none does",
+                in_quotes(key), slots::number(store.slot), reason) +
+       cite("3f.2").as(FailureKind::safety));
 }
 
 /// Waits for the owner that was away to receive `value`. A hint that is still waiting at the
@@ -25,9 +25,9 @@ void wait_for_hint(const OwnerAway& store, const std::string& key, const std::st
   if (store.world().run_until(has_arrived, store.repair_bound())) return;
 
   expect_hinted(store, key, "the owner hasn't received it after " + circumstance);
-  fail(describe("{} must receive the hint of key {} within {}, also after {} (3f.2)",
-                name(store.away), in_quotes(key), codec::duration_text(store.repair_bound()),
-                circumstance));
+  fail(describe("{} must receive the hint of key {} within {}, also after {}", name(store.away),
+                in_quotes(key), codec::duration_text(store.repair_bound()), circumstance) +
+       cite("3f.2"));
 }
 
 void hint_and_hand_off(World& world, std::uint32_t replicas, std::uint32_t others) {
@@ -55,12 +55,13 @@ void hint_and_hand_off(World& world, std::uint32_t replicas, std::uint32_t other
     // A different fallback or replica might serve the read.
     if (replicas > 1 || others > 1) continue;
     EXPECT_EQ(store.read(writer, key).values, Values{value})
-        << "the read must return the value, since the only fallback holds it as a hint (3e.7)";
+        << "the read must return the value, since the only fallback holds it as a hint"
+        << cite("3e.7");
   }
   store.write(other_writer, two, "b");
 
   store.reconnect_owner();
-  const std::string why = "a fallback has a hint for it (3f.2)";
+  const std::string why = "a fallback has a hint for it" + cite("3f.2");
   for (const auto& [key, value] : puts) {
     const Values all = key == two ? Values{"a", "b"} : Values{value};
     wait_until_held(store, store.away, key, all, why);
@@ -71,7 +72,8 @@ void hint_and_hand_off(World& world, std::uint32_t replicas, std::uint32_t other
 
 GRADED_TEST(Hints, HandoffToTheOwner, 3,
             "an owner that was away receives its missed writes from the fallbacks, which then drop "
-            "their hints (3f.2)") {
+            "their hints" +
+                cite("3f.2")) {
   for (const std::uint32_t replicas : {1U, 3U}) {
     for (const std::uint32_t others : {1U, 3U}) simulate({}, hint_and_hand_off, replicas, others);
   }
@@ -100,25 +102,28 @@ void reconnect_owners_in_turn(World& world, std::size_t first) {
       if (!is_done) store.put(nodes[0], key_of(away[1], std::to_string(store.requests())), "v");
     });
   }
-  wait_until_held(store, away[0], key_of(away[0]), {"v"},
-                  "it is back and must not wait for another owner that is still away (3f.2)");
+  wait_until_held(
+      store, away[0], key_of(away[0]), {"v"},
+      "it is back and must not wait for another owner that is still away" + cite("3f.2"));
 
   world.heal();
   wait_until_held(store, away[1], key_of(away[1]), {"v"},
-                  "this owner is reachable again and must receive its hints (3f.2)");
+                  "this owner is reachable again and must receive its hints" + cite("3f.2"));
   store.drain_hints();
 }
 
 GRADED_TEST(Hints, OwnersAreIndependent, 1,
             "a busy fallback hands off hints to an owner that is back, even while another owner is "
-            "still away (3f.2)") {
+            "still away" +
+                cite("3f.2")) {
   for (const std::size_t first : {1U, 2U}) simulate({}, reconnect_owners_in_turn, first);
 }
 
 /// Only one owner can reach the fallback, leaving the other to rely on anti-entropy.
-GRADED_TEST(Hints, SpreadByAntiEntropy, 1,
-            "a value that one owner receives as a hint reaches the other owners through "
-            "anti-entropy (3f.2, 3f.4)") {
+GRADED_TEST(
+    Hints, SpreadByAntiEntropy, 1,
+    "a value that one owner receives as a hint reaches the other owners through anti-entropy" +
+        cite("3f.2", "3f.4")) {
   simulate({}, [](World& world) {
     OwnerAway store(
         world,
@@ -132,15 +137,17 @@ GRADED_TEST(Hints, SpreadByAntiEntropy, 1,
 
     world.heal();
     cut(world, {store.fallback}, {other});
-    wait_until_held(store, gets_it, "", {"hinted"}, "a fallback has a hint for it (3f.2)");
-    wait_until_held(store, other, "", {"hinted"}, "the other replica has that value (3f.4)");
+    wait_until_held(store, gets_it, "", {"hinted"}, "a fallback has a hint for it" + cite("3f.2"));
+    wait_until_held(store, other, "", {"hinted"},
+                    "the other replica has that value" + cite("3f.4"));
   });
 }
 
 /// Queues a small hint behind one of 1.5 MB.
-GRADED_TEST(Hints, LargeValuesAreHandedOff, 1,
-            "a fallback hands off a value that is larger than a batch, along with the hints after "
-            "it (3f.2)") {
+GRADED_TEST(
+    Hints, LargeValuesAreHandedOff, 1,
+    "a fallback hands off a value that is larger than a batch, along with the hints after it" +
+        cite("3f.2")) {
   grading::simulate_untraced({}, [](World& world) {
     const std::string large(1'500'000, 'v');
     OwnerAway store(world, write_all(/*replicas=*/1, /*nodes=*/2));
@@ -151,10 +158,11 @@ GRADED_TEST(Hints, LargeValuesAreHandedOff, 1,
     store.write(store.fallback, behind, "short");
 
     world.heal();
-    wait_until_held(store, store.away, behind, {"short"}, "a fallback has a hint for it (3f.2)");
+    wait_until_held(store, store.away, behind, {"short"},
+                    "a fallback has a hint for it" + cite("3f.2"));
     wait_for_handoff(store);
     EXPECT_EQ(store.read(store.away, "").values, Values{large})
-        << "the owner must get the hint of a large value (3f.2)";
+        << "the owner must get the hint of a large value" << cite("3f.2");
   });
 }
 
@@ -195,7 +203,8 @@ void restart_the_fallback(World& world, std::size_t after_effects) {
 }
 
 GRADED_TEST(Hints, SurviveARestart, 3,
-            "a fallback keeps its hints through crashes and hands them off afterward (3f.2)") {
+            "a fallback keeps its hints through crashes and hands them off afterward" +
+                cite("3f.2")) {
   for (const std::size_t effects : {0U, 1U, 2U, 4U}) simulate({}, restart_the_fallback, effects);
 }
 
@@ -260,22 +269,22 @@ void fill_the_log(World& world, bool with_hints) {
   for (const auto& [slot, hinted] : before.hints) {
     EXPECT_TRUE(std::ranges::includes(after.hints[slot], hinted))
         << "the fallback must keep its hints for slot " << slots::number(slot)
-        << " when it compacts its log and restarts (3f.2, safety)";
+        << " when it compacts its log and restarts" << cite("3f.2").as(FailureKind::safety);
   }
   EXPECT_EQ(local_values(store, store.fallback, own), Values{last})
-      << "the fallback must keep its own replicas when it compacts its log (3e.3)";
+      << "the fallback must keep its own replicas when it compacts its log" << cite("3e.3");
 
   store.reconnect_owner();
   for (const std::string& key : early)
     wait_for_hint(store, key, "once", "a restart of the fallback");
   wait_until_held(store, store.away, gone, {},
-                  "a fallback must hand off a deletion like any other hint (3f.2)");
+                  "a fallback must hand off a deletion like any other hint" + cite("3f.2"));
   store.drain_hints();
 }
 
 GRADED_TEST(Hints, SurviveCompaction, 1,
-            "a fallback with a long log still has its hints and its own data after a restart "
-            "(3f.2, 3e.3)") {
+            "a fallback with a long log still has its hints and its own data after a restart" +
+                cite("3f.2", "3e.3")) {
   for (const bool with_hints : {true, false}) {
     grading::simulate_untraced({}, [=](World& world) { fill_the_log(world, with_hints); });
   }
@@ -293,13 +302,14 @@ void drop_handoff_acks(World& world, Duration repair_interval) {
   expect_hinted(store, "", "the owner has not acknowledged it");
 
   world.heal_one_way(store.away, store.fallback);
-  wait_until_held(store, store.away, "", {"hinted"}, "a fallback has a hint for it (3f.2)");
+  wait_until_held(store, store.away, "", {"hinted"}, "a fallback has a hint for it" + cite("3f.2"));
   store.drain_hints();
 }
 
-GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 3,
-            "a fallback keeps a hint until the owner's acknowledgment arrives, however long that "
-            "takes (3f.2)") {
+GRADED_TEST(
+    Hints, StayUntilTheOwnerHasThem, 3,
+    "a fallback keeps a hint until the owner's acknowledgment arrives, however long that takes" +
+        cite("3f.2")) {
   for (const Duration interval : {Duration(1s), Duration(1h)})
     simulate({}, drop_handoff_acks, interval);
 }
@@ -312,7 +322,8 @@ void crash_the_owner(World& world) {
   world.slow_disk(store.away, 300ms);
   store.reconnect_owner();
   const auto has_it = [&] { return local_values(store, store.away, "") == Values{"hinted"}; };
-  if (!world.run_until(has_it, store.repair_bound())) fail("no hint reaches the owner (3f.2)");
+  if (!world.run_until(has_it, store.repair_bound()))
+    fail("no hint reaches the owner" + cite("3f.2"));
   if (world.is_durable(store.away)) return;  // this solution exposes only durable state
   mark("an owner crashes before a hint is on its disk");
 
@@ -328,7 +339,7 @@ void crash_the_owner(World& world) {
 }
 
 GRADED_TEST(Hints, AcknowledgedIsDurable, 1,
-            "an owner acknowledges a hint only once it is on disk (3f.2)") {
+            "an owner acknowledges a hint only once it is on disk" + cite("3f.2")) {
   grading::expect_marks({"an owner crashes before a hint is on its disk"});
   simulate({}, crash_the_owner);
 }
@@ -341,7 +352,7 @@ void update_hint_during_handoff(World& world, const std::string& second) {
 
   store.reconnect_owner();
   world.delay(sent_by(store.away), 5s);
-  wait_until_held(store, store.away, "", {"first"}, "a fallback has a hint for it (3f.2)");
+  wait_until_held(store, store.away, "", {"first"}, "a fallback has a hint for it" + cite("3f.2"));
 
   world.cut_one_way(store.fallback, store.away);
   store.replace(store.writer, "", second);
@@ -353,9 +364,9 @@ void update_hint_during_handoff(World& world, const std::string& second) {
   store.drain_hints();
 }
 
-GRADED_TEST(
-    Hints, ALateAcknowledgmentKeepsNewerHints, 1,
-    "an acknowledgment of an earlier version does not make the fallback drop a newer hint (3f.2)") {
+GRADED_TEST(Hints, ALateAcknowledgmentKeepsNewerHints, 1,
+            "an acknowledgment of an earlier version does not make the fallback drop a newer hint" +
+                cite("3f.2")) {
   for (const char* second : {"second", "first"}) simulate({}, update_hint_during_handoff, second);
 }
 
@@ -384,7 +395,8 @@ void confirm_one_of_two(World& world, bool same_write) {
 
 GRADED_TEST(Hints, EachOwnerAcknowledgesItsOwn, 1,
             "one owner's acknowledgment does not drop a hint for the same key that is meant for "
-            "another owner (3f.2)") {
+            "another owner" +
+                cite("3f.2")) {
   for (const bool same_write : {false, true}) simulate({}, confirm_one_of_two, same_write);
 }
 

@@ -27,10 +27,11 @@ bool reads_the_key(std::uint64_t number) {
   return number > 0 && !writes_or_deletes(number);
 }
 
-Description deleted_value_is_back(const model_checker::Snapshot& at) {
+Violation deleted_value_is_back(const model_checker::Snapshot& at) {
   for (const GetResult& got : reads_at(at, /*node=*/9)) {
     if (got.number < 4 || got.values.empty()) continue;
-    return describe("a deleted value must not come back, but read {} shows it (3f.1)", got.number);
+    return describe("a deleted value must not come back, but read {} shows it", got.number) +
+           cite("3f.1");
   }
   return "";
 }
@@ -41,13 +42,13 @@ bool has_a_value(const std::map<Slot, View::Keys>& slots) {
   });
 }
 
-Description stored_value_is_nowhere(const model_checker::Snapshot& at) {
+Violation stored_value_is_nowhere(const model_checker::Snapshot& at) {
   if (std::ranges::none_of(at.outputs<Output>(9), is_success)) return "";
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || has_a_value(view->slots) || has_a_value(view->hints)) return "";
   }
-  return "a Stored value must stay in a slot or a hint, but no node has it (3f.2)";
+  return "a Stored value must stay in a slot or a hint, but no node has it" + cite("3f.2");
 }
 
 const grading::NamedModel stale_replicas(

@@ -17,14 +17,15 @@ void expect_repaired(StoreCluster& store, NodeId reader, Level level,
                      const std::map<std::string, Values>& all) {
   for (const auto& [key, values] : all) {
     EXPECT_EQ(store.read(reader, key, level).values, values)
-        << "a read must merge all replicas of " << in_quotes(key) << " (3e.1)";
+        << "a read must merge all replicas of " << in_quotes(key) << cite("3e.1");
   }
 
   for (const auto& [key, values] : all) {
     for (const NodeId owner : store.owners(key)) {
       wait_until_held(
           store, owner, key, values,
-          describe("a read at {} found this replica stale and must repair it (3f.6)", name(reader)),
+          describe("a read at {} found this replica stale and must repair it", name(reader)) +
+              cite("3f.6"),
           store.request_bound());
     }
   }
@@ -57,7 +58,8 @@ void miss_some(World& world, StoreCluster& store) {
 
 GRADED_TEST(ReadRepair, BringsReplicasUpToDate, 3,
             "a read repairs every stale replica that responded to it, whether it lacks values, "
-            "siblings or deletions (3f.6)") {
+            "siblings or deletions" +
+                cite("3f.6")) {
   for (const std::uint32_t replicas : {2U, 3U, 5U}) {
     for (const std::size_t reader :
          {std::size_t{0}, std::size_t{replicas - 1}, std::size_t{replicas}}) {
@@ -105,25 +107,27 @@ void repair_what_looks_equal(World& world, bool deletes) {
   read_at(owners[0], owners[1]);
   const GetResult repaired = read_at(owners[1], owners[2]);
   EXPECT_EQ(repaired.values.empty(), deletes)
-      << "a read must have repaired " << name(owners[1]) << " (3f.6)";
+      << "a read must have repaired " << name(owners[1]) << cite("3f.6");
 
   store.write(owners[0], "x", "new", repaired.context);
-  wait_until_held(store, owners[0], "x", {"new"},
-                  "the context is from a repaired replica, which must know all versions (3f.6)",
-                  store.request_bound());
+  wait_until_held(
+      store, owners[0], "x", {"new"},
+      "the context is from a repaired replica, which must know all versions" + cite("3f.6"),
+      store.request_bound());
 }
 
-GRADED_TEST(
-    ReadRepair, ComparesVersionsNotValues, 1,
-    "a read also repairs a replica that shows the right values but lacks a version (3f.6)") {
+GRADED_TEST(ReadRepair, ComparesVersionsNotValues, 1,
+            "a read also repairs a replica that shows the right values but lacks a version" +
+                cite("3f.6")) {
   for (const bool deletes : {false, true}) simulate({}, repair_what_looks_equal, deletes);
 }
 
 /// We delay the responses so that the stale owner's comes first (150 ms, after the retry that
 /// involves the fallback), followed by the fallback's and finally another owner's.
-GRADED_TEST(ReadRepair, AHintHidesNoStaleOwner, 1,
-            "a read repairs a stale owner even if that owner's fallback responds with the latest "
-            "value (3f.6)") {
+GRADED_TEST(
+    ReadRepair, AHintHidesNoStaleOwner, 1,
+    "a read repairs a stale owner even if that owner's fallback responds with the latest value" +
+        cite("3f.6")) {
   simulate({.runs = 20}, [](World& world) {
     StoreCluster store(world, {.nodes = 4,
                                .partitions = 4,
@@ -173,16 +177,17 @@ void read_under_partitions(World& world, bool sloppy) {
       // reveal.
       const auto* next = std::get_if<GetResult>(&store.wait(store.get(node, "x")));
       if (next == nullptr || next->values != got->values) break;
-      fail(describe(
-          "{} responded to a read that returned {} and must be repaired, but it has {} (3f.6)",
-          name(owner), to_string(got->values), to_string(values)));
+      fail(describe("{} responded to a read that returned {} and must be repaired, but it has {}",
+                    name(owner), to_string(got->values), to_string(values)) +
+           cite("3f.6"));
     }
   });
 }
 
-GRADED_TEST(ReadRepair, RandomPartitions, 2,
-            "under random network partitions, every owner that responds to a read ends up with its "
-            "result (3f.6)") {
+GRADED_TEST(
+    ReadRepair, RandomPartitions, 2,
+    "under random network partitions, every owner that responds to a read ends up with its result" +
+        cite("3f.6")) {
   for (const bool sloppy : {false, true})
     simulate({.runs = sloppy ? 40U : 10U}, read_under_partitions, sloppy);
 }
@@ -190,7 +195,8 @@ GRADED_TEST(ReadRepair, RandomPartitions, 2,
 /// Delays repairs of the last replica by 10 s, during which that replica accepts newer writes.
 GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 2,
             "a delayed read repair never overwrites a newer or concurrent value, or resurrects a "
-            "deleted one (3f.1)") {
+            "deleted one" +
+                cite("3f.1")) {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .writes = 1, .repair_interval = 1h});
     const NodeId first = store.owners("x").front();
@@ -228,7 +234,8 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 2,
     world.run_for(12s);
     world.heal();
     wait_until_held(store, last, "both", {"OLD", "mine"},
-                    "neither writer had seen the other value (3f.1)", store.request_bound());
+                    "neither writer had seen the other value" + cite("3f.1"),
+                    store.request_bound());
   });
 }
 

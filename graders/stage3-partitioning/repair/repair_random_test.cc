@@ -19,7 +19,7 @@ struct ReplicaHistory {
 };
 
 /// Since all written values are unique, a value that reappears in a replica has been resurrected.
-Description check_replicas(const StoreCluster& store, NodeId node, ReplicaHistory& history) {
+Violation check_replicas(const StoreCluster& store, NodeId node, ReplicaHistory& history) {
   const World& world = store.world();
   if (!world.is_up(node) || history.handled == world.handled(node)) return "";
   if (history.incarnation != world.incarnation(node)) history = {world.incarnation(node)};
@@ -32,8 +32,9 @@ Description check_replicas(const StoreCluster& store, NodeId node, ReplicaHistor
     for (const auto& [key, values] : keys) now.insert(values.begin(), values.end());
     for (const std::string& value : now) {
       if (history.ever[slot].insert(value).second || history.last[slot].contains(value)) continue;
-      return describe("{} must not bring a replaced value back, but has {} again (3f.1)",
-                      name(node), in_quotes(value));
+      return describe("{} must not bring a replaced value back, but has {} again", name(node),
+                      in_quotes(value)) +
+             cite("3f.1");
     }
     history.last[slot] = std::move(now);
   }
@@ -67,9 +68,9 @@ void repair_after_faults(World& world) {
 
   for (const std::string& key : workload_keys) {
     const Values values = local_values(store, owners_of(store.latest_map(), key).front(), key);
-    const Description violation = store.checker().check_final_values(key, values);
+    const Violation violation = store.checker().check_final_values(key, values);
     if (!violation.empty())
-      fail(describe("after all repairs a replica is wrong: {} (3f.4)", violation));
+      fail(describe("after all repairs a replica is wrong: {}", violation) + cite("3f.4"));
   }
 }
 
@@ -101,14 +102,16 @@ void repair_drawn_data(World& world) {
 
   for (const auto& [key, values] : expected) {
     if (local_values(store, store.nodes().front(), key) == values) continue;
-    fail(describe("the replicas agree on key {}, but not on the result of its last write (3f.1)",
-                  in_quotes(key)));
+    fail(describe("the replicas agree on key {}, but not on the result of its last write",
+                  in_quotes(key)) +
+         cite("3f.1"));
   }
 }
 
 GRADED_TEST(AntiEntropy, RandomFaults, 4,
             "after random faults, the replicas converge and hold every Stored value that has not "
-            "been replaced (3f.1 to 3f.4)") {
+            "been replaced" +
+                cite("3f.1", "3f.2", "3f.3", "3f.4")) {
   grading::expect_marks(
       {"replicas must become equal while nodes are away", "a node is down when slots move"});
   simulate({.runs = 100}, repair_after_faults);
@@ -155,15 +158,17 @@ void repair_without_one(World& world, std::uint32_t replicas, std::uint32_t part
       const std::string key = std::to_string(put);
       for (const Slot slot : slots_of(store.map(), key)) {
         if (owner_of(store.map(), slot) != node || view.slots[slot][key] == Values{"v"}) continue;
-        fail(describe("{} must get key {} although another node is down, but lacks it (3f.2, 3f.4)",
-                      name(node), in_quotes(key)));
+        fail(describe("{} must get key {} although another node is down, but lacks it", name(node),
+                      in_quotes(key)) +
+             cite("3f.2", "3f.4"));
       }
     }
   }
 }
 
 GRADED_TEST(AntiEntropy, ContinuesWhileANodeIsDown, 1,
-            "busy nodes keep repairing each other while another node stays down (3f.2, 3f.4)") {
+            "busy nodes keep repairing each other while another node stays down" +
+                cite("3f.2", "3f.4")) {
   simulate({}, [](World& world) { repair_without_one(world, /*replicas=*/1, /*partitions=*/100); });
   simulate({}, [](World& world) { repair_without_one(world, /*replicas=*/3, /*partitions=*/8); });
 }

@@ -108,16 +108,18 @@ void wait_until_equal(const StoreCluster& store, const std::vector<NodeId>& exce
   const Description found =
       wait(store.world(), store.repair_bound(), [&] { return difference(store, except); });
   if (found.empty()) return;
-  fail(describe("all replicas must be equal after {} with no faults or requests, but {} (3f.4)",
-                codec::duration_text(store.repair_bound()), found));
+  fail(describe("all replicas must be equal after {} with no faults or requests, but {}",
+                codec::duration_text(store.repair_bound()), found) +
+       cite("3f.4"));
 }
 
 void wait_for_handoff(const StoreCluster& store) {
   const Description found =
       wait(store.world(), store.repair_bound(), [&] { return hints_left(store); });
   if (found.empty()) return;
-  fail(describe("all hints must be handed off within {}, but {} (3f.2)",
-                codec::duration_text(store.repair_bound()), found));
+  fail(describe("all hints must be handed off within {}, but {}",
+                codec::duration_text(store.repair_bound()), found) +
+       cite("3f.2"));
 }
 
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
@@ -134,20 +136,20 @@ void wait_until_held(const StoreCluster& store, NodeId node, const std::string& 
 
 void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
                     const std::string& key, const Values& values) {
-  store.world().always("a repair undoes nothing (3f.1)", [=, &store]() -> Description {
+  store.world().always("a repair undoes nothing (3f.1)", [=, &store]() -> Violation {
     for (const NodeId node : nodes) {
       if (!store.world().is_up(node)) continue;
       const Values now = local_values(store, node, key);
       if (now == values) continue;
 
       if (values.empty()) {
-        return describe(
-            "{} must not bring deleted keys back, but it has {} again for key {} (3f.1)",
-            name(node), to_string(now), in_quotes(key));
+        return describe("{} must not bring deleted keys back, but it has {} again for key {}",
+                        name(node), to_string(now), in_quotes(key)) +
+               cite("3f.1");
       }
-      return describe(
-          "{} must keep {} for key {}, which replaced all other values, but has {} (3f.1)",
-          name(node), to_string(values), in_quotes(key), to_string(now));
+      return describe("{} must keep {} for key {}, which replaced all other values, but has {}",
+                      name(node), to_string(values), in_quotes(key), to_string(now)) +
+             cite("3f.1");
     }
     return "";
   });

@@ -18,7 +18,7 @@ void expect_no_leader(World& world, const Replicas& replicas, Epoch epoch, const
   constexpr int intervals_to_watch = 30;
   world.run_for(intervals_to_watch * replicas.config().retry_interval);
   EXPECT_EQ(replicas.checker().leaders().count(epoch), 0U)
-      << "no replica may lead in epoch " << number(epoch) << why << " (3c.4, 3c.10)";
+      << "no replica may lead in epoch " << number(epoch) << why << cite("3c.4", "3c.10");
 }
 
 /// Starts a failover at a lagging replica, waits for the duration `after`, and then drops one
@@ -55,9 +55,10 @@ void lose_messages_while_busy(World& world, std::size_t silent, Duration after, 
   replicas.wait_until_applied(replicas.put_acknowledged(leader), up);
 }
 
-GRADED_TEST(FailOver, LeaderCompleteness, 4,
-            "the next leader has every acknowledged write, whichever replica receives the FailOver "
-            "(3c.4)") {
+GRADED_TEST(
+    FailOver, LeaderCompleteness, 4,
+    "the next leader has every acknowledged write, whichever replica receives the FailOver" +
+        cite("3c.4")) {
   const std::vector<Size> sizes = {
       {.replicas = 3, .min_replicas = 2},
       {.replicas = 4, .min_replicas = 2},
@@ -97,9 +98,9 @@ GRADED_TEST(FailOver, LeaderCompleteness, 4,
   }
 }
 
-GRADED_TEST(
-    FailOver, CompletesUnderLoad, 2,
-    "a failover completes despite lost messages and a steady stream of requests (3c.10, 3c.12)") {
+GRADED_TEST(FailOver, CompletesUnderLoad, 2,
+            "a failover completes despite lost messages and a steady stream of requests" +
+                cite("3c.10", "3c.12")) {
   for (const Duration after : {0ms, 1ms, 10ms, 20ms, 30ms, 45ms}) {
     for (const std::size_t silent : {0U, 1U, 2U}) {
       for (const bool crashes : {false, true}) {
@@ -128,14 +129,15 @@ void let_the_newer_log_be_shorter(World& world, std::size_t size, bool ask_the_l
   const auto rest = replicas.others({first, second});
   const NodeId third = replicas.elect(ask_the_longer ? first : rest.back());
   replicas.wait_until_applied(token, replicas.others({second}));
-  EXPECT_NE(third, second) << "a replica that is down cannot lead (3c.10)";
+  EXPECT_NE(third, second) << "a replica that is down cannot lead" << cite("3c.10");
 
   world.restart(second);
   replicas.expect_agreement();
 }
 
 GRADED_TEST(FailOver, NewerBeatsLonger, 3,
-            "the log whose last entry has the later epoch wins, even if it is shorter (3c.4)") {
+            "the log whose last entry has the later epoch wins, even if it is shorter" +
+                cite("3c.4")) {
   for (const std::size_t size : {3U, 5U}) {
     for (const bool ask_the_longer : {false, true}) {
       simulate(once, let_the_newer_log_be_shorter, size, ask_the_longer);
@@ -147,7 +149,8 @@ GRADED_TEST(FailOver, NewerBeatsLonger, 3,
 /// not to catch up.
 GRADED_TEST(FailOver, EntriesCountNotEpochs, 1,
             "a failover compares the last entries of the logs, not the latest epochs that replicas "
-            "have heard of (3c.4)") {
+            "have heard of" +
+                cite("3c.4")) {
   simulate(once, [](World& world) {
     Replicas replicas(world, /*size=*/3, {.min_replicas = 2, .max_entries = 1});
     const NodeId first = replicas.elect(replicas.ids().front());
@@ -203,7 +206,8 @@ void partition_the_up_to_date_replicas(World& world, const Size& size, Duration 
 }
 
 GRADED_TEST(FailOver, QuorumOfPromises, 3,
-            "a failover waits for enough promises, but for no more than that (3c.4, 3c.10)") {
+            "a failover waits for enough promises, but for no more than that" +
+                cite("3c.4", "3c.10")) {
   const std::vector<Size> sizes = {
       {.replicas = 3, .min_replicas = 2}, {.replicas = 4, .min_replicas = 2},
       {.replicas = 5, .min_replicas = 2}, {.replicas = 7, .min_replicas = 2},
@@ -219,7 +223,8 @@ GRADED_TEST(FailOver, QuorumOfPromises, 3,
 /// one replica isolated, the failover still needs its promise.
 GRADED_TEST(FailOver, AKnownEpochCanBePromised, 1,
             "a replica that has heard of an epoch without promising it still makes that promise "
-            "when asked (3c.10)") {
+            "when asked" +
+                cite("3c.10")) {
   simulate(once, [](World& world) {
     Replicas replicas(world, /*size=*/4, {.min_replicas = 2});
     const NodeId old = replicas.bootstrap();
@@ -241,9 +246,9 @@ GRADED_TEST(FailOver, AKnownEpochCanBePromised, 1,
 
 /// The old leader learns of an epoch from a rejection, promises it, and restarts. We then have the
 /// third replica request a promise for the same epoch.
-GRADED_TEST(
-    FailOver, ALatePromiseIsDurable, 1,
-    "a promise for an epoch that the replica already knew survives a restart (3c.4, 3c.10)") {
+GRADED_TEST(FailOver, ALatePromiseIsDurable, 1,
+            "a promise for an epoch that the replica already knew survives a restart" +
+                cite("3c.4", "3c.10")) {
   simulate(twice, [](World& world) {
     Replicas replicas(world, /*size=*/3);
     const NodeId old = replicas.bootstrap();
@@ -271,8 +276,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(FailOver, OldEntriesAreNotSafe, 3,
-            "a leader does not commit an entry from an earlier epoch by counting its replicas "
-            "(3c.3, 3c.4)") {
+            "a leader does not commit an entry from an earlier epoch by counting its replicas" +
+                cite("3c.3", "3c.4")) {
   grading::expect_marks({"a leader replicates an entry of an earlier epoch"});
   simulate(twice, [](World& world) {
     Replicas replicas(world, /*size=*/3, {.min_replicas = 2, .max_entries = 1});

@@ -22,7 +22,8 @@ void ask_both_halves(World& world, std::size_t size, std::size_t min_replicas) {
 
 GRADED_TEST(FailOver, OneLeaderInAnEpoch, 3,
             "an epoch has at most one leader, even if both sides of a network partition receive "
-            "the FailOver (3c.4)") {
+            "the FailOver" +
+                cite("3c.4")) {
   for (const std::size_t size : {2U, 3U, 4U, 5U}) {
     for (const std::size_t min_replicas : {size, std::size_t{1}})
       simulate(once, ask_both_halves, size, min_replicas);
@@ -31,9 +32,10 @@ GRADED_TEST(FailOver, OneLeaderInAnEpoch, 3,
 
 /// In each round, a replica restarts after promising an epoch, and another coordinator requests the
 /// same epoch. We run 130 rounds in order to trigger log compaction.
-GRADED_TEST(FailOver, PromisesSurviveRestarts, 2,
-            "a restarted replica never promises the same epoch twice, even after compacting its "
-            "log (3c.4, 3c.5)") {
+GRADED_TEST(
+    FailOver, PromisesSurviveRestarts, 2,
+    "a restarted replica never promises the same epoch twice, even after compacting its log" +
+        cite("3c.4", "3c.5")) {
   grading::simulate_untraced({}, [](World& world) {
     Replicas replicas(world, /*size=*/3, {.min_replicas = 2});
     const auto& ids = replicas.ids();
@@ -79,7 +81,7 @@ void let_the_old_leader_send(World& world, bool crash) {
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
       << name(follower)
       << " must reject the old leader, because it has promised a later epoch, but " << name(old)
-      << " acknowledges a write (3c.5)";
+      << " acknowledges a write" << cite("3c.5");
 
   // The old leader might have learned the new epoch from a rejection.
   if (crash) {
@@ -90,14 +92,15 @@ void let_the_old_leader_send(World& world, bool crash) {
   world.heal();
   world.run_for(1s);
   EXPECT_EQ(replicas.view(old).role, Role::follower)
-      << name(old) << " must become a follower when it learns of a later epoch (3c.5)";
+      << name(old) << " must become a follower when it learns of a later epoch" << cite("3c.5");
   replicas.put_everywhere(leader);
   replicas.expect_agreement();
 }
 
 GRADED_TEST(FailOver, TheOldLeaderIsFenced, 3,
             "replicas that know of a later epoch reject the old leader, so it acknowledges no "
-            "further writes (3c.1, 3c.5)") {
+            "further writes" +
+                cite("3c.1", "3c.5")) {
   for (const bool crash : {false, true}) simulate(twice, let_the_old_leader_send, crash);
 }
 
@@ -134,15 +137,16 @@ void reelect_with_stale_acks(World& world, bool are_late) {
 
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
       << "min_replicas is 3, but " << name(leader)
-      << " acknowledges a write that only two replicas have (3c.1, 3c.5)";
+      << " acknowledges a write that only two replicas have" << cite("3c.1", "3c.5");
 
   world.heal();
   replicas.acknowledged(put);
 }
 
-GRADED_TEST(FailOver, OldResponsesDoNotCount, 1,
-            "a replica that leads for the second time does not count responses from its earlier "
-            "epoch (3c.1, 3c.5)") {
+GRADED_TEST(
+    FailOver, OldResponsesDoNotCount, 1,
+    "a replica that leads for the second time does not count responses from its earlier epoch" +
+        cite("3c.1", "3c.5")) {
   grading::expect_marks({"a replica leads for the second time"});
   for (const bool are_late : {false, true}) simulate(once, reelect_with_stale_acks, are_late);
 }
@@ -178,19 +182,19 @@ void rejoin_old_leader(World& world, const RejoinCase& absence) {
   world.run_for(300ms);
   const bool is_early = newer > 0 && replicas.answer<Value>(early) != nullptr;
   EXPECT_FALSE(is_early) << "a read must wait until its token is applied, but isolated "
-                         << name(old) << " responds to it (3c.7)";
+                         << name(old) << " responds to it" << cite("3c.7");
 
   world.heal();
   if (newer > 0) {
     EXPECT_EQ(replicas.value(early).value, std::nullopt)
-        << name(old) << " must have removed the writes that only it had (3c.6)";
+        << name(old) << " must have removed the writes that only it had" << cite("3c.6");
   }
 
   replicas.put_everywhere(leader);
   for (const NodeId id : replicas.ids()) {
     EXPECT_EQ(replicas.view(id).values.count("alone"), 0U)
-        << "writes that only the old leader had must be gone, but " << name(id)
-        << " shows them (3c.6)";
+        << "writes that only the old leader had must be gone, but " << name(id) << " shows them"
+        << cite("3c.6");
   }
 
   if (restart) {
@@ -203,7 +207,8 @@ void rejoin_old_leader(World& world, const RejoinCase& absence) {
 }
 
 GRADED_TEST(FailOver, ARejoiningLeaderTruncates, 3,
-            "an old leader that rejoins discards the entries that no other replica has (3c.6)") {
+            "an old leader that rejoins discards the entries that no other replica has" +
+                cite("3c.6")) {
   for (const std::size_t min_replicas : {1U, 2U}) {
     for (const bool restart : {false, true}) {
       for (const int newer : {0, 2, 9}) {

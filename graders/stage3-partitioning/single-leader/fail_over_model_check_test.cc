@@ -36,10 +36,8 @@ NodeId start_with_a_leader(model_checker::Model& model) {
   const model_checker::Result result =
       model_checker::explore(election, {.max_states = 50'000, .until_goals = true});
   if (result.end != model_checker::Result::End::goals) {
-    fail(
-        "the failover of epoch 1 must produce a leader, but no order of messages does "
-        "(3c.10, 3c.12): " +
-        result.summary());
+    fail("the failover of epoch 1 must produce a leader, but no order of messages does" +
+         cite("3c.10", "3c.12") + ": " + result.summary());
   }
 
   model.prefix = result.trace;
@@ -82,7 +80,8 @@ void check_two_epochs() {
 
 GRADED_TEST(FailOver, ModelCheck, 3,
             "in every order of messages, timers and a crash, an epoch has at most one leader, "
-            "which has every acknowledged write (3c.4, 3c.5)") {
+            "which has every acknowledged write" +
+                cite("3c.4", "3c.5")) {
   check_one_epoch();
   check_two_epochs();
 }

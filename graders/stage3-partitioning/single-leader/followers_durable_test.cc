@@ -21,20 +21,20 @@ void expect_that_it_waits(World& world, const Replicas& replicas, std::size_t pu
   world.run_for(50 * replicas.config().retry_interval);
 
   if (replicas.answer<NotLeader>(put) != nullptr) {
-    fail(
-        describe("[{}] must wait for more replicas, no matter how many writes are already waiting, "
-                 "but the leader rejects it (3c.8)",
-                 to_string(write)));
+    fail(describe("[{}] must wait for more replicas, no matter how many writes are already "
+                  "waiting, but the leader rejects it",
+                  to_string(write)) +
+         cite("3c.8"));
   }
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
-      << "[" << to_string(write)
-      << "] must wait for more replicas, but the leader acknowledges it (3c.1, 3c.8)";
+      << "[" << to_string(write) << "] must wait for more replicas, but the leader acknowledges it"
+      << cite("3c.1", "3c.8");
 
   for (const NodeId id : replicas.ids()) {
     if (!world.is_up(id)) continue;
     EXPECT_NE(value_of(replicas.view(id).values, "x"), std::get<Put>(write).value)
         << "a value must not be shown before enough replicas have it, but " << name(id)
-        << " shows it (3c.3)";
+        << " shows it" << cite("3c.3");
   }
 }
 
@@ -70,9 +70,9 @@ void write_without_quorum(World& world, const Setup& size) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(
-    Followers, WritesWaitForMinReplicas, 3,
-    "a leader acknowledges a write only once min_replicas replicas have it on disk (3c.1, 3c.8)") {
+GRADED_TEST(Followers, WritesWaitForMinReplicas, 3,
+            "a leader acknowledges a write only once min_replicas replicas have it on disk" +
+                cite("3c.1", "3c.8")) {
   const std::vector<Setup> sizes = {
       {.replicas = 1, .min_replicas = 1}, {.replicas = 2, .min_replicas = 2},
       {.replicas = 3, .min_replicas = 1}, {.replicas = 3, .min_replicas = 2},
@@ -86,7 +86,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Followers, ManyWritesMayWait, 1,
-            "a leader keeps accepting writes, however many are waiting for its followers (3c.8)") {
+            "a leader keeps accepting writes, however many are waiting for its followers" +
+                cite("3c.8")) {
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
     write_without_quorum(world, {.replicas = 2,
                                  .min_replicas = 2,
@@ -113,11 +114,11 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
   world.run_until([&] { return replicas.answer<Acknowledged>(put) != nullptr; }, replicas.bound());
   const Token token = replicas.acknowledged(put);
   if (world.now() - begin < disk_latency) {
-    fail(
-        fmt::format("the write must wait for the disk of {}, which needs 1s, but the leader "
-                    "acknowledges it after {} (3c.1)",
-                    leader_is_slow ? "the leader" : "the only reachable follower",
-                    codec::duration_text(world.now() - begin)));
+    fail(fmt::format("the write must wait for the disk of {}, which needs 1s, but the leader "
+                     "acknowledges it after {}",
+                     leader_is_slow ? "the leader" : "the only reachable follower",
+                     codec::duration_text(world.now() - begin)) +
+         cite("3c.1"));
   }
 
   for (const NodeId id : replicas.ids()) {
@@ -132,7 +133,7 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
   world.isolate(gone);
   const NodeId next = replicas.elect(followers.back());
   replicas.wait_until_applied(token, replicas.others({gone}));
-  EXPECT_NE(next, gone) << "an isolated replica must not become leader (3c.10)";
+  EXPECT_NE(next, gone) << "an isolated replica must not become leader" << cite("3c.10");
 
   world.heal();
   replicas.expect_agreement();
@@ -140,7 +141,8 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
 
 GRADED_TEST(Followers, AcknowledgedIsDurable, 3,
             "an acknowledged write survives even if the leader and its follower crash immediately "
-            "afterward (3c.1)") {
+            "afterward" +
+                cite("3c.1")) {
   simulate(once, [](World& world) { crash_when_acknowledged(world, /*leader_is_slow=*/false); });
   simulate(once, [](World& world) { crash_when_acknowledged(world, /*leader_is_slow=*/true); });
 }
@@ -171,8 +173,8 @@ void crash_after_compaction(World& world, bool many_entries) {
   }
   for (const NodeId id : replicas.others({old})) {
     EXPECT_EQ(number(replicas.view(id).epoch), number(epoch))
-        << "a restarted replica must remember the latest epoch, but " << name(id)
-        << " does not (3c.5)";
+        << "a restarted replica must remember the latest epoch, but " << name(id) << " does not"
+        << cite("3c.5");
   }
 
   world.heal();
@@ -181,9 +183,9 @@ void crash_after_compaction(World& world, bool many_entries) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(
-    Followers, StateSurvivesCompaction, 1,
-    "a replica with a long log still has its entries and its epoch after a restart (3c.1, 3c.5)") {
+GRADED_TEST(Followers, StateSurvivesCompaction, 1,
+            "a replica with a long log still has its entries and its epoch after a restart" +
+                cite("3c.1", "3c.5")) {
   for (const bool many_entries : {false, true}) {
     grading::simulate_untraced({},
                                [=](World& world) { crash_after_compaction(world, many_entries); });

@@ -19,7 +19,8 @@ void expect_little_idle_traffic(World& world, const Replicas& replicas) {
   const std::size_t max_per_interval = 10 * size + 2 * size * size;  // as 3c.9 states
   world.run_for(intervals * replicas.config().retry_interval);
   EXPECT_LE(world.delivered() - before, intervals * max_per_interval)
-      << "the replicas send too many messages in 20 retry intervals without a write (3c.9)";
+      << "the replicas send too many messages in 20 retry intervals without a write"
+      << cite("3c.9");
 }
 
 /// Replicates binary data and edge cases of Add. Afterward, idle replicas must send few messages,
@@ -74,12 +75,13 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
                          {"small", "-9223372036854775807"}};
   for (const NodeId id : replicas.ids())
     EXPECT_EQ(replicas.view(id).values, values)
-        << "each replica must show the values that result from applying its log (3c.3)";
+        << "each replica must show the values that result from applying its log" << cite("3c.3");
 
   EXPECT_EQ(replicas.value(replicas.read(replicas.ids().front(), zeros)).value, "")
-      << "a read must return an empty value, rather than report that the key is missing (3c.13)";
+      << "a read must return an empty value, rather than report that the key is missing"
+      << cite("3c.13");
   EXPECT_EQ(replicas.value(replicas.read(leader, "nobody's")).value, std::nullopt)
-      << "a key that was never written has no value (3c.3)";
+      << "a key that was never written has no value" << cite("3c.3");
 
   expect_little_idle_traffic(world, replicas);
 
@@ -90,9 +92,10 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
   replicas.wait_until_applied(token, replicas.ids());  // without a new write
 }
 
-GRADED_TEST(Followers, ReplicasConverge, 3,
-            "all replicas apply the leader's writes, show the same values, and then send few "
-            "messages (3c.3, 3c.9)") {
+GRADED_TEST(
+    Followers, ReplicasConverge, 3,
+    "all replicas apply the leader's writes, show the same values, and then send few messages" +
+        cite("3c.3", "3c.9")) {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     simulate(once, write_everywhere, size, /*retry=*/100ms);
   }
@@ -101,8 +104,8 @@ GRADED_TEST(Followers, ReplicasConverge, 3,
 
 /// The 120 ms delay makes every message take longer than the retry interval.
 GRADED_TEST(Followers, LargeValuesAndSlowLinks, 1,
-            "replication and failover work with a huge epoch, a large value and a slow network "
-            "(3c.5, 3c.12)") {
+            "replication and failover work with a huge epoch, a large value and a slow network" +
+                cite("3c.5", "3c.12")) {
   simulate(once, [](World& world) {
     Replicas replicas(world, /*size=*/3, {.min_replicas = 2});
     const Epoch epoch = replicas.fail_over(replicas.ids().front(), Epoch{std::uint64_t{1} << 63});
@@ -124,7 +127,7 @@ void expect_next_leader_to_be_named(World& world, Replicas& replicas, NodeId old
   replicas.wait_until_applied(replicas.put_acknowledged(next), others);
   for (const NodeId id : replicas.others({old, next})) {
     EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id)).leader, next)
-        << name(id) << " must name the leader that it follows now (3c.11)";
+        << name(id) << " must name the leader that it follows now" << cite("3c.11");
   }
   world.restart(old);
 }
@@ -138,14 +141,14 @@ void ask_all_to_write(World& world, std::size_t size) {
   for (const NodeId id : replicas.ids()) {
     replicas.expect<NotLeader>(replicas.put(id));
     EXPECT_EQ(replicas.value(replicas.read(id, "x")).value, std::nullopt)
-        << "a rejected write must not take effect (3c.11)";
+        << "a rejected write must not take effect" << cite("3c.11");
   }
 
   const NodeId first = replicas.elect(replicas.ids().back());
   replicas.put_everywhere(first);
   for (const NodeId id : replicas.others({first})) {
     EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id)).leader, first)
-        << name(id) << " must name the leader that it follows (3c.11)";
+        << name(id) << " must name the leader that it follows" << cite("3c.11");
   }
 
   world.crash(first);
@@ -162,15 +165,16 @@ void ask_all_to_write(World& world, std::size_t size) {
 }
 
 GRADED_TEST(Followers, OnlyTheLeaderAcceptsWrites, 2,
-            "a follower rejects writes with NotLeader and names the current leader (3c.11)") {
+            "a follower rejects writes with NotLeader and names the current leader" +
+                cite("3c.11")) {
   for (const std::size_t size : {1U, 3U, 4U}) simulate(once, ask_all_to_write, size);
 }
 
 /// A lagging follower can receive but not send, which prevents it from catching up. The failover's
 /// messages reach it 1,050 ms late, while we are polling, and must not make it forget the leader.
-GRADED_TEST(
-    Followers, ALaggingFollowerNamesTheLeader, 1,
-    "a follower names the leader that it has heard from, even before it has caught up (3c.11)") {
+GRADED_TEST(Followers, ALaggingFollowerNamesTheLeader, 1,
+            "a follower names the leader that it has heard from, even before it has caught up" +
+                cite("3c.11")) {
   simulate(once, [](World& world) {
     Replicas replicas(world, /*size=*/3);
     const NodeId old = replicas.bootstrap();
@@ -190,20 +194,22 @@ GRADED_TEST(
 
     for (int i = 0; i < 200; ++i) {
       ASSERT_EQ(replicas.expect<NotLeader>(replicas.put(behind)).leader, leader)
-          << name(behind) << " must name the leader, from which it has received messages (3c.11)";
+          << name(behind) << " must name the leader, from which it has received messages"
+          << cite("3c.11");
       world.run_for(4ms);
     }
 
     world.isolate(leader);
     replicas.fail_over(leader);
     EXPECT_NE(replicas.expect<NotLeader>(replicas.put(leader)).leader, leader)
-        << "a replica that responds with NotLeader must not name itself (3c.11)";
+        << "a replica that responds with NotLeader must not name itself" << cite("3c.11");
   });
 }
 
 GRADED_TEST(Followers, InOrderAndOnce, 3,
             "followers apply each entry once and in the leader's order, even if messages are lost, "
-            "duplicated or reordered (3c.2, 3c.3)") {
+            "duplicated or reordered" +
+                cite("3c.2", "3c.3")) {
   simulate({.options = limited, .runs = 40}, [](World& world) {
     Replicas replicas(world, 2 + world.seed() % 4, {.max_entries = 3});
     const NodeId leader = replicas.elect(replicas.ids().front());
@@ -238,13 +244,16 @@ sim::Observation limit_messages(World& world, NodeId behind, std::size_t max_ent
 
     if (entries > max_entries) {
       world.fail("messages are small",
-                 describe("a message may carry at most {} entries, but {} sends {} (3c.9)",
-                          max_entries, name(message.from), entries));
+                 describe("a message may carry at most {} entries, but {} sends {}", max_entries,
+                          name(message.from), entries) +
+                     cite("3c.9"));
     } else if (message.bytes.size() > max_bytes) {
-      world.fail("messages are small", describe("a message with {} entries of {} bytes may have at "
-                                                "most {} bytes, but {} sends {} (3c.9)",
-                                                max_entries, value_bytes, max_bytes,
-                                                name(message.from), message.bytes.size()));
+      world.fail(
+          "messages are small",
+          describe(
+              "a message with {} entries of {} bytes may have at most {} bytes, but {} sends {}",
+              max_entries, value_bytes, max_bytes, name(message.from), message.bytes.size()) +
+              cite("3c.9"));
     }
   });
 }
@@ -285,7 +294,8 @@ void catch_up(World& world, std::size_t max_entries) {
 
 GRADED_TEST(Followers, CatchUp, 3,
             "a follower catches up quickly after a long absence, with at most max_entries entries "
-            "per message (3c.9, 3c.12)") {
+            "per message" +
+                cite("3c.9", "3c.12")) {
   for (const std::size_t max_entries : {10U, 3U}) simulate(once, catch_up, max_entries);
 }
 

@@ -14,22 +14,22 @@ namespace {
 using model_checker::GivenInput;
 using model_checker::Snapshot;
 
-Description two_leaders(const Snapshot& at) {
+Violation two_leaders(const Snapshot& at) {
   std::map<Epoch, NodeId> leaders;
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->role != Role::leader) continue;
     const auto [leader, is_new] = leaders.emplace(view->epoch, id);
     if (is_new) continue;
-    return describe(
-        "an epoch must have at most one leader, but {} and {} both lead in epoch {} (3c.4)",
-        name(leader->second), name(id), number(view->epoch));
+    return describe("an epoch must have at most one leader, but {} and {} both lead in epoch {}",
+                    name(leader->second), name(id), number(view->epoch)) +
+           cite("3c.4");
   }
   return "";
 }
 
 /// Checks that leaders of later epochs hold every acknowledged write.
-Description lost_write(const Snapshot& at) {
+Violation lost_write(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const auto* const ack = std::get_if<Acknowledged>(&output);
@@ -39,10 +39,11 @@ Description lost_write(const Snapshot& at) {
         if (view == nullptr || view->role != Role::leader) continue;
         if (view->epoch <= ack->token.epoch || has(view->log, ack->token)) continue;
         return describe(
-            "{}, which leads in epoch {}, must have the write that {} acknowledged in epoch {} at "
-            "index {}, but its log lacks it (3c.4)",
-            name(other), number(view->epoch), name(id), number(ack->token.epoch),
-            number(ack->token.index));
+                   "{}, which leads in epoch {}, must have the write that {} acknowledged in epoch "
+                   "{} at index {}, but its log lacks it",
+                   name(other), number(view->epoch), name(id), number(ack->token.epoch),
+                   number(ack->token.index)) +
+               cite("3c.4");
       }
     }
   }

@@ -50,14 +50,14 @@ void ReplicaChecker::submitted(const Write& write) {
   ++submitted_[key_of(write)];
 }
 
-Description ReplicaChecker::refused(const Write& write) {
+Violation ReplicaChecker::refused(const Write& write) {
   const std::size_t left = --submitted_[key_of(write)];
   for (const auto& [id, known] : known_) {
     if (known.writes.count(key_of(write)) <= left) continue;
     return describe(
-        "[{}] was answered with NotLeader and must be in no log, but it is in the log of {} "
-        "(3c.11)",
-        to_string(write), name(id));
+               "[{}] was answered with NotLeader and must be in no log, but it is in the log of {}",
+               to_string(write), name(id)) +
+           cite("3c.11");
   }
   return "";
 }
@@ -66,7 +66,7 @@ Description ReplicaChecker::check_all() {
   for (auto& [id, known] : known_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != known.handled) {
-      if (Description violation = check_node(id); !violation.empty()) return violation;
+      if (Violation violation = check_node(id); !violation.empty()) return violation;
     }
     if (world_.is_durable(id)) known.durable_epoch = known.epoch;
 
@@ -74,7 +74,7 @@ Description ReplicaChecker::check_all() {
     if (config_.min_replicas == 1 || known.committed >= known.applied || !world_.is_durable(id)) {
       continue;
     }
-    if (Description violation = mark_committed(id, known.applied); !violation.empty())
+    if (Violation violation = mark_committed(id, known.applied); !violation.empty())
       return violation;
     known.committed = known.applied;
   }
@@ -92,7 +92,7 @@ Description ReplicaChecker::check_node(NodeId id) {
 
   const View now = world_.view<View>(id);
   const std::size_t common_prefix = common_length(known.log, now.log);
-  Description violation = check_epoch(id, known, now);
+  Violation violation = check_epoch(id, known, now);
   if (violation.empty()) violation = check_applied(id, known, now);
   if (violation.empty()) violation = check_log_change(id, known, now, common_prefix);
   if (!violation.empty()) return violation;
@@ -131,60 +131,67 @@ void ReplicaChecker::remember(Observed& known, const View& view, std::size_t com
   }
 }
 
-Description ReplicaChecker::check_epoch(NodeId id, const Observed& known, const View& now) const {
+Violation ReplicaChecker::check_epoch(NodeId id, const Observed& known, const View& now) const {
   if (!known.is_new && now.epoch < known.epoch) {
-    return describe("epochs must never go back, but {} went from epoch {} to epoch {} (3c.5)",
-                    name(id), number(known.epoch), number(now.epoch));
+    return describe("epochs must never go back, but {} went from epoch {} to epoch {}", name(id),
+                    number(known.epoch), number(now.epoch)) +
+           cite("3c.5");
   }
 
   if (now.epoch < known.durable_epoch) {
-    return describe("a restarted replica must remember epoch {}, but {} is in epoch {} (3c.5)",
-                    number(known.durable_epoch), name(id), number(now.epoch));
+    return describe("a restarted replica must remember epoch {}, but {} is in epoch {}",
+                    number(known.durable_epoch), name(id), number(now.epoch)) +
+           cite("3c.5");
   }
 
   const bool steps_down = !known.is_new && known.role == Role::leader && now.role != Role::leader;
   if (steps_down && now.epoch == known.epoch) {
     return describe(
-        "a leader must lead until it hears of a later epoch, but {} steps down in epoch {} (3c.5)",
-        name(id), number(now.epoch));
+               "a leader must lead until it hears of a later epoch, but {} steps down in epoch {}",
+               name(id), number(now.epoch)) +
+           cite("3c.5");
   }
 
   if (!now.log.empty() && now.log.back().epoch > now.epoch) {
     return describe(
-        "a replica's log must not contain entries from a future epoch, but {} is in epoch {} and "
-        "its last entry is from epoch {} (3c.2)",
-        name(id), number(now.epoch), number(now.log.back().epoch));
+               "a replica's log must not contain entries from a future epoch, but {} is in epoch "
+               "{} and its last entry is from epoch {}",
+               name(id), number(now.epoch), number(now.log.back().epoch)) +
+           cite("3c.2");
   }
 
   if (now.role == Role::leader && now.epoch == Epoch{}) {
-    return "no replica may lead in epoch 0, before the first failover, but " + name(id) +
-           " does (3c.11)";
+    return "no replica may lead in epoch 0, before the first failover, but " + name(id) + " does" +
+           cite("3c.11");
   }
   return "";
 }
 
-Description ReplicaChecker::check_applied(NodeId id, const Observed& known, const View& now) const {
+Violation ReplicaChecker::check_applied(NodeId id, const Observed& known, const View& now) const {
   if (number(now.applied) > now.log.size()) {
     return describe(
-        "a replica can apply only entries in its log, but {} has applied up to index {} and its "
-        "log ends at index {} (3c.3)",
-        name(id), number(now.applied), now.log.size());
+               "a replica can apply only entries in its log, but {} has applied up to index {} and "
+               "its log ends at index {}",
+               name(id), number(now.applied), now.log.size()) +
+           cite("3c.3");
   }
 
   if (known.is_new || now.applied >= known.applied || config_.min_replicas == 1) return "";
   return describe(
-      "with min_replicas above 1, View::applied must never decrease, but at {} it went from index "
-      "{} to index {} (3c.3)",
-      name(id), number(known.applied), number(now.applied));
+             "with min_replicas above 1, View::applied must never decrease, but at {} it went from "
+             "index {} to index {}",
+             name(id), number(known.applied), number(now.applied)) +
+         cite("3c.3");
 }
 
-Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, const View& now,
-                                             std::size_t common_prefix) const {
+Violation ReplicaChecker::check_log_change(NodeId id, const Observed& known, const View& now,
+                                           std::size_t common_prefix) const {
   for (std::size_t at = std::max<std::size_t>(common_prefix, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].epoch <= now.log[at].epoch) continue;
     return describe(
-        "epochs must never decrease along a log, but {} has {} after an entry of epoch {} (3c.2)",
-        name(id), to_string(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
+               "epochs must never decrease along a log, but {} has {} after an entry of epoch {}",
+               name(id), to_string(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch)) +
+           cite("3c.2");
   }
 
   if (known.is_new || common_prefix == known.log.size()) return "";
@@ -192,21 +199,23 @@ Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, c
   const Description entry = to_string(known.log[common_prefix], Index{common_prefix + 1});
   if (common_prefix < number(known.applied) && config_.min_replicas > 1) {
     return describe(
-        "with min_replicas above 1 an applied entry must stay in the log, but {} has removed {} "
-        "(3c.3)",
-        name(id), entry);
+               "with min_replicas above 1 an applied entry must stay in the log, but {} has "
+               "removed {}",
+               name(id), entry) +
+           cite("3c.3");
   }
 
   if (known.role == Role::leader && now.role == Role::leader && known.epoch == now.epoch) {
     return describe(
-        "a leader must not remove entries from its log, but {} leads in epoch {} and has removed "
-        "{} (3c.2)",
-        name(id), number(now.epoch), entry);
+               "a leader must not remove entries from its log, but {} leads in epoch {} and has "
+               "removed {}",
+               name(id), number(now.epoch), entry) +
+           cite("3c.2");
   }
   return "";
 }
 
-Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t common_prefix) {
+Violation ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t common_prefix) {
   for (std::size_t at = common_prefix; at < known.log.size(); ++at) {
     const Entry& entry = known.log[at];
     if (!entry.write) continue;
@@ -215,16 +224,17 @@ Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t
 
     const auto submitted = submitted_.find(key);
     if (submitted == submitted_.end() || submitted->second == 0) {
-      return describe(
-          "a log may have only writes that a leader accepted, but {} has {}, {} (3c.11)", name(id),
-          to_string(entry, Index{at + 1}),
-          submitted == submitted_.end() ? "which no client submitted"
-                                        : "which was answered with NotLeader");
+      return describe("a log may have only writes that a leader accepted, but {} has {}, {}",
+                      name(id), to_string(entry, Index{at + 1}),
+                      submitted == submitted_.end() ? "which no client submitted"
+                                                    : "which was answered with NotLeader") +
+             cite("3c.11");
     }
 
     if (known.writes.count(key) <= submitted->second) continue;
-    return describe("a write must be in a log at most once, but {} has it twice: {} (3c.3)",
-                    name(id), to_string(entry, Index{at + 1}));
+    return describe("a write must be in a log at most once, but {} has it twice: {}", name(id),
+                    to_string(entry, Index{at + 1})) +
+           cite("3c.3");
   }
   return "";
 }
@@ -247,7 +257,7 @@ Description ReplicaChecker::check_values(NodeId id, const Observed& known, const
 
 /// Checks log matching: two logs with the same epoch at an index are identical up to that index.
 /// Thanks to the prefix hashes, we need to compare only the last such index.
-Description ReplicaChecker::check_log_matching(NodeId id) const {
+Violation ReplicaChecker::check_log_matching(NodeId id) const {
   const Observed& one = known_.at(id);
   for (const auto& [other_id, other] : known_) {
     if (other_id == id) continue;
@@ -258,21 +268,23 @@ Description ReplicaChecker::check_log_matching(NodeId id) const {
     const std::size_t common_prefix = common_length(one.log, other.log);
     const Index place{common_prefix + 1};
     return describe(
-        "{} and {} both have an entry of epoch {} at index {}, so their logs must be identical up "
-        "to that entry, but they have {} and {} (3c.2)",
-        name(id), name(other_id), number(one.log[at - 1].epoch), at,
-        to_string(one.log[common_prefix], place), to_string(other.log[common_prefix], place));
+               "{} and {} both have an entry of epoch {} at index {}, so their logs must be "
+               "identical up to that entry, but they have {} and {}",
+               name(id), name(other_id), number(one.log[at - 1].epoch), at,
+               to_string(one.log[common_prefix], place),
+               to_string(other.log[common_prefix], place)) +
+           cite("3c.2");
   }
   return "";
 }
 
-Description ReplicaChecker::check_leader(NodeId id, const Observed& known) {
+Violation ReplicaChecker::check_leader(NodeId id, const Observed& known) {
   if (known.role != Role::leader) return "";
   const auto [leader, is_new] = leaders_.emplace(known.epoch, id);
   if (leader->second != id) {
-    return describe(
-        "an epoch must have at most one leader, but {} and {} both lead in epoch {} (3c.4)",
-        name(leader->second), name(id), number(known.epoch));
+    return describe("an epoch must have at most one leader, but {} and {} both lead in epoch {}",
+                    name(leader->second), name(id), number(known.epoch)) +
+           cite("3c.4");
   }
 
   if (!is_new) return "";
@@ -281,46 +293,48 @@ Description ReplicaChecker::check_leader(NodeId id, const Observed& known) {
   return check_leader_completeness(id, known);
 }
 
-Description ReplicaChecker::check_leader_completeness(NodeId id, const Observed& known) const {
+Violation ReplicaChecker::check_leader_completeness(NodeId id, const Observed& known) const {
   for (std::size_t at = 0; at < committed_.size(); ++at) {
     const CommittedEntry& safe = committed_[at];
     if (safe.in >= known.epoch) continue;
     if (at < known.digests.size() && known.digests[at] == safe.digest) continue;
     return describe(
-        "{}, which leads in epoch {}, must have {}, which {} acknowledged or applied in epoch {}, "
-        "but its log lacks it (3c.4)",
-        name(id), number(known.epoch), to_string(safe.entry, Index{at + 1}), name(safe.by),
-        number(safe.in));
+               "{}, which leads in epoch {}, must have {}, which {} acknowledged or applied in "
+               "epoch {}, but its log lacks it",
+               name(id), number(known.epoch), to_string(safe.entry, Index{at + 1}), name(safe.by),
+               number(safe.in)) +
+           cite("3c.4");
   }
   return "";
 }
 
-Description ReplicaChecker::mark_committed(NodeId id, Index index) {
+Violation ReplicaChecker::mark_committed(NodeId id, Index index) {
   const Observed& known = known_.at(id);
   for (std::size_t at = 0; at < number(index); ++at) {
     if (at < committed_.size()) {
       if (committed_[at].digest == known.digests[at]) continue;
       return describe(
-          "replicas must apply the same entries, but {} has applied or acknowledged {}, and {} had "
-          "{} there (3c.3)",
-          name(id), to_string(known.log[at], Index{at + 1}), name(committed_[at].by),
-          to_string(committed_[at].entry, Index{at + 1}));
+                 "replicas must apply the same entries, but {} has applied or acknowledged {}, and "
+                 "{} had {} there",
+                 name(id), to_string(known.log[at], Index{at + 1}), name(committed_[at].by),
+                 to_string(committed_[at].entry, Index{at + 1})) +
+             cite("3c.3");
     }
 
-    if (Description violation = check_replication(id, at); !violation.empty()) return violation;
+    if (Violation violation = check_replication(id, at); !violation.empty()) return violation;
     committed_.push_back({known.digests[at], known.log[at], id, known.epoch});
 
     for (const auto& [epoch, leader] : leaders_) {
       const Observed& other = known_.at(leader);
       if (epoch <= known.epoch || other.epoch != epoch || other.role != Role::leader) continue;
-      if (Description violation = check_leader_completeness(leader, other); !violation.empty())
+      if (Violation violation = check_leader_completeness(leader, other); !violation.empty())
         return violation;
     }
   }
   return "";
 }
 
-Description ReplicaChecker::check_replication(NodeId id, std::size_t at) const {
+Violation ReplicaChecker::check_replication(NodeId id, std::size_t at) const {
   const std::uint64_t digest = known_.at(id).digests[at];
   const auto replicas = std::ranges::count_if(known_, [&](const auto& each) {
     const auto& digests = each.second.digests;
@@ -328,10 +342,11 @@ Description ReplicaChecker::check_replication(NodeId id, std::size_t at) const {
   });
   if (static_cast<std::size_t>(replicas) >= config_.min_replicas) return "";
   return describe(
-      "an entry must be on {} replicas before it is acknowledged or applied, but {} did so with "
-      "{}, which is in {} (3c.1)",
-      config_.min_replicas, name(id), to_string(known_.at(id).log[at], Index{at + 1}),
-      replicas == 1 ? "1 log" : fmt::format("{} logs", replicas));
+             "an entry must be on {} replicas before it is acknowledged or applied, but {} did so "
+             "with {}, which is in {}",
+             config_.min_replicas, name(id), to_string(known_.at(id).log[at], Index{at + 1}),
+             replicas == 1 ? "1 log" : fmt::format("{} logs", replicas)) +
+         cite("3c.1");
 }
 
 }  // namespace octet::single_leader::grader

@@ -8,7 +8,7 @@
 
 #include "graders/stage3-partitioning/single-leader/replica_model.h"
 #include "runtime/sim/world.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage3-partitioning/api/single_leader.h"
 
 namespace octet::single_leader::grader {
@@ -44,11 +44,11 @@ class ReplicaChecker {
   /// Each call to submitted() allows one more occurrence of the write in a log, and refused()
   /// withdraws one.
   void submitted(const Write& write);
-  Description refused(const Write& write);
+  Violation refused(const Write& write);
 
   /// Records that this replica treats the entries up to `index` as committed, returning a violation
   /// or "".
-  Description mark_committed(NodeId id, Index index);
+  Violation mark_committed(NodeId id, Index index);
 
  private:
   struct Observed {
@@ -76,16 +76,16 @@ class ReplicaChecker {
 
   Description check_node(NodeId id);
   void remember(Observed& known, const View& view, std::size_t common_prefix);
-  Description check_epoch(NodeId id, const Observed& known, const View& now) const;
-  Description check_applied(NodeId id, const Observed& known, const View& now) const;
-  Description check_log_change(NodeId id, const Observed& known, const View& now,
-                               std::size_t common_prefix) const;
-  Description check_writes(NodeId id, Observed& known, std::size_t common_prefix);
+  Violation check_epoch(NodeId id, const Observed& known, const View& now) const;
+  Violation check_applied(NodeId id, const Observed& known, const View& now) const;
+  Violation check_log_change(NodeId id, const Observed& known, const View& now,
+                             std::size_t common_prefix) const;
+  Violation check_writes(NodeId id, Observed& known, std::size_t common_prefix);
   Description check_values(NodeId id, const Observed& known, const View& now) const;
-  Description check_log_matching(NodeId id) const;
-  Description check_leader(NodeId id, const Observed& known);
-  Description check_leader_completeness(NodeId id, const Observed& known) const;
-  Description check_replication(NodeId id, std::size_t at) const;
+  Violation check_log_matching(NodeId id) const;
+  Violation check_leader(NodeId id, const Observed& known);
+  Violation check_leader_completeness(NodeId id, const Observed& known) const;
+  Violation check_replication(NodeId id, std::size_t at) const;
 
   sim::World& world_;
   Config config_;

@@ -41,12 +41,13 @@ std::string kind_of(const Output& output) {
   return codec::shown(output).name;
 }
 
-Description unexpected_answer(const Request& request, const Output& output) {
+Violation unexpected_answer(const Request& request, const Output& output) {
   const bool is_for_a_write =
       std::holds_alternative<Acknowledged>(output) || std::holds_alternative<NotLeader>(output);
   if (is_for_a_write == std::holds_alternative<Submit>(request.what)) return "";
-  return describe("only a {} may be answered with {}, not {} (3c.7, 3c.11)",
-                  is_for_a_write ? "write" : "read", kind_of(output), describe_request(request));
+  return describe("only a {} may be answered with {}, not {}", is_for_a_write ? "write" : "read",
+                  kind_of(output), describe_request(request)) +
+         cite("3c.7", "3c.11");
 }
 
 }  // namespace
@@ -80,10 +81,10 @@ NodeId Replicas::wait_for_leader(Epoch epoch, NodeId asked) {
   world_.run_until([&] { return leader_of(epoch).has_value(); }, bound());
   const auto leader = leader_of(epoch);
   if (leader) return *leader;
-  fail(
-      describe("a replica must lead in epoch {}, since {} received the FailOver and enough "
-               "replicas are connected for min_replicas {}, but after {} none does (3c.10, 3c.12)",
-               number(epoch), name(asked), config().min_replicas, codec::duration_text(bound())));
+  fail(describe("a replica must lead in epoch {}, since {} received the FailOver and enough "
+                "replicas are connected for min_replicas {}, but after {} none does",
+                number(epoch), name(asked), config().min_replicas, codec::duration_text(bound())) +
+       cite("3c.10", "3c.12"));
 }
 
 NodeId Replicas::bootstrap() {
@@ -119,10 +120,12 @@ void Replicas::expect_value(std::size_t read) {
   const Request& asked = request(read);
   const bool is_late = requests_.is_open(read) && world_.is_durable(asked.node);
   if (!is_late && (!asked.end || answer<Value>(read) != nullptr)) return;
-  world_.fail("reads wait only for their token",
-              describe("{} must get a Value at once, because the replica has applied that "
-                       "token, but it gets {} (3c.7)",
-                       describe_request(asked), asked.end ? kind_of(*asked.end) : "no answer"));
+  world_.fail(
+      "reads wait only for their token",
+      describe(
+          "{} must get a Value at once, because the replica has applied that token, but it gets {}",
+          describe_request(asked), asked.end ? kind_of(*asked.end) : "no answer") +
+          cite("3c.7"));
 }
 
 bool Replicas::has_applied(NodeId id, Token token) const {
@@ -138,11 +141,11 @@ std::size_t Replicas::ask(NodeId at, std::uint64_t number, const Input& input) {
 void Replicas::on_output(NodeId id, const Output& output) {
   const auto answered = requests_.end(id, number_of(output), output);
   if (!answered) {
-    world_.fail(
-        "answers have a request",
-        describe("a replica must respond to each request once, but {} emits {} for number {}, "
-                 "which is not waiting for a response (3c.11)",
-                 name(id), kind_of(output), number_of(output)));
+    world_.fail("answers have a request",
+                describe("a replica must respond to each request once, but {} emits {} for number "
+                         "{}, which is not waiting for a response",
+                         name(id), kind_of(output), number_of(output)) +
+                    cite("3c.11"));
     return;
   }
 
@@ -155,7 +158,7 @@ void Replicas::on_output(NodeId id, const Output& output) {
   if (!problem.empty()) world_.fail("what replicas answer", std::move(problem));
 }
 
-Description Replicas::check_answer(const Request& request, const Acknowledged& answer) {
+Violation Replicas::check_answer(const Request& request, const Acknowledged& answer) {
   const auto& submit = std::get<Submit>(request.what);
   if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
 
@@ -164,9 +167,9 @@ Description Replicas::check_answer(const Request& request, const Acknowledged& a
   const auto seen = std::span(*log).first(number(answer.token.index));
   if (!contains(seen, submit.write, &Entry::write)) {
     return describe(
-        "an acknowledgment's token must cover the write, but {} gets {}, which does not "
-        "(3c.7, safety)",
-        describe_request(request), to_string(answer.token));
+               "an acknowledgment's token must cover the write, but {} gets {}, which does not",
+               describe_request(request), to_string(answer.token)) +
+           cite("3c.7").as(FailureKind::safety);
   }
   return check_durable(request, answer.token);
 }
@@ -180,11 +183,11 @@ Description Replicas::check_durable(const Request& request, Token token) {
 
 /// Checks that some log contains the token's entry. We skip this with asynchronous replication,
 /// where the only copy of the entry might already have been overwritten.
-Description Replicas::check_token(const Request& request, Token token) {
+Violation Replicas::check_token(const Request& request, Token token) {
   if (config_.min_replicas == 1 || checker_.log_with(token) != nullptr) return "";
-  return describe(
-      "a token must name an entry of a log, but {} gets {}, which no replica has (3c.7)",
-      describe_request(request), to_string(token));
+  return describe("a token must name an entry of a log, but {} gets {}, which no replica has",
+                  describe_request(request), to_string(token)) +
+         cite("3c.7");
 }
 
 Description Replicas::check_answer(const Request& request, const NotLeader&) {
@@ -192,7 +195,7 @@ Description Replicas::check_answer(const Request& request, const NotLeader&) {
 }
 
 /// Accepts the key's value at any log position between the request's token and the response's.
-Description Replicas::check_answer(const Request& request, const Value& answer) {
+Violation Replicas::check_answer(const Request& request, const Value& answer) {
   const auto& read = std::get<Read>(request.what);
   if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
 
@@ -200,9 +203,10 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
   if (log == nullptr) return "";
   if (answer.token.index < read.seen.index || !has(*log, read.seen)) {
     return describe(
-        "a read's response must cover everything that its request's token covers, but {} gets {}, "
-        "which covers less (3c.7, safety)",
-        describe_request(request), to_string(answer.token));
+               "a read's response must cover everything that its request's token covers, but {} "
+               "gets {}, which covers less",
+               describe_request(request), to_string(answer.token)) +
+           cite("3c.7").as(FailureKind::safety);
   }
 
   Values values = replay(std::span(*log).first(number(read.seen.index)));
@@ -211,12 +215,13 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
     if (at == number(answer.token.index)) break;
     apply((*log)[at], values);
   }
-  return describe("{} must get {}, as its log says, but gets {} with {} (3c.7, safety)",
-                  describe_request(request), to_string(value_of(values, read.key)),
-                  to_string(answer.value), to_string(answer.token));
+  return describe("{} must get {}, as its log says, but gets {} with {}", describe_request(request),
+                  to_string(value_of(values, read.key)), to_string(answer.value),
+                  to_string(answer.token)) +
+         cite("3c.7").as(FailureKind::safety);
 }
 
-Description Replicas::check_answer(const Request& request, const Lost&) {
+Violation Replicas::check_answer(const Request& request, const Lost&) {
   mark("a read gets Lost");
   const auto& read = std::get<Read>(request.what);
 
@@ -225,12 +230,13 @@ Description Replicas::check_answer(const Request& request, const Lost&) {
   const Epoch heard_of = is_up ? view(request.node).epoch : Epoch{UINT64_MAX};
   if (config_.min_replicas == 1 && checker_.is_lost(read.seen, heard_of)) return "";
   return describe(
-      "Lost is allowed only if a failover has removed the entry of the token, but {} gets it "
-      "although none has (3c.7, safety)",
-      describe_request(request));
+             "Lost is allowed only if a failover has removed the entry of the token, but {} gets "
+             "it although none has",
+             describe_request(request)) +
+         cite("3c.7").as(FailureKind::safety);
 }
 
-Description Replicas::check_answer(const Request& request, const Busy&) {
+Violation Replicas::check_answer(const Request& request, const Busy&) {
   mark("a read gets Busy");
   const auto waiting = std::ranges::count_if(requests_.all(), [&](const Request& other) {
     return !other.end && other.node == request.node && other.incarnation == request.incarnation &&
@@ -238,14 +244,16 @@ Description Replicas::check_answer(const Request& request, const Busy&) {
   });
   if (static_cast<std::size_t>(waiting) >= config_.max_waiting_reads) return "";
   return describe(
-      "a replica must let up to {} reads wait, but {} gets Busy when only {} are waiting (3c.7)",
-      config_.max_waiting_reads, describe_request(request), waiting);
+             "a replica must let up to {} reads wait, but {} gets Busy when only {} are waiting",
+             config_.max_waiting_reads, describe_request(request), waiting) +
+         cite("3c.7");
 }
 
 void Replicas::wait_for_answer(std::size_t number, const std::string& kind) {
   if (world_.run_until([&] { return request(number).end.has_value(); }, bound())) return;
-  fail(describe("{} must be the response to {}, but no response came in {} (3c.12)", kind,
-                describe_request(request(number)), codec::duration_text(bound())));
+  fail(describe("{} must be the response to {}, but no response came in {}", kind,
+                describe_request(request(number)), codec::duration_text(bound())) +
+       cite("3c.12"));
 }
 
 void Replicas::fail_with_answer(std::size_t number, const std::string& kind) const {
@@ -258,9 +266,10 @@ void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {
   const auto is_there = [&](NodeId id) { return world_.is_up(id) && has_applied(id, token); };
   if (world_.run_until([&] { return std::ranges::all_of(by, is_there); }, bound())) return;
   const NodeId behind = *std::ranges::find_if_not(by, is_there);
-  fail(describe("{} must catch up to {}, but after {} it has applied only up to index {} (3c.12)",
+  fail(describe("{} must catch up to {}, but after {} it has applied only up to index {}",
                 name(behind), to_string(token), codec::duration_text(bound()),
-                world_.is_up(behind) ? number(view(behind).applied) : 0));
+                world_.is_up(behind) ? number(view(behind).applied) : 0) +
+       cite("3c.12"));
 }
 
 bool Replicas::has_in_log(NodeId id, std::size_t request) const {
@@ -274,10 +283,10 @@ void Replicas::expect_agreement() {
   for (const NodeId id : ids()) {
     const View now = view(id);
     if (std::ranges::equal(first.log, now.log) && now.values == first.values) continue;
-    fail(
-        describe("all replicas must have equal logs once the faults have ended, but {} and {} "
-                 "differ (3c.12, 3c.2, 3c.6)",
-                 name(leader), name(id)));
+    fail(describe(
+             "all replicas must have equal logs once the faults have ended, but {} and {} differ",
+             name(leader), name(id)) +
+         cite("3c.12", "3c.2", "3c.6"));
   }
 
   for (std::size_t number = 0; number < requests_.size(); ++number) {

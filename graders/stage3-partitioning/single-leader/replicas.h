@@ -9,7 +9,7 @@
 #include "graders/stage3-partitioning/scenarios.h"
 #include "graders/stage3-partitioning/single-leader/replica_checker.h"
 #include "runtime/codec/shown.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::single_leader::grader {
@@ -109,12 +109,12 @@ class Replicas {
   void expect_value(std::size_t read);
   bool has_applied(NodeId id, Token token) const;
   void on_output(NodeId id, const Output& output);
-  Description check_answer(const Request& request, const Acknowledged& answer);
-  Description check_answer(const Request& request, const NotLeader& answer);
-  Description check_answer(const Request& request, const Value& answer);
-  Description check_answer(const Request& request, const Lost& answer);
-  Description check_answer(const Request& request, const Busy& answer);
-  Description check_token(const Request& request, Token token);
+  Violation check_answer(const Request& request, const Acknowledged& answer);
+  Violation check_answer(const Request& request, const NotLeader& answer);
+  Violation check_answer(const Request& request, const Value& answer);
+  Violation check_answer(const Request& request, const Lost& answer);
+  Violation check_answer(const Request& request, const Busy& answer);
+  Violation check_token(const Request& request, Token token);
   Description check_durable(const Request& request, Token token);
   void wait_for_answer(std::size_t number, const std::string& kind);
   [[noreturn]] void fail_with_answer(std::size_t number, const std::string& kind) const;

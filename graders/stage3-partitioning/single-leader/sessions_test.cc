@@ -12,7 +12,7 @@ std::size_t read_without_answer(World& world, Replicas& replicas, NodeId at, Tok
   world.run_for(10 * replicas.config().retry_interval);
   EXPECT_FALSE(replicas.request(read).end.has_value())
       << "a read must wait for " << to_string(seen) << ", but isolated " << name(at)
-      << " responds without having applied it (3c.7)";
+      << " responds without having applied it" << cite("3c.7");
   return read;
 }
 
@@ -28,23 +28,24 @@ void read_where_it_lags(World& world, std::size_t size, Duration retry) {
   const std::string value = replicas.next_value();
   const Token token = replicas.acknowledged(replicas.submit(leader, Put{"x", value}));
   EXPECT_EQ(replicas.value(replicas.read(leader, "x", token)).value, value)
-      << "a read must return the write that its token covers (3c.7)";
+      << "a read must return the write that its token covers" << cite("3c.7");
   EXPECT_EQ(replicas.value(replicas.read(behind, "x")).value, "value 1")
-      << "a read with the empty token must return the value that " << name(behind) << " has (3c.7)";
+      << "a read with the empty token must return the value that " << name(behind) << " has"
+      << cite("3c.7");
 
   const std::size_t read = read_without_answer(world, replicas, behind, token);
   world.heal();
   EXPECT_EQ(replicas.value(read).value, value)
-      << "a read must return the write that its token covers (3c.7)";
+      << "a read must return the write that its token covers" << cite("3c.7");
   for (const NodeId id : replicas.ids()) {
     EXPECT_EQ(replicas.value(replicas.read(id, "x", token)).value, value)
-        << "a read must return the write that its token covers (3c.7)";
+        << "a read must return the write that its token covers" << cite("3c.7");
   }
 }
 
-GRADED_TEST(
-    Sessions, ReadYourWrites, 3,
-    "a client reads its own writes at every replica, waiting if that replica lags behind (3c.7)") {
+GRADED_TEST(Sessions, ReadYourWrites, 3,
+            "a client reads its own writes at every replica, waiting if that replica lags behind" +
+                cite("3c.7")) {
   for (const std::size_t size : {2U, 3U, 5U})
     simulate(once, read_where_it_lags, size, /*retry=*/100ms);
   simulate(once, read_where_it_lags, 3, long_retry);
@@ -52,7 +53,8 @@ GRADED_TEST(
 
 GRADED_TEST(Sessions, MonotonicReadsAndOwnWrites, 3,
             "under random faults, a client reads its own writes and never reads anything older "
-            "than before (3c.7)") {
+            "than before" +
+                cite("3c.7")) {
   simulate({.options = limited, .runs = 60}, replicate_at_random,
            RandomRun{.expects_prompt_reads = true});
 }
@@ -88,16 +90,17 @@ void lose_acknowledged_writes(World& world, int newer) {
   if (replicas.request(alone).end) replicas.expect<Lost>(replicas.read(old, "x", gone));
 }
 
-GRADED_TEST(
-    Sessions, LostTokens, 2,
-    "a read gets Lost if a failover has discarded the entry that its token refers to (3c.7)") {
+GRADED_TEST(Sessions, LostTokens, 2,
+            "a read gets Lost if a failover has discarded the entry that its token refers to" +
+                cite("3c.7")) {
   for (const int newer : {0, 3}) simulate(once, lose_acknowledged_writes, newer);
 }
 
 /// The first leader returns to power, and its longer log puts an older entry at the token's index.
 GRADED_TEST(Sessions, LostToAnOlderEntry, 1,
             "a waiting read gets Lost if an entry from an earlier epoch takes the place of its "
-            "token's entry (3c.7)") {
+            "token's entry" +
+                cite("3c.7")) {
   simulate(once, [](World& world) {
     Replicas replicas(world, /*size=*/3, {.min_replicas = 1});
     const NodeId first = replicas.bootstrap();
@@ -125,7 +128,8 @@ GRADED_TEST(Sessions, LostToAnOlderEntry, 1,
 ///   5. Reading with that token at `second` has to wait and eventually succeed.
 GRADED_TEST(Sessions, LaggingIsNotLost, 1,
             "a replica whose uncommitted entries conflict with a token lets the read wait instead "
-            "of responding Lost (3c.7)") {
+            "of responding Lost" +
+                cite("3c.7")) {
   simulate(once, [](World& world) {
     Replicas replicas(world, /*size=*/5, {.min_replicas = 3, .max_entries = 1});
     const NodeId first = replicas.bootstrap();
@@ -158,9 +162,10 @@ GRADED_TEST(Sessions, LaggingIsNotLost, 1,
 
 /// Two reads wait at a replica that initially receives just the second read's entry. The first read
 /// then has to survive a failover.
-GRADED_TEST(Sessions, WaitingReadsAreIndependent, 1,
-            "a waiting read completes as soon as its own token is applied, regardless of other "
-            "reads (3c.7)") {
+GRADED_TEST(
+    Sessions, WaitingReadsAreIndependent, 1,
+    "a waiting read completes as soon as its own token is applied, regardless of other reads" +
+        cite("3c.7")) {
   simulate(once, [](World& world) {
     Replicas replicas(world, /*size=*/3, {.max_entries = 1});
     const NodeId leader = replicas.bootstrap();
@@ -186,9 +191,10 @@ GRADED_TEST(Sessions, WaitingReadsAreIndependent, 1,
 }
 
 /// Sends a lagging replica three times as many reads as it can queue.
-GRADED_TEST(Sessions, TooManyReadsGetBusy, 1,
-            "once max_waiting_reads reads are waiting, any further read that would have to wait "
-            "gets Busy (3c.7)") {
+GRADED_TEST(
+    Sessions, TooManyReadsGetBusy, 1,
+    "once max_waiting_reads reads are waiting, any further read that would have to wait gets Busy" +
+        cite("3c.7")) {
   simulate(once, [](World& world) {
     constexpr std::size_t max_waiting = 5;
     Replicas replicas(world, /*size=*/3, {.max_waiting_reads = max_waiting});
@@ -209,7 +215,8 @@ GRADED_TEST(Sessions, TooManyReadsGetBusy, 1,
           reads, [&](std::size_t read) { return replicas.answer<Busy>(read) != nullptr; });
       EXPECT_EQ(static_cast<std::size_t>(busy), 2 * max_waiting)
           << "the wrong number of reads got Busy: the test sent " << reads.size()
-          << " reads to a lagging replica, where only " << max_waiting << " may wait (3c.7)";
+          << " reads to a lagging replica, where only " << max_waiting << " may wait"
+          << cite("3c.7");
 
       replicas.value(replicas.read(behind, "x", first));
       world.heal();

@@ -9,20 +9,21 @@
 namespace octet::raft::grader {
 namespace {
 
-Description second_leader(const model_checker::Snapshot& at, StatusIn status_of) {
+Violation second_leader(const model_checker::Snapshot& at, StatusIn status_of) {
   std::map<Term, NodeId> leaders;
   for (const NodeId id : at.nodes()) {
     const Status* const status = status_of(at, id);
     if (status == nullptr || status->role != Role::leader) continue;
     const auto [leader, is_new] = leaders.emplace(status->term, id);
     if (is_new) continue;
-    return describe("{} and {} both lead in term {} (L2)", name(leader->second), name(id),
-                    number(status->term));
+    return describe("{} and {} both lead in term {}", name(leader->second), name(id),
+                    number(status->term)) +
+           cite("L2");
   }
   return "";
 }
 
-Description second_command(const model_checker::Snapshot& at) {
+Violation second_command(const model_checker::Snapshot& at) {
   std::map<Index, std::pair<NodeId, Committed>> reported;
   for (const NodeId id : at.nodes()) {
     for (const consensus::Output& output : at.outputs<consensus::Output>(id)) {
@@ -31,8 +32,9 @@ Description second_command(const model_checker::Snapshot& at) {
       const auto& [other, first] =
           reported.try_emplace(committed->index, id, *committed).first->second;
       if (first == *committed) continue;
-      return describe("{} reports {}, but {} reports {} (L1)", name(other), entry_at(first),
-                      name(id), entry_at(*committed));
+      return describe("{} reports {}, but {} reports {}", name(other), entry_at(first), name(id),
+                      entry_at(*committed)) +
+             cite("L1");
     }
   }
   return "";

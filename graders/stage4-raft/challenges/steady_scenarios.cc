@@ -24,13 +24,15 @@ void commit_without_faults(World& world, CheckedLogCluster& cluster) {
 
   cluster.wait_until_committed(cluster.propose(leader), cluster.servers(), cluster.heartbeats(10));
   world.run_for(10 * cluster.election_timeout());
-  EXPECT_EQ(cluster.terms(), terms) << "the leader was replaced, although nothing failed (L4)";
+  EXPECT_EQ(cluster.terms(), terms)
+      << "the leader was replaced, although nothing failed" << cite("L4");
 
   // The three unusual commands, the bursts, and the command that we waited for.
   constexpr std::size_t proposed_at_leader = 3 + bursts * burst_size + 1;
   for (const NodeId id : cluster.servers()) {
     EXPECT_EQ(cluster.committed_at(id) - before, proposed_at_leader)
-        << name(id) << " must report each of 24 commands once, because nothing failed (L4)";
+        << name(id) << " must report each of 24 commands once, because nothing failed"
+        << cite("L4");
   }
 }
 
@@ -67,15 +69,15 @@ void measure_cost(World& world, CheckedLogCluster& cluster) {
   }
 
   EXPECT_GE(2 * fast, commands) << "the leader committed only " << fast << " of " << commands
-                                << " commands within one and a half round trips (L5)";
+                                << " commands within one and a half round trips" << cite("L5");
 
   const auto heartbeats = static_cast<std::size_t>(commands * every / cluster.heartbeats(1)) + 1;
   const std::size_t messages =
       max_messages_per_command * commands + max_messages_per_interval * heartbeats;
   EXPECT_LE(traffic->messages, messages)
-      << "too many messages for " << commands << " commands (L5)";
+      << "too many messages for " << commands << " commands" << cite("L5");
   EXPECT_LE(traffic->bytes, max_copies_of_a_command * commands * bytes + overhead * messages)
-      << "too many bytes for " << commands << " commands of " << bytes << " bytes (L5)";
+      << "too many bytes for " << commands << " commands of " << bytes << " bytes" << cite("L5");
 }
 
 void measure_idle_cost(World& world, CheckedLogCluster& cluster) {
@@ -89,10 +91,10 @@ void measure_idle_cost(World& world, CheckedLogCluster& cluster) {
 
   constexpr std::size_t intervals = 20;  // we allow for a partial interval at either end
   EXPECT_LE(traffic->messages, max_messages_per_interval * intervals)
-      << "idle servers send too many messages (L5)";
+      << "idle servers send too many messages" << cite("L5");
   EXPECT_LE(world.handled(leader) - handled,
             received->messages + max_timers_per_interval * intervals)
-      << "more than ten timers per heartbeat_interval fire on " << name(leader) << " (L5)";
+      << "more than ten timers per heartbeat_interval fire on " << name(leader) << cite("L5");
 }
 
 }  // namespace

@@ -15,7 +15,7 @@ CheckedLogCluster::CheckedLogCluster(World& world, const consensus::Config& conf
   world.always("each step follows the rules", [this] { return violation_; });
 }
 
-void CheckedLogCluster::report_violation(Description violation) {
+void CheckedLogCluster::report_violation(Violation violation) {
   if (violation_.empty()) violation_ = std::move(violation);
 }
 
@@ -23,13 +23,15 @@ void CheckedLogCluster::check_step(const AnyStep& step, const Status& now) {
   const Status before = std::exchange(statuses_.at(step.id), now);
   const bool is_same_incarnation = step.cause != AnyStep::Cause::start;
   if (is_same_incarnation && !before.is_recovering && now.term < before.term) {
-    report_violation(describe("terms never decrease, but {} went back from {} to {} (L2)",
-                              name(step.id), number(before.term), number(now.term)));
+    report_violation(describe("terms never decrease, but {} went back from {} to {}", name(step.id),
+                              number(before.term), number(now.term)) +
+                     cite("L2"));
   }
   if (is_same_incarnation && now.commit_index < before.commit_index) {
-    report_violation(
-        describe("the commit index never decreases, but that of {} went from {} to {} (L1)",
-                 name(step.id), number(before.commit_index), number(now.commit_index)));
+    report_violation(describe("the commit index never decreases, but that of {} went from {} to {}",
+                              name(step.id), number(before.commit_index),
+                              number(now.commit_index)) +
+                     cite("L1"));
   }
 
   if (!is_same_incarnation && before.role == Role::candidate) grading::mark("a candidate restarts");
@@ -38,8 +40,9 @@ void CheckedLogCluster::check_step(const AnyStep& step, const Status& now) {
     check_elected(step.id, now.term, "leads in");
     const NodeId first = leaders_.emplace(now.term, step.id).first->second;
     if (first != step.id) {
-      report_violation(describe("{} and {} both lead in term {} (L2)", name(first), name(step.id),
-                                number(now.term)));
+      report_violation(
+          describe("{} and {} both lead in term {}", name(first), name(step.id), number(now.term)) +
+          cite("L2"));
     }
   }
 
@@ -64,8 +67,9 @@ void CheckedLogCluster::check_outputs(const AnyStep& step, const Status& before,
     if (reported->term < now.term && !is_committed(reported->command))
       grading::mark("a later leader commits an entry");
     if (reported->index <= now.commit_index) continue;
-    report_violation(describe("{} reports {} as committed, but its commit index is only {} (L1)",
-                              name(step.id), entry_at(*reported), number(now.commit_index)));
+    report_violation(describe("{} reports {} as committed, but its commit index is only {}",
+                              name(step.id), entry_at(*reported), number(now.commit_index)) +
+                     cite("L1"));
   }
 
   const bool led = before.role == Role::leader;
@@ -74,10 +78,11 @@ void CheckedLogCluster::check_outputs(const AnyStep& step, const Status& before,
 
   // A leader must accept a proposal, and any other server must reject it.
   if (led != refuses) return;
-  report_violation(describe(
-      fmt::runtime(led ? "{} is the leader, but rejects a proposal (L2)"
-                       : "{} is not the leader, so it must reject a proposal immediately (L2)"),
-      name(step.id)));
+  report_violation(
+      describe(fmt::runtime(led ? "{} is the leader, but rejects a proposal" + cite("L2")
+                                : "{} is not the leader, so it must reject a proposal immediately" +
+                                      cite("L2")),
+               name(step.id)));
 }
 
 void CheckedLogCluster::check_nothing_is_lost(NodeId id) {
@@ -85,10 +90,10 @@ void CheckedLogCluster::check_nothing_is_lost(NodeId id) {
       std::ranges::upper_bound(committed(), status(id).commit_index, {}, &Committed::index);
   for (const Committed& each : std::span(unreported, committed().end())) {
     if (holds(id, each) || agreement_.is_on_majority(each)) continue;
-    report_violation(describe(
-        "{} has lost {}, which is committed, and now fewer than a majority of the servers have it "
-        "(L3)",
-        name(id), entry_at(each)));
+    report_violation(describe("{} has lost {}, which is committed, and now fewer than a majority "
+                              "of the servers have it",
+                              name(id), entry_at(each)) +
+                     cite("L3"));
     return;
   }
 }
@@ -98,11 +103,11 @@ void CheckedLogCluster::check_elected(NodeId id, Term term, std::string_view doe
   // We skip terms 0 and 1. VR's first view and the lowest Paxos ballot have no predecessor, so
   // their leaders don't need to hear from a majority first.
   if (term <= Term{1} || known >= majority()) return;
-  report_violation(
-      describe("{} {} term {} without a majority: the messages it has received show only that {} "
-               "of {} servers have joined this term{} (L2)",
-               name(id), does, number(term), known, servers().size(),
-               has_disks() ? " and persisted it" : ""));
+  report_violation(describe("{} {} term {} without a majority: the messages it has received show "
+                            "only that {} of {} servers have joined this term{}",
+                            name(id), does, number(term), known, servers().size(),
+                            has_disks() ? " and persisted it" : "") +
+                   cite("L2"));
 }
 
 void CheckedLogCluster::check_leader_completeness(NodeId leader, Term term, std::string_view rule) {

@@ -44,7 +44,7 @@ class CheckedLogCluster : public LogCluster {
   }
 
   /// Fails the run after this event unless `violation` is empty. We report the first violation.
-  void report_violation(Description violation);
+  void report_violation(Violation violation);
 
   /// Reports a violation unless the server could know that a majority has joined `term`. `does`
   /// describes the server's action for the failure message, such as "leads in".
@@ -64,7 +64,7 @@ class CheckedLogCluster : public LogCluster {
   std::map<NodeId, Status> statuses_;
   std::map<Term, NodeId> leaders_;
   CausalityTracker causality_;
-  Description violation_;
+  Violation violation_;
 };
 
 /// Factory for a cluster running one of the three protocols.

@@ -9,7 +9,7 @@ namespace {
 using model_checker::Snapshot;
 
 GRADED_TEST(Election, ModelCheck, 2,
-            "no order of messages and timeouts lets two servers lead in one term (4a.1)") {
+            "no order of messages and timeouts lets two servers lead in one term" + cite("4a.1")) {
   Script script(/*size=*/3, /*inputs=*/{});
   const NodeId first = script.servers()[0];
   const NodeId second = script.servers()[1];
@@ -57,9 +57,10 @@ Script campaign_again(bool vote_is_late) {
   return script;
 }
 
-GRADED_TEST(Election, ModelCheckDelayedVotes, 2,
-            "no order of messages lets a stale vote count, or lets two of four servers elect a "
-            "leader (4a.4)") {
+GRADED_TEST(
+    Election, ModelCheckDelayedVotes, 2,
+    "no order of messages lets a stale vote count, or lets two of four servers elect a leader" +
+        cite("4a.4")) {
   for (const bool vote_is_late : {false, true}) {
     const Script script = campaign_again(vote_is_late);
     const NodeId one = script.servers()[0];

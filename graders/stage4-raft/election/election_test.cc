@@ -10,9 +10,9 @@
 namespace octet::raft::grader {
 namespace {
 
-GRADED_TEST(
-    Election, InitialElection, 1,
-    "connected servers elect one leader, and the others follow it in its term (4a.1, 4a.6)") {
+GRADED_TEST(Election, InitialElection, 1,
+            "connected servers elect one leader, and the others follow it in its term" +
+                cite("4a.1", "4a.6")) {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
@@ -21,18 +21,19 @@ GRADED_TEST(
       for (const NodeId id : cluster.servers()) {
         const View now = cluster.view(id);
         EXPECT_EQ(now.role, id == leader ? Role::leader : Role::follower)
-            << name(id)
-            << " has the wrong role: one server leads, and all others follow it (4a.7, 4a.2)";
+            << name(id) << " has the wrong role: one server leads, and all others follow it"
+            << cite("4a.7", "4a.2");
         EXPECT_EQ(number(now.term), number(cluster.view(leader).term))
-            << name(id)
-            << " is connected to the leader, but has not adopted the leader's term (4a.7, 4a.2)";
+            << name(id) << " is connected to the leader, but has not adopted the leader's term"
+            << cite("4a.7", "4a.2");
       }
     });
   }
 }
 
 GRADED_TEST(Election, TheLeaderStays, 1,
-            "a leader that reaches all servers stays in office, even without proposals (4a.7)") {
+            "a leader that reaches all servers stays in office, even without proposals" +
+                cite("4a.7")) {
   const sim::WorldOptions slow = {.network = {.min_latency = 1ms, .max_latency = 40ms},
                                   .max_events = 500'000};
   for (const std::size_t size : {3U, 5U}) {
@@ -45,16 +46,17 @@ GRADED_TEST(Election, TheLeaderStays, 1,
       for (const NodeId id : cluster.servers()) {
         EXPECT_EQ(number(cluster.view(id).term), number(term))
             << name(id)
-            << " changed its term, although it was connected to the leader the whole time (4a.7)";
+            << " changed its term, although it was connected to the leader the whole time"
+            << cite("4a.7");
       }
       EXPECT_EQ(cluster.view(leader).role, Role::leader)
-          << name(leader) << " has stepped down, although it reached all servers (4a.7)";
+          << name(leader) << " has stepped down, although it reached all servers" << cite("4a.7");
     });
   }
 }
 
 GRADED_TEST(Election, AMajorityElects, 1,
-            "only a server that reaches a majority becomes leader (4a.4, 4a.6)") {
+            "only a server that reaches a majority becomes leader" + cite("4a.4", "4a.6")) {
   const auto split = [](std::size_t size, std::vector<std::size_t> groups, const Config& config) {
     simulate({.options = limited, .runs = 3}, [&](World& world) {
       Cluster cluster(world, size, config);
@@ -69,7 +71,7 @@ GRADED_TEST(Election, AMajorityElects, 1,
       world.partition(parts);
       world.run_for(70 * config.election_timeout);  // dozens of elections on each side
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
-          << "a server became leader, although none of them reached a majority (4a.4)";
+          << "a server became leader, although none of them reached a majority" << cite("4a.4");
 
       world.heal();
       cluster.wait_for_stable_leader();
@@ -92,7 +94,7 @@ void expect_no_early_election(World& world, const Cluster& cluster, Term term) {
     if (!world.is_up(id)) continue;
     EXPECT_EQ(number(cluster.view(id).term), number(term))
         << name(id) << " is in another term, although the followers have heard from their leader "
-        << "less than election_timeout ago (4a.6)";
+        << "less than election_timeout ago" << cite("4a.6");
   }
 }
 
@@ -106,12 +108,12 @@ void expect_an_election(World& world, const Cluster& cluster, Term term) {
   };
   EXPECT_TRUE(world.run_until(has_begun, 3 * cluster.config().election_timeout))
       << "no server has started an election, although none has heard from a leader for three "
-      << "times election_timeout (4a.6)";
+      << "times election_timeout" << cite("4a.6");
 }
 
 GRADED_TEST(Election, ALeaderIsReplaced, 1,
-            "when the leader crashes, the remaining majority elects another one in a later "
-            "term (4a.6)") {
+            "when the leader crashes, the remaining majority elects another one in a later term" +
+                cite("4a.6")) {
   for (const std::size_t size : {3U, 5U, 7U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
@@ -119,8 +121,8 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
       for (std::size_t up = size; up >= cluster.majority(); --up) {
         const NodeId leader = cluster.wait_for_stable_leader();
         EXPECT_GT(number(cluster.view(leader).term), number(last))
-            << name(leader)
-            << " became leader, but not in a later term than its predecessor (4a.1)";
+            << name(leader) << " became leader, but not in a later term than its predecessor"
+            << cite("4a.1");
         last = cluster.view(leader).term;
 
         world.crash(leader);
@@ -134,13 +136,14 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
       // The last crash has left only a minority.
       world.run_for(10s);
       EXPECT_EQ(cluster.leaders().size(), 0U)
-          << "a server leads, although fewer than a majority are up (4a.4)";
+          << "a server leads, although fewer than a majority are up" << cite("4a.4");
     });
   }
 }
 
 GRADED_TEST(Election, ADeposedLeaderStepsDown, 1,
-            "an isolated leader steps down when it is reconnected and sees a later term (4a.2)") {
+            "an isolated leader steps down when it is reconnected and sees a later term" +
+                cite("4a.2")) {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
@@ -150,16 +153,16 @@ GRADED_TEST(Election, ADeposedLeaderStepsDown, 1,
       world.isolate(old);
       const NodeId leader = cluster.wait_for_stable_leader(cluster.others({old}));
       EXPECT_GT(number(cluster.view(leader).term), number(term))
-          << name(leader)
-          << " became leader, but not in a later term than the isolated leader (4a.1)";
+          << name(leader) << " became leader, but not in a later term than the isolated leader"
+          << cite("4a.1");
 
       world.heal();
       const NodeId last = cluster.wait_for_stable_leader();
       EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{last})
-          << "another server besides " << name(last)
-          << " still leads, although all are connected (4a.2)";
+          << "another server besides " << name(last) << " still leads, although all are connected"
+          << cite("4a.2");
       EXPECT_GT(number(cluster.view(old).term), number(term))
-          << name(old) << " has not adopted the later term of its successor (4a.2)";
+          << name(old) << " has not adopted the later term of its successor" << cite("4a.2");
     });
   }
 }

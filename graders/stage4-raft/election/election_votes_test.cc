@@ -7,19 +7,20 @@
 namespace octet::raft::grader {
 namespace {
 
-GRADED_TEST(Election, DuplicateVotesCountOnce, 1, "a duplicated vote counts once (4a.4)") {
+GRADED_TEST(Election, DuplicateVotesCountOnce, 1, "a duplicated vote counts once" + cite("4a.4")) {
   expect_one_vote_of_each_server();
 }
 
-GRADED_TEST(
-    Election, EveryVoteCounts, 1,
-    "a candidate with the votes of a majority wins, even if other servers reject it (4a.4)") {
+GRADED_TEST(Election, EveryVoteCounts, 1,
+            "a candidate with the votes of a majority wins, even if other servers reject it" +
+                cite("4a.4")) {
   simulate_with_nemesis(
       {.crashes = false, .proposals = false, .extra = {ExtraRule::every_vote_counts}, .runs = 30});
 }
 
 GRADED_TEST(Election, AVoteLastsForItsTerm, 1,
-            "a server keeps its vote for the whole term, even when its role changes (4a.3)") {
+            "a server keeps its vote for the whole term, even when its role changes" +
+                cite("4a.3")) {
   grading::expect_marks({"a candidate hears the winner"});
   simulate_with_nemesis(
       {.crashes = false, .proposals = false, .extra = {ExtraRule::lasting_votes}, .runs = 15});
@@ -27,15 +28,16 @@ GRADED_TEST(Election, AVoteLastsForItsTerm, 1,
 
 GRADED_TEST(Election, RandomizedTimeouts, 1,
             "heartbeats and elections follow the configured intervals, and every election timeout "
-            "is drawn at random (4a.6, 4a.7)") {
+            "is drawn at random" +
+                cite("4a.6", "4a.7")) {
   expect_the_configured_times();
   simulate_with_nemesis(
       {.crashes = false, .proposals = false, .extra = {ExtraRule::election_timer}, .runs = 5});
 }
 
 GRADED_TEST(Election, SplitVotesEnd, 1,
-            "after split votes, candidates retry at different times until one of them wins "
-            "(4a.6)") {
+            "after split votes, candidates retry at different times until one of them wins" +
+                cite("4a.6")) {
   const sim::WorldOptions constant_latency = {.network = {.min_latency = 5ms, .max_latency = 5ms},
                                               .max_events = 500'000};
   for (const std::size_t size : {2U, 3U, 4U, 5U, 7U}) {
@@ -51,8 +53,8 @@ GRADED_TEST(Election, SplitVotesEnd, 1,
 }
 
 GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
-            "a server repeats its vote when the same candidate asks again in the same term "
-            "(4a.3)") {
+            "a server repeats its vote when the same candidate asks again in the same term" +
+                cite("4a.3")) {
   simulate({.options = limited, .runs = 10}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
     const NodeId candidate = cluster.servers()[0];

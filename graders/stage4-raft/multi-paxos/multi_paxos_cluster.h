@@ -34,9 +34,9 @@ class MultiPaxosCluster : public CheckedLogCluster {
       const bool is_new =
           reported && (committed().empty() || reported->index > committed().back().index);
       if (!is_new || acceptors_.is_chosen(reported->index, reported->command)) continue;
-      report_violation(
-          fmt::format("{} reports {}, but no majority has voted for it in one ballot (4j.3)",
-                      name(step.id), entry_at(*reported)));
+      report_violation(fmt::format("{} reports {}, but no majority has voted for it in one ballot",
+                                   name(step.id), entry_at(*reported)) +
+                       cite("4j.3"));
     }
   }
 

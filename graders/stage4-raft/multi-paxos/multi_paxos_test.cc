@@ -12,19 +12,20 @@ namespace {
 
 constexpr MakeLog make_cluster = make_log<MultiPaxosCluster>;
 
-GRADED_TEST(
-    MultiPaxos, AStableLeader, 2,
-    "without faults, the leader stays and all servers report the same commands (L1, L2, L4, L5)") {
+GRADED_TEST(MultiPaxos, AStableLeader, 2,
+            "without faults, the leader stays and all servers report the same commands" +
+                cite("L1", "L2", "L4", "L5")) {
   expect_all_to_report_the_same(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, CommandsAreCheap, 1,
-            "the leader commits a command in one round trip, with few messages and bytes (L5)") {
+            "the leader commits a command in one round trip, with few messages and bytes" +
+                cite("L5")) {
   expect_commands_to_be_cheap(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, LostMessagesAreResent, 1,
-            "the leader resends lost messages without waiting for another command (L4)") {
+            "the leader resends lost messages without waiting for another command" + cite("L4")) {
   expect_lost_messages_to_be_repeated(make_cluster);
 }
 
@@ -56,7 +57,7 @@ void leave_a_hole(World& world, std::size_t missed) {
     const auto is_reported = [&] { return cluster->is_committed(last); };
     EXPECT_TRUE(world.run_until(is_reported, cluster->election_bound()))
         << "a surviving server voted for " << in_quotes(last)
-        << " in a slot after a hole, but no new leader has committed that command (4j.4)";
+        << " in a slot after a hole, but no new leader has committed that command" << cite("4j.4");
   }
 
   cluster->expect_progress(rest);
@@ -99,35 +100,38 @@ void lead_again(World& world, std::size_t commands) {
   cluster->expect_agreement();
 }
 
-GRADED_TEST(MultiPaxos, ANewLeader, 2,
-            "a new leader keeps its predecessor's chosen entries, even if another server has more "
-            "votes (L4, 4j.2)") {
+GRADED_TEST(
+    MultiPaxos, ANewLeader, 2,
+    "a new leader keeps its predecessor's chosen entries, even if another server has more votes" +
+        cite("L4", "4j.2")) {
   expect_leaders_to_be_replaced(make_cluster);
 }
 
-GRADED_TEST(MultiPaxos, AMinorityCommitsNothing, 1,
-            "a minority neither elects a leader nor chooses an entry, even if its messages are "
-            "duplicated (4j.2, 4j.3)") {
+GRADED_TEST(
+    MultiPaxos, AMinorityCommitsNothing, 1,
+    "a minority neither elects a leader nor chooses an entry, even if its messages are duplicated" +
+        cite("4j.2", "4j.3")) {
   expect_a_minority_to_commit_nothing(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, HolesAreFilled, 1,
-            "a new leader fills the holes between the slots of its predecessor (4j.4)") {
+            "a new leader fills the holes between the slots of its predecessor" + cite("4j.4")) {
   for (const std::size_t missed : {1U, 3U}) {
     simulate({.options = limited, .runs = 3}, leave_a_hole, missed);
   }
 }
 
 GRADED_TEST(MultiPaxos, AFormerLeaderLeadsAgain, 1,
-            "a deposed leader that is elected again finishes the open slots of its predecessor "
-            "(L4, 4j.1, 4j.2)") {
+            "a deposed leader that is elected again finishes the open slots of its predecessor" +
+                cite("L4", "4j.1", "4j.2")) {
   for (const std::size_t commands : {1U, 300U}) {
     simulate({.options = limited, .runs = 2}, lead_again, commands);
   }
 }
 
 GRADED_TEST(MultiPaxos, StaleVotesAreIgnored, 1,
-            "a leader does not count delayed votes from one of its earlier ballots (4j.3)") {
+            "a leader does not count delayed votes from one of its earlier ballots" +
+                cite("4j.3")) {
   grading::expect_marks({"the old leader leads again"});
   simulate({.options = limited, .runs = 12}, [](World& world) {
     MultiPaxosCluster cluster(world, {servers_of_size(5)});
@@ -172,23 +176,25 @@ GRADED_TEST(MultiPaxos, StaleVotesAreIgnored, 1,
 
 GRADED_TEST(MultiPaxos, ACrashInEachStep, 1,
             "a chosen entry survives a crash before, between or after the writes of any step of a "
-            "failover (L3, 4j.1)") {
+            "failover" +
+                cite("L3", "4j.1")) {
   expect_to_survive_a_crash_in_each_step(make_cluster);
 }
 
-GRADED_TEST(
-    MultiPaxos, InterruptedBallots, 2,
-    "a chosen entry survives a rapid succession of leaders and crashes (L3, 4j.1 to 4j.3)") {
+GRADED_TEST(MultiPaxos, InterruptedBallots, 2,
+            "a chosen entry survives a rapid succession of leaders and crashes" +
+                cite("L3", "4j.1", "4j.2", "4j.3")) {
   expect_to_survive_changing_leaders(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, RandomFaults, 3,
-            "all rules hold when faults strike around promises and votes (L1 to L4)") {
+            "all rules hold when faults strike around promises and votes" +
+                cite("L1", "L2", "L3", "L4")) {
   expect_to_survive_all_faults(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, KeyValueStore, 3,
-            "your store passes the simulated tests of 4d on this log (L6)") {
+            "your store passes the simulated tests of 4d on this log" + cite("L6")) {
   expect_the_store_to_work(make_cluster, Algorithm::multi_paxos);
 }
 

@@ -53,7 +53,7 @@ Description AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, b
   for (const auto& [slot, vote] : now.votes) {
     const auto old = before.votes.find(slot);
     if (old != before.votes.end() && old->second == vote) continue;
-    Description violation = may_be_learned(slot, vote) ? "" : cast(id, slot, vote, before.promised);
+    Violation violation = may_be_learned(slot, vote) ? "" : cast(id, slot, vote, before.promised);
     if (!violation.empty()) return violation;
     slots_[slot][vote].voters.insert(id);
     ++acceptor.votes;

@@ -27,16 +27,17 @@ bool has_majority(const std::vector<Vote>& votes, const Vote& vote) {
   return std::ranges::count(votes, vote) > std::ssize(model_acceptors) / 2;
 }
 
-Description unsafe_vote(const Snapshot& at) {
+Violation unsafe_vote(const Snapshot& at) {
   const std::vector<Vote> votes = votes_in(at);
   for (const Vote& one : votes) {
     for (const Vote& other : votes) {
       if (one.value == other.value || one.ballot > other.ballot) continue;
       if (one.ballot < other.ballot && !has_majority(votes, one)) continue;
-      return describe("an acceptor votes for {} in ballot {}, although {} {} ballot {} (4i.2)",
+      return describe("an acceptor votes for {} in ballot {}, although {} {} ballot {}",
                       in_quotes(other.value), number(other.ballot), in_quotes(one.value),
                       one.ballot == other.ballot ? "is the value of" : "is chosen in",
-                      number(one.ballot));
+                      number(one.ballot)) +
+             cite("4i.2");
     }
   }
   return "";
@@ -44,15 +45,15 @@ Description unsafe_vote(const Snapshot& at) {
 
 /// Since a View shows just the latest vote, we use the learner's output as proof of an earlier
 /// choice.
-Description second_choice(const Snapshot& at) {
+Violation second_choice(const Snapshot& at) {
   const std::vector<Vote> votes = votes_in(at);
   for (const Output& output : at.outputs<Output>(model_learner)) {
     const std::string& reported = std::get<Chosen>(output).value;
     for (const Vote& vote : votes) {
       if (vote.value == reported || !has_majority(votes, vote)) continue;
-      return describe("learner {} has reported {}, but {} is chosen in ballot {} (4i.2, 4i.4)",
-                      model_learner, in_quotes(reported), in_quotes(vote.value),
-                      number(vote.ballot));
+      return describe("learner {} has reported {}, but {} is chosen in ballot {}", model_learner,
+                      in_quotes(reported), in_quotes(vote.value), number(vote.ballot)) +
+             cite("4i.2", "4i.4");
     }
   }
   return "";

@@ -58,9 +58,9 @@ std::unique_ptr<AnyNode> PaxosCluster::watched_acceptor() {
                                              observe);
 }
 
-Description PaxosCluster::check_step(const StepOf<View>& step) {
+Violation PaxosCluster::check_step(const StepOf<View>& step) {
   const bool starts = step.cause == AnyStep::Cause::start;
-  Description violation = acceptors_.observe(step.id, with_one_slot(step.view), starts);
+  Violation violation = acceptors_.observe(step.id, with_one_slot(step.view), starts);
   if (!violation.empty() || !step.view.vote) return violation;
 
   const auto& [ballot, value] = *step.view.vote;
@@ -70,20 +70,22 @@ Description PaxosCluster::check_step(const StepOf<View>& step) {
 
   const auto send = std::ranges::find(step.effects, AnyEffect::Kind::send, &AnyEffect::kind);
   if (!starts && ballot != last_ballot && send < std::ranges::find_if(step.effects, is_write)) {
-    return describe("{} reveals its vote in ballot {} before persisting it (4i.1)", name(step.id),
-                    number(ballot));
+    return describe("{} reveals its vote in ballot {} before persisting it", name(step.id),
+                    number(ballot)) +
+           cite("4i.1");
   }
   if (!proposed_.contains(value)) {
-    return describe("{} votes for {}, which nobody has proposed (4i.3)", name(step.id),
-                    in_quotes(value));
+    return describe("{} votes for {}, which nobody has proposed", name(step.id), in_quotes(value)) +
+           cite("4i.3");
   }
 
   const std::size_t promises = causality_.have_joined(step.id, ballot);
   if (ballot <= Ballot{1} || promises >= config_.majority()) return "";
   return describe(
-      "{} votes in ballot {}, but the proposer can only know that {} of {} acceptors have "
-      "persisted a promise for it (4i.2)",
-      name(step.id), number(ballot), promises, config_.acceptors.size());
+             "{} votes in ballot {}, but the proposer can only know that {} of {} acceptors have "
+             "persisted a promise for it",
+             name(step.id), number(ballot), promises, config_.acceptors.size()) +
+         cite("4i.2");
 }
 
 void PaxosCluster::propose(NodeId proposer) {
@@ -98,16 +100,16 @@ void PaxosCluster::propose(NodeId proposer, const std::string& value) {
 void PaxosCluster::on_output(NodeId learner, const Chosen& chosen) {
   if (!acceptors_.is_chosen(only_slot, chosen.value)) {
     world_.fail("learners report chosen values",
-                describe("learner {} reports {}, but no majority has voted for it in one ballot "
-                         "(4i.4)",
-                         learner, in_quotes(chosen.value)));
+                describe("learner {} reports {}, but no majority has voted for it in one ballot",
+                         learner, in_quotes(chosen.value)) +
+                    cite("4i.4"));
   }
 
   const bool is_repeated = has_learned(learner);
   learned_in_[learner] = world_.incarnation(learner);
   if (is_repeated) {
     world_.fail("learners report once",
-                describe("learner {} reports a value for the second time (4i.4)", learner));
+                describe("learner {} reports a value for the second time", learner) + cite("4i.4"));
   }
 }
 
@@ -116,10 +118,11 @@ void PaxosCluster::wait_until_learned(Duration within) {
   if (world_.run_until([&] { return std::ranges::none_of(config_.learners, has_not); }, within)) {
     return;
   }
-  grading::fail(describe(
-      "expected learner {} to report a value, because a proposer reaches a majority of the "
-      "acceptors; it has reported none within {} (4i.5)",
-      *std::ranges::find_if(config_.learners, has_not), codec::duration_text(within)));
+  grading::fail(describe("expected learner {} to report a value, because a proposer reaches a "
+                         "majority of the acceptors; it has reported none within {}",
+                         *std::ranges::find_if(config_.learners, has_not),
+                         codec::duration_text(within)) +
+                cite("4i.5"));
 }
 
 void PaxosCluster::expect_a_choice(NodeId proposer) {

@@ -40,7 +40,7 @@ class PaxosCluster {
  private:
   std::unique_ptr<AnyNode> watched(std::unique_ptr<AnyNode> proposer_or_learner);
   std::unique_ptr<AnyNode> watched_acceptor();
-  Description check_step(const StepOf<View>& step);
+  Violation check_step(const StepOf<View>& step);
   bool has_learned(NodeId id) { return learned_in_[id] == world_.incarnation(id); }
   void on_output(NodeId learner, const Chosen& chosen);
 
@@ -51,7 +51,7 @@ class PaxosCluster {
   std::set<std::string> proposed_;
   std::map<NodeId, std::uint64_t> learned_in_;  // last incarnation that reported a value
   std::map<NodeId, Vote> last_votes_;           // per acceptor
-  Description violation_;
+  Violation violation_;
 };
 
 /// Returns a configuration with three proposers, this many acceptors and two learners.

@@ -7,7 +7,7 @@ namespace octet::paxos::grader {
 namespace {
 
 GRADED_TEST(Paxos, ModelCheck, 2,
-            "no order of messages lets two proposers choose different values (4i.2)") {
+            "no order of messages lets two proposers choose different values" + cite("4i.2")) {
   model_checker::Model model = rival_proposers("x", "y");
   model.fires_timers = false;
 
@@ -21,8 +21,8 @@ GRADED_TEST(Paxos, ModelCheck, 2,
   for (const model_checker::Result::Goal& goal : result.goals) {
     EXPECT_TRUE(goal.reached) << "no order of events reaches this goal: " << goal.name
                               << ". To get there, the test relies on this rule: the first ballot "
-                                 "of a proposer needs no timer (4i.5). "
-                              << result.summary();
+                                 "of a proposer needs no timer"
+                              << cite("4i.5") << ". " << result.summary();
   }
 }
 

@@ -33,7 +33,7 @@ void choose_with_a_bare_majority(World& world, std::size_t size) {
   cluster.propose(config.proposers.back());
   world.run_for(config.retry_timeout / 2);
   EXPECT_GT(traffic->messages, 0U)
-      << "an idle proposer must start a ballot as soon as it receives a Propose (4i.5)";
+      << "an idle proposer must start a ballot as soon as it receives a Propose" << cite("4i.5");
   cluster.wait_until_learned(cluster.bound());
 }
 
@@ -59,8 +59,8 @@ void wait_for_a_majority(World& world, std::size_t size, int messages, Duration 
 }
 
 GRADED_TEST(Paxos, OneProposer, 1,
-            "all learners report the proposer's value if it reaches a majority of the acceptors "
-            "(4i.4, 4i.5)") {
+            "all learners report the proposer's value if it reaches a majority of the acceptors" +
+                cite("4i.4", "4i.5")) {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     simulate({.options = limited}, choose_with_a_bare_majority, size);
   }
@@ -68,7 +68,8 @@ GRADED_TEST(Paxos, OneProposer, 1,
 
 GRADED_TEST(Paxos, AProposerWaitsForAMajority, 1,
             "a proposer that reaches only a minority chooses nothing, and retries until it reaches "
-            "a majority (4i.2, 4i.5)") {
+            "a majority" +
+                cite("4i.2", "4i.5")) {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     for (const int messages : {0, 1})
       simulate({.options = limited}, wait_for_a_majority, size, messages, 2s);
@@ -79,7 +80,7 @@ GRADED_TEST(Paxos, AProposerWaitsForAMajority, 1,
 /// In each of the first three ballots, phase 2 reaches a single, different acceptor. We also replay
 /// every vote to the proposer during a later ballot.
 GRADED_TEST(Paxos, VotesCountPerBallot, 1,
-            "votes from different ballots never add up to a majority (4i.4, 4i.5)") {
+            "votes from different ballots never add up to a majority" + cite("4i.4", "4i.5")) {
   simulate({.options = limited, .runs = 10}, [](World& world) {
     PaxosCluster cluster(world, /*acceptors=*/3);
     const Config& config = cluster.config();
@@ -177,8 +178,8 @@ void reorder_votes_to_learners(World& world, std::size_t first, std::size_t seco
 /// 2. The other two acceptors choose a different value.
 /// 3. A third ballot learns of both votes, with the older one arriving last.
 GRADED_TEST(Paxos, AChosenValueIsAdopted, 2,
-            "a proposer adopts the value of the highest-numbered vote that the promises report "
-            "(4i.1, 4i.2)") {
+            "a proposer adopts the value of the highest-numbered vote that the promises report" +
+                cite("4i.1", "4i.2")) {
   simulate({.options = limited}, [](World& world) {
     PaxosCluster cluster(world, /*acceptors=*/3);
     const Config& config = cluster.config();
@@ -198,8 +199,8 @@ GRADED_TEST(Paxos, AChosenValueIsAdopted, 2,
 }
 
 GRADED_TEST(Paxos, LearnersHearVotesOutOfOrder, 1,
-            "a learner reports the chosen value once, even if it hears of a higher ballot first "
-            "(4i.4, 4i.5)") {
+            "a learner reports the chosen value once, even if it hears of a higher ballot first" +
+                cite("4i.4", "4i.5")) {
   simulate({.options = limited}, reorder_votes_to_learners, /*first=*/1, /*second=*/2);
   simulate({.options = limited}, reorder_votes_to_learners, /*first=*/2, /*second=*/1);
 }
@@ -235,7 +236,7 @@ void forget_a_ballot(World& world, bool has_tried_before) {
 }
 
 GRADED_TEST(Paxos, Restarts, 2,
-            "acceptors keep their promises and votes across crashes (4i.1, 4i.2)") {
+            "acceptors keep their promises and votes across crashes" + cite("4i.1", "4i.2")) {
   using enum FaultKind;
   grading::expect_marks({"an acceptor restarts with a vote"});
   simulate({.options = limited, .runs = 150}, compete,
@@ -243,7 +244,7 @@ GRADED_TEST(Paxos, Restarts, 2,
 }
 
 GRADED_TEST(Paxos, ABallotIsNotReused, 1,
-            "a restarted proposer never uses the same ballot for another value (4i.2)") {
+            "a restarted proposer never uses the same ballot for another value" + cite("4i.2")) {
   for (const bool has_tried_before : {false, true}) {
     simulate({.options = limited}, forget_a_ballot, has_tried_before);
   }
@@ -252,7 +253,8 @@ GRADED_TEST(Paxos, ABallotIsNotReused, 1,
 /// With a round trip of 80 ms, starting the proposers 70 ms apart makes each one's phase 1 arrive
 /// between the previous proposer's two phases.
 GRADED_TEST(Paxos, DuelingProposers, 1,
-            "a value is chosen even if proposers keep interrupting each other's ballots (4i.5)") {
+            "a value is chosen even if proposers keep interrupting each other's ballots" +
+                cite("4i.5")) {
   const sim::WorldOptions slow = {.network = {.min_latency = 40ms, .max_latency = 40ms},
                                   .max_events = limited.max_events};
   simulate({.options = slow, .runs = 3}, [](World& world) {
@@ -268,7 +270,8 @@ GRADED_TEST(Paxos, DuelingProposers, 1,
 /// One proposer drives up the ballot for two minutes without receiving replies, after which a
 /// second proposer has to catch up.
 GRADED_TEST(Paxos, AHighPromiseIsOvertaken, 1,
-            "a proposer quickly overtakes a promise that is hundreds of ballots ahead (4i.5)") {
+            "a proposer quickly overtakes a promise that is hundreds of ballots ahead" +
+                cite("4i.5")) {
   simulate({.options = limited}, [](World& world) {
     PaxosCluster cluster(world, /*acceptors=*/3);
     const NodeId send_only = cluster.config().proposers.front();
@@ -302,7 +305,8 @@ void propose_drawn_values(World& world) {
 }
 
 GRADED_TEST(Paxos, RandomFaults, 2,
-            "competing proposers choose exactly one value despite random faults (4i.1 to 4i.5)") {
+            "competing proposers choose exactly one value despite random faults" +
+                cite("4i.1", "4i.2", "4i.3", "4i.4", "4i.5")) {
   using enum FaultKind;
   grading::expect_marks({"an acceptor votes for another value"});
   simulate({.options = limited, .runs = 300}, compete, std::set{delay, duplication}, /*turns=*/6);

@@ -80,9 +80,10 @@ void advance_to_d(Script& script) {
              });
 }
 
-GRADED_TEST(Persistence, ModelCheckFigure8, 1,
-            "after Figure 8 (c), no order of events makes servers apply different commands "
-            "at one index (4b.4, 4b.5)") {
+GRADED_TEST(
+    Persistence, ModelCheckFigure8, 1,
+    "after Figure 8 (c), no order of events makes servers apply different commands at one index" +
+        cite("4b.4", "4b.5")) {
   Script script = set_up_figure_8();
   check_from_c(script);
   advance_to_d(script);

@@ -26,15 +26,16 @@ model_checker::Model after_the_winner_restarts() {
     return !is_candidate_in(at, rival, 1) && !is_leader_in(at, rival, 1);
   });
 
-  return model.invariant("one winner in a term", [=](const Snapshot& at) -> Description {
+  return model.invariant("one winner in a term", [=](const Snapshot& at) -> Violation {
     if (!is_leader_in(at, rival, 1)) return "";
-    return describe("{} leads in a term that {} has already won (4a.1, 4c.1)", name(rival),
-                    name(winner));
+    return describe("{} leads in a term that {} has already won", name(rival), name(winner)) +
+           cite("4a.1", "4c.1");
   });
 }
 
 GRADED_TEST(Persistence, ModelCheckOneCrash, 1,
-            "no crash between any two effects lets two servers lead in one term (4a.1, 4c.1)") {
+            "no crash between any two effects lets two servers lead in one term" +
+                cite("4a.1", "4c.1")) {
   model_checker::Model model = raft_model(/*size=*/3, /*last_term=*/1);
   model.max_crashes = 1;
   const NodeId first = model.nodes[0];
@@ -52,7 +53,8 @@ GRADED_TEST(Persistence, ModelCheckOneCrash, 1,
 }
 
 GRADED_TEST(Persistence, ModelCheckStateMachineSafety, 1,
-            "no crash lets another command replace one that was already applied (4b.4, 4c.1)") {
+            "no crash lets another command replace one that was already applied" +
+                cite("4b.4", "4c.1")) {
   const NodeId first = servers_of_size(3)[0];
   const NodeId second = servers_of_size(3)[1];
   Script script(/*size=*/3, {proposal(first, "a")});

@@ -16,13 +16,15 @@ void restart_a_new_leader(World& world) {
 }
 
 GRADED_TEST(Persistence, ARestartedLeaderFollows, 1,
-            "a restarted leader does not count the votes of its last election again (4a.4, 4c.3)") {
+            "a restarted leader does not count the votes of its last election again" +
+                cite("4a.4", "4c.3")) {
   simulate({.options = limited, .runs = 3}, restart_a_new_leader);
 }
 
-GRADED_TEST(Persistence, RandomCrashes, 3,
-            "after any crash, a server recovers every term and entry that it has told others "
-            "about (4c.1 to 4c.3)") {
+GRADED_TEST(
+    Persistence, RandomCrashes, 3,
+    "after any crash, a server recovers every term and entry that it has told others about" +
+        cite("4c.1", "4c.2", "4c.3")) {
   grading::expect_marks({"a crash loses entries", "a follower truncates its log"});
   simulate_with_nemesis({.extra = {ExtraRule::crash_points}, .runs = 69, .rotating_runs = 20});
 }
@@ -37,15 +39,15 @@ void restart_after_a_long_run(const ExtraRules& extra) {
   });
 }
 
-GRADED_TEST(
-    Persistence, ARestartAfterALongRun, 1,
-    "servers recover their term and log after more than a thousand terms and entries (4c.3)") {
+GRADED_TEST(Persistence, ARestartAfterALongRun, 1,
+            "servers recover their term and log after more than a thousand terms and entries" +
+                cite("4c.3")) {
   restart_after_a_long_run({});
 }
 
-GRADED_TEST(
-    Persistence, TheVoteIsRecovered, 1,
-    "after any crash, a server recovers the vote that it has told others about (4c.1, 4c.3)") {
+GRADED_TEST(Persistence, TheVoteIsRecovered, 1,
+            "after any crash, a server recovers the vote that it has told others about" +
+                cite("4c.1", "4c.3")) {
   grading::expect_marks({"a crash loses a vote"});
   const ExtraRules extra = {ExtraRule::crash_points, ExtraRule::durable_votes};
   simulate_with_nemesis({.proposals = false, .extra = extra, .runs = 40});
@@ -54,8 +56,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Persistence, RandomWorkloads, 1,
-            "a server could recover its term, vote and log at any moment, however long it has run "
-            "(4c.1 to 4c.3)") {
+            "a server could recover its term, vote and log at any moment, however long it has run" +
+                cite("4c.1", "4c.2", "4c.3")) {
   simulate_random_workloads({.runs = 30});
 }
 

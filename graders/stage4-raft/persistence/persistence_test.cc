@@ -23,16 +23,19 @@ void restart_all(World& world, std::size_t size, std::size_t commands) {
   // Each round commits `commands` and one more in expect_progress(), and we have just added
   // another.
   EXPECT_GT(cluster.committed().size(), rounds * (commands + 1))
-      << "commands are lost, although a leader accepted them long before the restart (4c.1, 4c.3)";
+      << "commands are lost, although a leader accepted them long before the restart"
+      << cite("4c.1", "4c.3");
   for (const NodeId id : cluster.servers()) {
     EXPECT_EQ(cluster.committed_at(id), cluster.committed().size())
-        << name(id) << " has not applied all committed commands since it restarted (4b.6, 4c.3)";
+        << name(id) << " has not applied all committed commands since it restarted"
+        << cite("4b.6", "4c.3");
   }
 }
 
-GRADED_TEST(Persistence, AllRestart, 1,
-            "after all servers have restarted, they apply all committed entries again, in "
-            "the same order (4c.3)") {
+GRADED_TEST(
+    Persistence, AllRestart, 1,
+    "after all servers have restarted, they apply all committed entries again, in the same order" +
+        cite("4c.3")) {
   for (const std::size_t size : {1U, 2U, 3U, 5U}) {
     simulate({.options = limited, .runs = 2}, restart_all, size, /*commands=*/5U);
   }
@@ -41,9 +44,9 @@ GRADED_TEST(Persistence, AllRestart, 1,
       limited, [](World& world) { restart_all(world, /*size=*/1, /*commands=*/350); });
 }
 
-GRADED_TEST(
-    Persistence, OneRestarts, 1,
-    "a restarted server recovers its log and receives the entries that it missed (4b.6, 4c.3)") {
+GRADED_TEST(Persistence, OneRestarts, 1,
+            "a restarted server recovers its log and receives the entries that it missed" +
+                cite("4b.6", "4c.3")) {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -64,8 +67,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Persistence, TruncationIsDurable, 1,
-            "entries that a server has removed from its log do not come back after a restart "
-            "(4c.3)") {
+            "entries that a server has removed from its log do not come back after a restart" +
+                cite("4c.3")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
     const NodeId old = cluster.wait_for_committing_leader();
@@ -84,14 +87,14 @@ GRADED_TEST(Persistence, TruncationIsDurable, 1,
     world.restart(old);
     EXPECT_FALSE(cluster.has_in_log(old, removed))
         << name(old) << " has " << quote(removed)
-        << " again, which it had removed before its restart (4c.3)";
+        << " again, which it had removed before its restart" << cite("4c.3");
     cluster.expect_progress();
   });
 }
 
-GRADED_TEST(
-    Persistence, PersistBeforeReply, 1,
-    "a server counts toward an entry's majority only once the entry is on its disk (4c.2)") {
+GRADED_TEST(Persistence, PersistBeforeReply, 1,
+            "a server counts toward an entry's majority only once the entry is on its disk" +
+                cite("4c.2")) {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
@@ -103,7 +106,7 @@ GRADED_TEST(
       world.run_for(1s);
       EXPECT_FALSE(cluster.is_committed(command))
           << quote(command) << " is committed, although it is only on the disk of " << name(leader)
-          << " (4c.2)";
+          << cite("4c.2");
 
       for (const NodeId id : followers) {
         world.crash(id);

@@ -57,16 +57,17 @@ void request_second_vote_after_crash(World& world, bool crash_the_winner) {
   cluster.expect_progress();
 }
 
-GRADED_TEST(Persistence, OneVoteAcrossACrash, 1,
-            "a server that has voted does not vote for another candidate of that term after "
-            "a restart (4a.3, 4c.1)") {
+GRADED_TEST(
+    Persistence, OneVoteAcrossACrash, 1,
+    "a server that has voted does not vote for another candidate of that term after a restart" +
+        cite("4a.3", "4c.1")) {
   simulate({.options = limited, .runs = 40}, request_second_vote_after_crash,
            /*crash_the_winner*/ false);
 }
 
-GRADED_TEST(
-    Persistence, ASelfVoteIsDurable, 1,
-    "a candidate that restarts remembers that it voted for itself in that term (4a.3, 4c.1)") {
+GRADED_TEST(Persistence, ASelfVoteIsDurable, 1,
+            "a candidate that restarts remembers that it voted for itself in that term" +
+                cite("4a.3", "4c.1")) {
   simulate({.options = limited, .runs = 40}, request_second_vote_after_crash,
            /*crash_the_winner*/ true);
 }

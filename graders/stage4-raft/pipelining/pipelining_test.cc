@@ -94,16 +94,17 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
     const bool is_sent = requests.find(command) != std::string::npos;
     ASSERT_TRUE(is_sent) << name(leader) << " must send a command to " << name(follower)
                          << " at once, because only " << before << " of " << window
-                         << " requests with entries are in flight (4h.1)";
+                         << " requests with entries are in flight" << cite("4h.1");
 
     if (loses_replies || random.below(8) > 0) continue;
     cluster.wait_until_committed(command, {leader}, commit_limit - 10ms);
   }
 }
 
-GRADED_TEST(Pipelining, OneRoundTripPerCommand, 2,
-            "a command is committed within one and a half round trips, even while others "
-            "are in flight (4h.1)") {
+GRADED_TEST(
+    Pipelining, OneRoundTripPerCommand, 2,
+    "a command is committed within one and a half round trips, even while others are in flight" +
+        cite("4h.1")) {
   simulate({.options = wan, .runs = 3}, [](World& world) {
     Cluster cluster(world, /*size=*/3, pipelined(/*max_in_flight=*/32));
     const NodeId leader = cluster.wait_for_stable_leader();
@@ -122,16 +123,18 @@ GRADED_TEST(Pipelining, OneRoundTripPerCommand, 2,
     world.run_for(2 * round_trip);
 
     EXPECT_EQ(late, 0U) << "of " << commands
-                        << " commands took longer than one and a half round trips to commit (4h.1)";
+                        << " commands took longer than one and a half round trips to commit"
+                        << cite("4h.1");
     constexpr std::uint64_t max_copies = 3;  // of each command to each follower (4h.1)
     EXPECT_LE(traffic->bytes, max_copies * followers * commands * (length + overhead))
-        << "too many bytes for " << commands << " commands of " << length
-        << " bytes to 2 servers (4h.1)";
+        << "too many bytes for " << commands << " commands of " << length << " bytes to 2 servers"
+        << cite("4h.1");
   });
 }
 
 GRADED_TEST(Pipelining, ACommandIsSentAtOnce, 1,
-            "a leader sends a new command at once to every follower whose window has room (4h.1)") {
+            "a leader sends a new command at once to every follower whose window has room" +
+                cite("4h.1")) {
   sim::WorldOptions exact = wan;
   exact.disk_latency = {};
   for (const std::size_t window : {2U, 3U, 4U, 7U}) {
@@ -141,9 +144,9 @@ GRADED_TEST(Pipelining, ACommandIsSentAtOnce, 1,
   }
 }
 
-GRADED_TEST(
-    Pipelining, AFollowerCatchesUp, 2,
-    "a follower that is a hundred requests behind catches up within 50 round trips (4h.1)") {
+GRADED_TEST(Pipelining, AFollowerCatchesUp, 2,
+            "a follower that is a hundred requests behind catches up within 50 round trips" +
+                cite("4h.1")) {
   simulate({.options = wan}, [](World& world) {
     Cluster cluster(world, /*size=*/3, pipelined(/*max_in_flight=*/8, /*max_bytes=*/1'000));
     const NodeId leader = cluster.wait_for_stable_leader();
@@ -189,8 +192,8 @@ void expect_a_full_window(World& world, std::size_t window) {
 
     for (const NodeId id : cluster.others({leader})) {
       EXPECT_TRUE(window <= requests[id] && requests[id] <= trips * window)
-          << "expected " << window << " requests with entries in flight (4h.1, 4h.2); " << name(id)
-          << " was sent " << requests[id] << " of them in "
+          << "expected " << window << " requests with entries in flight" << cite("4h.1", "4h.2")
+          << "; " << name(id) << " was sent " << requests[id] << " of them in "
           << trips * proposals_per_period * pause_ms << " ms";
     }
   }
@@ -198,7 +201,8 @@ void expect_a_full_window(World& world, std::size_t window) {
 
 GRADED_TEST(Pipelining, MaxInFlight, 2,
             "at most max_in_flight requests are in flight to a follower, and commands that have to "
-            "wait are batched (4h.2)") {
+            "wait are batched" +
+                cite("4h.2")) {
   for (const std::size_t window : {2U, 5U}) {
     simulate({.options = wan}, expect_a_full_window, window);
   }
@@ -223,7 +227,7 @@ GRADED_TEST(Pipelining, MaxInFlight, 2,
       constexpr std::size_t max_messages = 2 * (3 + 1) * (window + 1);
       EXPECT_LE(traffic->messages, max_messages)
           << "too many messages to " << name(follower) << " while 300 commands are proposed, with "
-          << window << " requests allowed in flight (4h.2)";
+          << window << " requests allowed in flight" << cite("4h.2");
 
       cluster.wait_until_committed(last, {leader}, 3 * round_trip);
       world.heal();
@@ -237,7 +241,7 @@ GRADED_TEST(Pipelining, MaxInFlight, 2,
 ///    proposing.
 /// 3. The leader's window should fill up and remain full.
 GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
-            "a duplicate of an old reply makes no room in the window (4h.2)") {
+            "a duplicate of an old reply makes no room in the window" + cite("4h.2")) {
   const sim::WorldOptions lan = {.network = {.min_latency = 5ms, .max_latency = 5ms},
                                  .max_events = limited.max_events};
   simulate({.options = lan}, [](World& world) {
@@ -264,14 +268,14 @@ GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
     propose_for_300_ms();
 
     EXPECT_GE(requests, window) << name(leader) << " sent too few requests with entries to "
-                                << name(follower) << ", with " << window
-                                << " allowed in flight (4h.1)";
+                                << name(follower) << ", with " << window << " allowed in flight"
+                                << cite("4h.1");
 
     // Heartbeats may repeat all requests in flight.
     constexpr std::size_t max_requests = 6 * window;
     EXPECT_LE(requests, max_requests)
         << "too many requests with entries to " << name(follower) << ", with " << window
-        << " allowed in flight; it has acknowledged none of them (4h.2)";
+        << " allowed in flight; it has acknowledged none of them" << cite("4h.2");
 
     world.heal();
     cluster.expect_agreement();
@@ -279,7 +283,8 @@ GRADED_TEST(Pipelining, DuplicateRepliesMakeNoRoom, 1,
 }
 
 GRADED_TEST(Pipelining, LossAndReordering, 2,
-            "lost and reordered requests are resent promptly, but not over and over (4h.3)") {
+            "lost and reordered requests are resent promptly, but not over and over" +
+                cite("4h.3")) {
   const sim::WorldOptions lossy_network = {
       .network = {.min_latency = 10ms, .max_latency = 90ms, .loss = 2_percent},
       .max_events = limited.max_events};
@@ -294,17 +299,17 @@ GRADED_TEST(Pipelining, LossAndReordering, 2,
     constexpr std::uint64_t max_messages = 4;
     constexpr std::uint64_t max_copies = 6;
     EXPECT_LE(traffic->messages, max_messages * followers * commands)
-        << "too many messages for " << commands << " commands to 2 servers (4h.3)";
+        << "too many messages for " << commands << " commands to 2 servers" << cite("4h.3");
     EXPECT_LE(traffic->bytes, max_copies * followers * commands * (length + overhead))
-        << "too many bytes for " << commands << " commands of " << length
-        << " bytes to 2 servers (4h.3)";
+        << "too many bytes for " << commands << " commands of " << length << " bytes to 2 servers"
+        << cite("4h.3");
     cluster.expect_agreement();
   });
 }
 
-GRADED_TEST(
-    Pipelining, RandomFaults, 2,
-    "with many requests in flight, all rules of log replication hold despite faults (4h.3)") {
+GRADED_TEST(Pipelining, RandomFaults, 2,
+            "with many requests in flight, all rules of log replication hold despite faults" +
+                cite("4h.3")) {
   grading::expect_marks({"a follower truncates its log"});
   simulate_with_nemesis({.config = pipelined(/*max_in_flight=*/2), .runs = 15});
   simulate_with_nemesis({.config = pipelined(/*max_in_flight=*/8), .runs = 15, .drawn_runs = 12});

@@ -18,9 +18,9 @@ void expect_unchanged(const Cluster& cluster, const Leadership& before, const De
   const Leadership now = leadership(cluster);
   for (const NodeId id : cluster.servers()) {
     EXPECT_EQ(number(now.terms.at(id)), number(before.terms.at(id)))
-        << name(id) << " changed its term after " << after << " (4f.1)";
+        << name(id) << " changed its term after " << after << cite("4f.1");
   }
-  EXPECT_EQ(now.leaders, before.leaders) << "the leader changed after " << after << " (4a.7)";
+  EXPECT_EQ(now.leaders, before.leaders) << "the leader changed after " << after << cite("4a.7");
 }
 
 void expect_pre_vote(sim::World& world, Cluster& cluster) {

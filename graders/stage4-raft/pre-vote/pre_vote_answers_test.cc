@@ -17,9 +17,10 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
 
     expect_unchanged(cluster, before, "duplicated pre-votes from a minority");
     for (const NodeId id : all) {
-      EXPECT_FALSE(cluster.view(id).voted_for) << name(id) << " voted during a pre-vote (4f.1)";
+      EXPECT_FALSE(cluster.view(id).voted_for)
+          << name(id) << " voted during a pre-vote" << cite("4f.1");
       EXPECT_LE(world.durable_records(id).size(), max_records_in_isolation)
-          << name(id) << " persisted too many records during pre-votes (4f.1)";
+          << name(id) << " persisted too many records during pre-votes" << cite("4f.1");
     }
 
     world.heal();
@@ -28,7 +29,7 @@ void duplicate_all_messages(std::size_t size, std::size_t together) {
 }
 
 GRADED_TEST(PreVote, DuplicatePreVotesCountOnce, 1,
-            "a duplicated pre-vote counts once (4f.1, 4f.3)") {
+            "a duplicated pre-vote counts once" + cite("4f.1", "4f.3")) {
   duplicate_all_messages(/*size=*/2, /*together=*/1);
   duplicate_all_messages(/*size=*/4, /*together=*/2);
   duplicate_all_messages(/*size=*/5, /*together=*/2);
@@ -38,7 +39,7 @@ GRADED_TEST(PreVote, DuplicatePreVotesCountOnce, 1,
 /// Every pre-vote is granted, but with a 4 s round trip the reply arrives long after the next
 /// request.
 GRADED_TEST(PreVote, StalePreVotesAreIgnored, 1,
-            "a pre-vote counts only if it responds to the latest request (4f.1, 4f.3)") {
+            "a pre-vote counts only if it responds to the latest request" + cite("4f.1", "4f.3")) {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     Cluster cluster(world, /*size=*/3, with_pre_vote());
     const Leadership before = leadership(cluster);

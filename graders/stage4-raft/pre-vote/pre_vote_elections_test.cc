@@ -15,7 +15,8 @@ void replace_leaders(std::size_t size) {
     for (std::size_t up = size; up >= cluster.majority(); --up) {
       const NodeId leader = cluster.wait_for_stable_leader();
       EXPECT_GT(number(cluster.view(leader).term), number(last))
-          << name(leader) << " became leader, but not in a later term than its predecessor (4a.1)";
+          << name(leader) << " became leader, but not in a later term than its predecessor"
+          << cite("4a.1");
       last = cluster.view(leader).term;
       world.crash(leader);
     }
@@ -70,29 +71,31 @@ void pre_vote_from_a_send_only_server(World& world, std::size_t size) {
   expect_pre_vote(world, cluster);
 }
 
-GRADED_TEST(
-    PreVote, ElectionLiveness, 1,
-    "with pre-vote, the remaining majority still replaces a crashed leader in time (4f.3)") {
+GRADED_TEST(PreVote, ElectionLiveness, 1,
+            "with pre-vote, the remaining majority still replaces a crashed leader in time" +
+                cite("4f.3")) {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) replace_leaders(size);
 }
 
-GRADED_TEST(
-    PreVote, SimultaneousPreVotes, 1,
-    "servers whose pre-vote requests were all lost retry until one of them is elected (4f.3)") {
+GRADED_TEST(PreVote, SimultaneousPreVotes, 1,
+            "servers whose pre-vote requests were all lost retry until one of them is elected" +
+                cite("4f.3")) {
   for (const std::size_t size : {2U, 4U, 5U, 7U}) pre_vote_simultaneously(size);
 }
 
-GRADED_TEST(PreVote, ASendOnlyServerBlocksNoElection, 1,
-            "pre-vote requests from a server that cannot receive do not delay the elections of the "
-            "others (4f.1, 4f.3)") {
+GRADED_TEST(
+    PreVote, ASendOnlyServerBlocksNoElection, 1,
+    "pre-vote requests from a server that cannot receive do not delay the elections of the others" +
+        cite("4f.1", "4f.3")) {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 3}, pre_vote_from_a_send_only_server, size);
   }
 }
 
-GRADED_TEST(PreVote, ALeaderWithoutAMajorityStepsDown, 1,
-            "a leader that no longer hears from a majority steps down, so that another one can be "
-            "elected (4f.4)") {
+GRADED_TEST(
+    PreVote, ALeaderWithoutAMajorityStepsDown, 1,
+    "a leader that no longer hears from a majority steps down, so that another one can be elected" +
+        cite("4f.4")) {
   for (const std::size_t size : {4U, 5U, 6U, 7U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Cluster cluster(world, size, with_pre_vote());
@@ -104,7 +107,8 @@ GRADED_TEST(PreVote, ALeaderWithoutAMajorityStepsDown, 1,
 
 GRADED_TEST(PreVote, RandomFaults, 2,
             "with pre-vote, every step follows the rules despite faults, and no partial partition "
-            "stops a cluster with a connected majority (4f.1 to 4f.5)") {
+            "stops a cluster with a connected majority" +
+                cite("4f.1", "4f.2", "4f.3", "4f.4", "4f.5")) {
   grading::expect_marks({"a pre-candidate has a newer log in an earlier term"});
   for (const Reads reads : {Reads::log, Reads::index, Reads::lease}) {
     Config config = with_pre_vote();

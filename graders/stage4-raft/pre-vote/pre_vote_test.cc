@@ -15,10 +15,10 @@ constexpr Duration long_time = 20s;
 /// Checks what an isolated server has written and sent during long_time.
 void expect_bounded_cost(World& world, NodeId away, std::size_t records, std::uint64_t sent) {
   EXPECT_LE(world.durable_records(away).size(), records + max_records_in_isolation)
-      << name(away) << " persisted too many records while it heard from no leader (4f.1)";
+      << name(away) << " persisted too many records while it heard from no leader" << cite("4f.1");
   EXPECT_LE(sent, max_messages_in_isolation)
       << name(away) << " sent too many messages to one server in " << long_time / 1s
-      << " s without a leader (4f.1)";
+      << " s without a leader" << cite("4f.1");
 }
 
 using Fault = std::function<void(World&, const Cluster&, NodeId leader, NodeId away)>;
@@ -52,7 +52,8 @@ void lose_a_follower(std::size_t size, const std::string& what, const Fault& los
 
 GRADED_TEST(PreVote, AnIsolatedFollowerKeepsItsTerm, 2,
             "an isolated follower keeps its term, persists nothing, and does not disrupt the "
-            "leader when it returns (4f.1, 4f.2)") {
+            "leader when it returns" +
+                cite("4f.1", "4f.2")) {
   for (const std::size_t size : {3U, 5U}) {
     lose_a_follower(size, "a follower was isolated",
                     [](World& world, auto&, NodeId, NodeId away) { world.isolate(away); });
@@ -77,7 +78,8 @@ GRADED_TEST(PreVote, AnIsolatedFollowerKeepsItsTerm, 2,
 /// for 550 ms at a time, which is over half of election_timeout but not enough to grant a pre-vote.
 GRADED_TEST(PreVote, NoPreVoteWhileALeaderIsHeard, 1,
             "a server grants no pre-vote until a full election_timeout after it last heard from "
-            "its leader (4f.2)") {
+            "its leader" +
+                cite("4f.2")) {
   simulate({.options = limited}, [](World& world) {
     Config config = with_pre_vote();
     config.election_timeout = 1s;
@@ -117,14 +119,14 @@ void elect_among_outdated_logs(World& world, std::size_t size) {
 
   // 2. From now on, no server that lacks the command may start an election.
   const Term term = cluster.view(leader).term;
-  world.always("no candidate with an old log", [=, &cluster, &world]() -> Description {
+  world.always("no candidate with an old log", [=, &cluster, &world]() -> Violation {
     for (const NodeId id : behind) {
       if (!world.is_up(id) || cluster.has_in_log(id, command)) continue;
       const View now = cluster.view(id);
       if (now.term <= term || now.voted_for != id) continue;
       return name(id) + " started an election in term " + std::to_string(number(now.term)) +
              ", although a majority could not vote for it: its log lacks " + quote(command) +
-             ", which they have (4f.2)";
+             ", which they have" + cite("4f.2");
     }
     return "";
   });
@@ -143,7 +145,8 @@ void elect_among_outdated_logs(World& world, std::size_t size) {
 }
 
 GRADED_TEST(PreVote, AStaleLogStartsNoElection, 2,
-            "a server whose log is behind starts no election, but one that can win does (4f.2)") {
+            "a server whose log is behind starts no election, but one that can win does" +
+                cite("4f.2")) {
   for (const std::size_t size : {3U, 5U, 7U}) {
     simulate({.options = limited, .runs = 8}, elect_among_outdated_logs, size);
   }

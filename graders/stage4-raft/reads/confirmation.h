@@ -15,8 +15,8 @@ inline void expect_reads_to_need_a_majority() {
     const auto request = reader.read(leader);
     EXPECT_FALSE(
         world.run_until([&] { return reader.is_answered(request); }, cluster.heartbeats(2)))
-        << name(leader)
-        << " answers a read, although no majority has replied since it arrived (4e.1)";
+        << name(leader) << " answers a read, although no majority has replied since it arrived"
+        << cite("4e.1");
   });
 }
 

@@ -39,7 +39,8 @@ void reply_to_an_old_incarnation(World& world, Reads reads) {
 
 GRADED_TEST(Reads, FollowerReads, 1,
             "a restarted follower does not answer a read with an index that was confirmed for its "
-            "previous incarnation (4e.1, 4e.5)") {
+            "previous incarnation" +
+                cite("4e.1", "4e.5")) {
   for (const Reads reads : read_modes) {
     simulate({.options = limited}, reply_to_an_old_incarnation, reads);
   }
@@ -47,9 +48,10 @@ GRADED_TEST(Reads, FollowerReads, 1,
 }
 
 /// Restarts the leader while it holds reads forwarded by the followers, without dropping messages.
-GRADED_TEST(Reads, FollowerReadsEndAfterAFailover, 1,
-            "a follower answers or rejects every read, even if its leader restarts in the meantime "
-            "(4e.5)") {
+GRADED_TEST(
+    Reads, FollowerReadsEndAfterAFailover, 1,
+    "a follower answers or rejects every read, even if its leader restarts in the meantime" +
+        cite("4e.5")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, /*size=*/3, with_reads(Reads::index));
     Reader reader(world, cluster);
@@ -70,7 +72,7 @@ GRADED_TEST(Reads, FollowerReadsEndAfterAFailover, 1,
       ASSERT_TRUE(
           world.run_until([&] { return reader.has_ended(request); }, cluster.election_bound()))
           << name(request.at) << " must answer or reject every read, because no message was lost; "
-          << "it does neither after its leader has restarted (4e.5)";
+          << "it does neither after its leader has restarted" << cite("4e.5");
     }
   });
   expect_reads_to_need_a_majority();

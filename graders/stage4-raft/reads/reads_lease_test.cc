@@ -11,7 +11,8 @@ namespace {
 
 GRADED_TEST(Reads, ALeaseNeedsNoMessage, 1,
             "with Reads::lease, a leader that reaches a majority answers reads without sending any "
-            "message (4e.5, 4e.4)") {
+            "message" +
+                cite("4e.5", "4e.4")) {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, with_reads(Reads::lease));
@@ -26,9 +27,9 @@ GRADED_TEST(Reads, ALeaseNeedsNoMessage, 1,
 
 /// Keeps entries in flight for longer than a lease, so the leader might never send an empty
 /// heartbeat.
-GRADED_TEST(
-    Reads, ABusyLeaderRenewsItsLease, 1,
-    "a leader renews its lease while it is continuously replicating commands (4e.5, 4e.4)") {
+GRADED_TEST(Reads, ABusyLeaderRenewsItsLease, 1,
+            "a leader renews its lease while it is continuously replicating commands" +
+                cite("4e.5", "4e.4")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/3, with_reads(Reads::lease));
     Reader reader(world, cluster);
@@ -48,7 +49,8 @@ GRADED_TEST(
     }
 
     ADD_FAILURE() << name(leader) << " must renew its lease while it replicates commands; it "
-                  << "could not serve any read without contacting other servers (4e.5, 4e.4)";
+                  << "could not serve any read without contacting other servers"
+                  << cite("4e.5", "4e.4");
   });
   expect_reads_to_need_a_majority();
 }
@@ -76,7 +78,8 @@ void lose_slow_leaders(World& world) {
 }
 
 GRADED_TEST(Reads, ALeaseEndsInTime, 1,
-            "a lease expires before the followers may vote again, despite clock drift (4e.4)") {
+            "a lease expires before the followers may vote again, despite clock drift" +
+                cite("4e.4")) {
   simulate({.options = fast}, lose_slow_leaders);
 }
 
@@ -190,7 +193,8 @@ void repeat_with_leases(const std::function<void(World&, Cluster&, Reader&)>& ro
 
 GRADED_TEST(Reads, NoVoteDuringALease, 2,
             "a server that has heard from a leader grants no vote until the lease has expired, "
-            "even after a restart (4e.4)") {
+            "even after a restart" +
+                cite("4e.4")) {
   for (const VoterFault what : {VoterFault::nothing, VoterFault::restarts,
                                 VoterFault::wall_clock_jumps, VoterFault::is_asked_late}) {
     repeat_with_leases([=](World& world, Cluster& cluster, Reader& reader) {
@@ -199,22 +203,24 @@ GRADED_TEST(Reads, NoVoteDuringALease, 2,
   }
 }
 
-GRADED_TEST(Reads, NoCampaignRightAfterARestart, 1,
-            "a restarted server starts no election while the lease of its leader may still be "
-            "valid (4e.4)") {
+GRADED_TEST(
+    Reads, NoCampaignRightAfterARestart, 1,
+    "a restarted server starts no election while the lease of its leader may still be valid" +
+        cite("4e.4")) {
   repeat_with_leases(restart_a_voter);
 }
 
-GRADED_TEST(
-    Reads, ARejectionAndTheLease, 1,
-    "a rejected AppendEntries extends the lease no further than the follower has promised (4e.4)") {
+GRADED_TEST(Reads, ARejectionAndTheLease, 1,
+            "a rejected AppendEntries extends the lease no further than the follower has promised" +
+                cite("4e.4")) {
   simulate({.options = fast, .runs = 16}, steered(end_lease_with_a_rejection));
 }
 
 /// We imitate a stale leader by replaying its old heartbeats, because a real one would soon step
 /// down (CheckQuorum).
 GRADED_TEST(Reads, AStaleLeaderBlocksNoVotes, 1,
-            "requests from the leader of an earlier term do not keep a server from voting (4e.4)") {
+            "requests from the leader of an earlier term do not keep a server from voting" +
+                cite("4e.4")) {
   simulate({.options = fast}, [](World& world) {
     Cluster cluster(world, /*size=*/5, with_reads(Reads::lease));
     Reader reader(world, cluster);
@@ -237,7 +243,8 @@ GRADED_TEST(Reads, AStaleLeaderBlocksNoVotes, 1,
 
 GRADED_TEST(Reads, APartialPartitionBlocksNoElection, 1,
             "with leases, a leader without a majority steps down, so that its remaining followers "
-            "can vote again (4e.7)") {
+            "can vote again" +
+                cite("4e.7")) {
   for (const std::size_t size : {4U, 5U, 7U}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       Cluster cluster(world, size, with_reads(Reads::lease));

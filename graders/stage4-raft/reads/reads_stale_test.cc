@@ -26,7 +26,8 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, LeaderFault how)
   const auto at_once = reader.read(old);
   world.run_for(50ms);
   EXPECT_FALSE(reads == Reads::index && reader.is_answered(at_once))
-      << name(old) << " answers a read, although no majority has replied since it arrived (4e.1)";
+      << name(old) << " answers a read, although no majority has replied since it arrived"
+      << cite("4e.1");
   if (how == LeaderFault::paused) world.pause(old);
 
   // 2. The majority commits new commands, which makes any answer from the minority stale.
@@ -43,8 +44,8 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, LeaderFault how)
   const auto request = reader.read(old);
   cluster.connect_all();
   EXPECT_TRUE(world.run_until([&] { return reader.has_ended(request); }, cluster.election_bound()))
-      << name(old)
-      << " sees a later term, but never rejects a read that it has not answered (4e.5)";
+      << name(old) << " sees a later term, but never rejects a read that it has not answered"
+      << cite("4e.5");
   reader.expect_read(cluster.servers());
 }
 
@@ -66,9 +67,10 @@ void read_without_a_quorum(World& world, Reads reads) {
   reader.expect_read(cluster.servers());
 }
 
-GRADED_TEST(Reads, AFormerLeaderDoesNotAnswer, 2,
-            "a leader without a majority answers no reads, and rejects them once it sees a later "
-            "term (4e.1, 4e.5)") {
+GRADED_TEST(
+    Reads, AFormerLeaderDoesNotAnswer, 2,
+    "a leader without a majority answers no reads, and rejects them once it sees a later term" +
+        cite("4e.1", "4e.5")) {
   for (const Reads reads : read_modes) {
     const auto lose = [&](std::size_t size, LeaderFault how) {
       simulate({.options = limited}, lose_a_leader, size, reads, how);
@@ -116,9 +118,10 @@ void confirm_late(World& world, Reads reads, bool duplicates) {
   reader.expect_read(cluster.servers());
 }
 
-GRADED_TEST(Reads, OldRepliesConfirmNothing, 1,
-            "only replies to requests sent after a read arrived can confirm leadership for that "
-            "read (4e.1)") {
+GRADED_TEST(
+    Reads, OldRepliesConfirmNothing, 1,
+    "only replies to requests sent after a read arrived can confirm leadership for that read" +
+        cite("4e.1")) {
   for (const Reads reads : read_modes) {
     for (const bool duplicates : {true, false}) {
       simulate({.options = limited}, confirm_late, reads, duplicates);
@@ -141,11 +144,11 @@ void elect_with_a_stale_commit_index(World& world, Reads reads) {
   const std::string last = cluster.propose(old);
   const auto is_committed = [&] { return cluster.is_committed(last); };
   EXPECT_TRUE(world.run_until(is_committed, cluster.heartbeats(20)))
-      << quote(last) << " is not committed, although its leader reaches a majority (4b.6)";
+      << quote(last) << " is not committed, although its leader reaches a majority" << cite("4b.6");
 
   cluster.connect({{next, behind}});
   EXPECT_EQ(cluster.wait_for_leader({next, behind}), next)
-      << name(behind) << " must not win, because its log is shorter (4a.5)";
+      << name(behind) << " must not win, because its log is shorter" << cite("4a.5");
 
   reader.read_for(next, /*every=*/1ms, /*time=*/200ms);
   reader.expect_read({next, behind});
@@ -155,15 +158,17 @@ void elect_with_a_stale_commit_index(World& world, Reads reads) {
 
 GRADED_TEST(Reads, ANewLeaderWaits, 1,
             "a new leader does not answer reads with its commit index until it has committed an "
-            "entry of its own term (4e.2)") {
+            "entry of its own term" +
+                cite("4e.2")) {
   for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, elect_with_a_stale_commit_index, reads);
   }
 }
 
 GRADED_TEST(Reads, RandomFaults, 2,
-            "a read sees everything committed before it, despite crashes, pauses, "
-            "partitions and clock drift (4e.1 to 4e.5)") {
+            "a read sees everything committed before it, despite crashes, pauses, partitions and "
+            "clock drift" +
+                cite("4e.1", "4e.2", "4e.3", "4e.4", "4e.5")) {
   grading::expect_marks({"a new leader gets a read", "a stale leader gets a read"});
   simulate_with_nemesis({.config = with_reads(Reads::index, /*max_drift_ppm=*/100'000),
                          .extra = {ExtraRule::refused_reads},

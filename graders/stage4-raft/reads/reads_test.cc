@@ -30,12 +30,14 @@ void read_under_faults(World& world, std::size_t size, Reads reads) {
   const NodeId leader = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   EXPECT_TRUE(world.run_until([&] { return have_ended(reader, early); }, response_limit))
-      << "some reads before the first election got no answer, although no message was lost (4e.5)";
+      << "some reads before the first election got no answer, although no message was lost"
+      << cite("4e.5");
 
   for (const NodeId id : cluster.servers()) {
     const auto requests = reader.read_many(id, 5);
     EXPECT_TRUE(world.run_until([&] { return have_ended(reader, requests); }, response_limit))
-        << "some reads at " << name(id) << " got no answer, although no message was lost (4e.5)";
+        << "some reads at " << name(id) << " got no answer, although no message was lost"
+        << cite("4e.5");
   }
 
   // 2. Crash followers, starting with the last, until a bare majority is left.
@@ -62,7 +64,8 @@ void read_under_faults(World& world, std::size_t size, Reads reads) {
     };
     EXPECT_TRUE(world.run_until(is_over, response_limit))
         << name(last)
-        << " still leads, but does not serve a read after messages were lost for 50 ms (4e.5)";
+        << " still leads, but does not serve a read after messages were lost for 50 ms"
+        << cite("4e.5");
   }
 }
 
@@ -93,23 +96,25 @@ void read_in_bulk(World& world, Reads reads) {
   reader.read_many(leader, count);
   world.run_for(cluster.heartbeats(5));
   EXPECT_EQ(reader.answered(leader), answered_before + count)
-      << "the leader did not answer all of 100 reads that arrived together (4e.5)";
+      << "the leader did not answer all of 100 reads that arrived together" << cite("4e.5");
 
   for (std::uint64_t i = 0; i < count; ++i) {
     const auto request = reader.read(leader);
     EXPECT_TRUE(world.run_until([&] { return reader.is_answered(request); }, response_limit))
-        << name(leader) << " does not answer a read, although it reaches all servers (4e.5)";
+        << name(leader) << " does not answer a read, although it reaches all servers"
+        << cite("4e.5");
   }
 
   EXPECT_LE(entries_and_records(world, cluster), before)
-      << "reads added entries to logs or records to disks (4e.5)";
+      << "reads added entries to logs or records to disks" << cite("4e.5");
 
   // 4e.5 allows three rounds of requests and replies for each read, and 4b.7 for each heartbeat.
   constexpr std::uint64_t max_rounds = 3;
   const std::uint64_t messages_per_round = 2 * (cluster.servers().size() - 1);
   const auto beats = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
   EXPECT_LE(traffic->messages, max_rounds * messages_per_round * (2 * count + beats + 1))
-      << "too many messages for " << 2 * count << " reads and " << beats << " heartbeats (4e.5)";
+      << "too many messages for " << 2 * count << " reads and " << beats << " heartbeats"
+      << cite("4e.5");
 }
 
 /// Uses a fifth of the usual event limit to detect message storms sooner.
@@ -117,7 +122,8 @@ const sim::WorldOptions few_events = {.max_events = 20'000};
 
 GRADED_TEST(Reads, ALeaderAnswers, 2,
             "a leader that reaches a majority answers every read, despite crashed followers and "
-            "lost messages (4e.5)") {
+            "lost messages" +
+                cite("4e.5")) {
   for (const Reads reads : read_modes) {
     for (const std::size_t size : {1U, 2U, 3U, 5U}) {
       simulate({.options = few_events, .runs = 2}, read_under_faults, size, reads);
@@ -127,14 +133,15 @@ GRADED_TEST(Reads, ALeaderAnswers, 2,
 }
 
 GRADED_TEST(Reads, ReadsAreCheap, 1,
-            "reads need only a few messages, and add no log entries or disk records (4e.5)") {
+            "reads need only a few messages, and add no log entries or disk records" +
+                cite("4e.5")) {
   for (const Reads reads : read_modes) simulate({.options = few_events}, read_in_bulk, reads);
   expect_reads_to_need_a_majority();
 }
 
-GRADED_TEST(
-    Reads, ThousandsOfReadsAtOnce, 1,
-    "a leader answers any number of concurrent reads up to max_waiting_reads (4e.5, 4e.6)") {
+GRADED_TEST(Reads, ThousandsOfReadsAtOnce, 1,
+            "a leader answers any number of concurrent reads up to max_waiting_reads" +
+                cite("4e.5", "4e.6")) {
   grading::simulate_untraced(limited, [](World& world) {
     constexpr std::size_t count = 2'000;
     Cluster cluster(world, /*size=*/2,
@@ -145,7 +152,7 @@ GRADED_TEST(
     world.run_for(cluster.election_bound());
     EXPECT_EQ(reader.answered(leader), count)
         << "the leader did not answer all reads that arrived together, although max_waiting_reads "
-        << "admits them (4e.5, 4e.6)";
+        << "admits them" << cite("4e.5", "4e.6");
   });
   expect_reads_to_need_a_majority();
 }
@@ -169,9 +176,10 @@ void flood_with_reads(World& world, bool hears_the_follower) {
     world.run_for(50ms);
     std::erase_if(waiting, [&](const auto& each) { return reader.has_ended(each); });
     EXPECT_LE(waiting.size(), config.max_waiting_reads)
-        << "too many reads are waiting at " << name(id) << ": max_waiting_reads is 5 (4e.6)";
+        << "too many reads are waiting at " << name(id) << ": max_waiting_reads is 5"
+        << cite("4e.6");
     EXPECT_LE(world.node(leader).state().size(), before + max_growth)
-        << "the leader's state grows with the number of reads at " << name(id) << " (4e.6)";
+        << "the leader's state grows with the number of reads at " << name(id) << cite("4e.6");
   }
 
   cluster.connect_all();
@@ -179,7 +187,7 @@ void flood_with_reads(World& world, bool hears_the_follower) {
 }
 
 GRADED_TEST(Reads, WaitingReadsAreLimited, 1,
-            "a server that cannot answer keeps at most max_waiting_reads reads (4e.6)") {
+            "a server that cannot answer keeps at most max_waiting_reads reads" + cite("4e.6")) {
   for (const bool hears : {false, true}) simulate({.options = limited}, flood_with_reads, hears);
   expect_reads_to_need_a_majority();
 }

@@ -21,7 +21,7 @@ void only_read_after_a_crash(World& world, Reads reads) {
 }
 
 GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
-            "a Get sees all earlier writes and adds no log entry (4e.1, 4e.5)") {
+            "a Get sees all earlier writes and adds no log entry" + cite("4e.1", "4e.5")) {
   grading::expect_marks({"the leader stays during twenty reads"});
   for (const Reads reads : read_modes) {
     for (const std::size_t size : {1U, 3U}) {
@@ -45,22 +45,22 @@ GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
         if (after.log.term != term) return;  // a new leader may append an entry
         grading::mark("the leader stays during twenty reads");
         EXPECT_EQ(entries_at(cluster, leader), before)
-            << "twenty reads added entries to the log (4e.5)";
+            << "twenty reads added entries to the log" << cite("4e.5");
       });
     }
   }
 }
 
 GRADED_TEST(StoreReads, AGetAfterAFailover, 1,
-            "a Get completes after a failover, even if no client writes anything (4e.2)") {
+            "a Get completes after a failover, even if no client writes anything" + cite("4e.2")) {
   for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, only_read_after_a_crash, reads);
   }
 }
 
 GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
-            "a server answers a read only after it has applied the log up to the read's "
-            "index (4e.3)") {
+            "a server answers a read only after it has applied the log up to the read's index" +
+                cite("4e.3")) {
   for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       KvCluster cluster(world, /*servers=*/3, /*clients=*/2,
@@ -86,15 +86,16 @@ GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
         world.run_for(1s);
         world.heal();
         EXPECT_EQ(cluster.wait_until_done(read), Result(Value{written}))
-            << "a Get at a follower misses a write that was done before the Get began (4e.3)";
+            << "a Get at a follower misses a write that was done before the Get began"
+            << cite("4e.3");
       }
     });
   }
 }
 
 GRADED_TEST(StoreReads, RandomFaults, 3,
-            "results are linearizable when reads bypass the log, despite faults and clock "
-            "drift (4e.1 to 4e.4)") {
+            "results are linearizable when reads bypass the log, despite faults and clock drift" +
+                cite("4e.1", "4e.2", "4e.3", "4e.4")) {
   grading::expect_marks({"a call is done after a retry"});
   for (const Reads reads : read_modes) simulate_random_calls({.reads = reads, .runs = 20});
   for (const Reads reads : read_modes) simulate_drawn_calls({.reads = reads, .runs = 10});

@@ -15,7 +15,7 @@ constexpr std::uint64_t allowed_per_exchange = 2 * allowed_factor;
 constexpr std::uint64_t four_followers = 4;
 
 GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
-            "without proposals, a leader sends small heartbeats and little else (4b.7)") {
+            "without proposals, a leader sends small heartbeats and little else" + cite("4b.7")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/5);
     const NodeId leader = cluster.wait_for_stable_leader();
@@ -32,20 +32,20 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
     // 4a.7 asks for a heartbeat in every interval. We tolerate a timer that is 10% slow.
     constexpr std::uint64_t min_heartbeats = intervals * 9 / 10;
     EXPECT_GE(requests->messages, four_followers * min_heartbeats)
-        << "the leader sent its 4 followers too few heartbeats "
-           "during 100 heartbeat intervals (4a.7)";
+        << "the leader sent its 4 followers too few heartbeats during 100 heartbeat intervals"
+        << cite("4a.7");
     // We allow for one more interval, since some replies answer requests sent before we began
     // counting.
     EXPECT_LE(traffic->messages, allowed_per_exchange * four_followers * (intervals + 1))
-        << "too many messages in 100 heartbeat intervals with 4 followers (4b.7)";
+        << "too many messages in 100 heartbeat intervals with 4 followers" << cite("4b.7");
     EXPECT_LE(traffic->bytes, overhead * traffic->messages)
-        << "too many bytes in " << traffic->messages
-        << " messages, although all logs are equal (4b.7)";
+        << "too many bytes in " << traffic->messages << " messages, although all logs are equal"
+        << cite("4b.7");
   });
 }
 
 GRADED_TEST(Replication, ANewLeaderResendsNothing, 1,
-            "a new leader does not resend entries that its followers already have (4b.7)") {
+            "a new leader does not resend entries that its followers already have" + cite("4b.7")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/5);
     const NodeId leader = cluster.wait_for_stable_leader();
@@ -61,12 +61,12 @@ GRADED_TEST(Replication, ANewLeaderResendsNothing, 1,
 
     EXPECT_LE(traffic->bytes, overhead * traffic->messages)
         << "too many bytes in " << traffic->messages
-        << " messages after an election, although all logs are equal (4b.7)";
+        << " messages after an election, although all logs are equal" << cite("4b.7");
   });
 }
 
 GRADED_TEST(Replication, ACommandIsSentOnce, 1,
-            "each server receives a command about once, in few messages (4b.7)") {
+            "each server receives a command about once, in few messages" + cite("4b.7")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/5);
     const NodeId leader = cluster.wait_for_stable_leader();
@@ -85,12 +85,12 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
     const std::uint64_t max_messages =
         allowed_per_exchange * four_followers * (commands + beats + 1);
     EXPECT_LE(traffic->messages, max_messages)
-        << "too many messages for " << commands << " commands (4b.7)";
+        << "too many messages for " << commands << " commands" << cite("4b.7");
 
     const std::uint64_t needed_bytes = four_followers * commands * (size + overhead);
     EXPECT_LE(traffic->bytes, allowed_factor * needed_bytes + max_messages * overhead)
-        << "too many bytes for " << commands << " commands of " << size
-        << " bytes to 4 servers (4b.7)";
+        << "too many bytes for " << commands << " commands of " << size << " bytes to 4 servers"
+        << cite("4b.7");
   });
 }
 
@@ -118,9 +118,9 @@ Traffic sent_to_a_slow_follower(World& world, Cluster& cluster, bool is_down) {
   return sent;
 }
 
-GRADED_TEST(
-    Replication, ASlowFollowerIsNotFlooded, 1,
-    "a slow or crashed follower is sent at most three messages per heartbeat or command (4b.7)") {
+GRADED_TEST(Replication, ASlowFollowerIsNotFlooded, 1,
+            "a slow or crashed follower is sent at most three messages per heartbeat or command" +
+                cite("4b.7")) {
   for (const bool is_down : {true, false}) {
     simulate({.options = limited}, [&](World& world) {
       constexpr std::uint64_t max_bytes = 2'000;
@@ -134,18 +134,18 @@ GRADED_TEST(
 
       // 4b.7 requires a message in every other interval.
       EXPECT_GE(sent.messages, beats / 2)
-          << "the leader stopped sending to a server that does not respond in time (4b.7)";
+          << "the leader stopped sending to a server that does not respond in time" << cite("4b.7");
       EXPECT_LE(sent.messages, allowed_factor * (beats + commands))
           << "a slow or unreachable follower was sent too many messages during " << beats
-          << " heartbeats, with " << commands << " commands (4b.7)";
+          << " heartbeats, with " << commands << " commands" << cite("4b.7");
 
       constexpr std::uint64_t full_message = max_bytes + max_bytes / command_bytes * overhead;
       constexpr std::uint64_t new_bytes = commands * (command_bytes + overhead);
       EXPECT_LE(sent.bytes, allowed_factor * (beats * full_message + new_bytes))
           << "a slow or unreachable follower was sent too many bytes during " << beats
-          << " heartbeats, with " << commands << " commands of 200 bytes (4b.7)";
+          << " heartbeats, with " << commands << " commands of 200 bytes" << cite("4b.7");
       EXPECT_GE(cluster.committed().size(), commands)
-          << "commands are lost, although the leader always reached a majority (4b.6)";
+          << "commands are lost, although the leader always reached a majority" << cite("4b.6");
     });
   }
 }
@@ -174,12 +174,13 @@ void mix_long_and_short_commands(World& world) {
   cluster.expect_agreement();
   EXPECT_EQ(too_many, 0)
       << "a message may carry at most 1000 bytes of commands, or a single command of 3000 "
-      << "bytes, but one message carried " << too_many << " (4b.7)";
+      << "bytes, but one message carried " << too_many << cite("4b.7");
 }
 
-GRADED_TEST(Replication, MessagesAreNotTooLarge, 1,
-            "a message carries at most max_bytes of commands, unless it carries a single longer "
-            "one (4b.7)") {
+GRADED_TEST(
+    Replication, MessagesAreNotTooLarge, 1,
+    "a message carries at most max_bytes of commands, unless it carries a single longer one" +
+        cite("4b.7")) {
   expect_messages_of_max_bytes();
   simulate({.options = limited}, mix_long_and_short_commands);
 }

@@ -8,9 +8,10 @@
 namespace octet::raft::grader {
 namespace {
 
-GRADED_TEST(Replication, LostEntriesAreResent, 1,
-            "a leader resends entries until they are acknowledged, without waiting for another "
-            "proposal (4b.6)") {
+GRADED_TEST(
+    Replication, LostEntriesAreResent, 1,
+    "a leader resends entries until they are acknowledged, without waiting for another proposal" +
+        cite("4b.6")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
     expect_retransmission(world, cluster, cluster.election_bound());
@@ -18,8 +19,8 @@ GRADED_TEST(Replication, LostEntriesAreResent, 1,
 }
 
 GRADED_TEST(Replication, AnIsolatedFollowerCatchesUp, 1,
-            "an isolated follower receives all the entries that it missed once it is reconnected "
-            "(4a.6, 4b.6)") {
+            "an isolated follower receives all the entries that it missed once it is reconnected" +
+                cite("4a.6", "4b.6")) {
   for (const bool from_the_start : {true, false}) {
     for (const int commands : {1, 40}) {
       simulate({.options = limited, .runs = 2}, [&](World& world) {
@@ -91,9 +92,10 @@ void repair_logs(World& world, const Conflict& conflict) {
   cluster.expect_agreement();
 }
 
-GRADED_TEST(Replication, EntriesOfManyTermsAreReplaced, 1,
-            "a leader replaces 240 conflicting entries within 100 heartbeats, and 2,000 within 750 "
-            "(4b.6)") {
+GRADED_TEST(
+    Replication, EntriesOfManyTermsAreReplaced, 1,
+    "a leader replaces 240 conflicting entries within 100 heartbeats, and 2,000 within 750" +
+        cite("4b.6")) {
   const auto short_conflict = [](World& world) {
     repair_logs(world, {.terms = 6, .entries_each = 40, .max_heartbeats = 100});
   };

@@ -39,14 +39,15 @@ void rejoin_with_uncommitted_entries(World& world, std::size_t new_commands,
   cluster.connect_all();
   cluster.expect_agreement();
   for (const NodeId id : cluster.servers()) {
-    EXPECT_FALSE(cluster.has_in_log(id, gone))
-        << name(id) << " still has " << quote(gone) << ", which only the old leader had (4b.2)";
+    EXPECT_FALSE(cluster.has_in_log(id, gone)) << name(id) << " still has " << quote(gone)
+                                               << ", which only the old leader had" << cite("4b.2");
   }
 }
 
 GRADED_TEST(Replication, AnOldLeaderReturns, 1,
             "a deposed leader discards its uncommitted entries when it follows a new leader, and "
-            "never applies them (4b.2, 4b.4)") {
+            "never applies them" +
+                cite("4b.2", "4b.4")) {
   for (const std::size_t new_commands : {1U, 60U}) {
     for (const bool with_a_new_leader : {false, true}) {
       simulate({.options = limited, .runs = 2}, steered([&](World& world) {
@@ -76,9 +77,9 @@ void miss_a_term(World& world) {
   cluster.expect_agreement();
 }
 
-GRADED_TEST(
-    Replication, AFollowerMissesATerm, 1,
-    "a follower compares its log again when its old leader returns in a later term (4b.2, 4b.5)") {
+GRADED_TEST(Replication, AFollowerMissesATerm, 1,
+            "a follower compares its log again when its old leader returns in a later term" +
+                cite("4b.2", "4b.5")) {
   simulate({.options = limited, .runs = 4}, steered(miss_a_term));
 }
 
@@ -122,15 +123,17 @@ void overwrite_an_entry_on_a_majority(World& world) {
   cluster.expect_agreement();
 }
 
-GRADED_TEST(Replication, Figure8, 2,
-            "a leader never commits an entry from an earlier term by counting replicas, as in "
-            "Figure 8 (4b.5)") {
+GRADED_TEST(
+    Replication, Figure8, 2,
+    "a leader never commits an entry from an earlier term by counting replicas, as in Figure 8" +
+        cite("4b.5")) {
   simulate({.options = limited, .runs = 5}, steered(overwrite_an_entry_on_a_majority));
 }
 
 GRADED_TEST(Replication, OnlyTheCurrentTermCommits, 1,
             "under random faults, a leader commits older entries only together with one from its "
-            "current term (4b.5)") {
+            "current term" +
+                cite("4b.5")) {
   simulate_with_nemesis({.crashes = false, .extra = {ExtraRule::commits_own_term}, .runs = 15});
 }
 

@@ -8,7 +8,7 @@ namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
-            "a delayed request removes no entries that a newer request has added (4b.2)") {
+            "a delayed request removes no entries that a newer request has added" + cite("4b.2")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -29,7 +29,8 @@ GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
     };
     EXPECT_FALSE(world.run_until(is_gone, 500ms))
         << name(reachable)
-        << " removed an entry that it had acknowledged, and its leader has counted the copy (4b.2)";
+        << " removed an entry that it had acknowledged, and its leader has counted the copy"
+        << cite("4b.2");
 
     cluster.connect({cluster.others({leader})});
     cluster.expect_progress(cluster.others({leader}));
@@ -38,35 +39,40 @@ GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
   });
 }
 
-GRADED_TEST(Replication, StaleRepliesAreIgnored, 1,
-            "a re-elected leader forgets its old match indexes and ignores replies to its old "
-            "requests (4b.5)") {
+GRADED_TEST(
+    Replication, StaleRepliesAreIgnored, 1,
+    "a re-elected leader forgets its old match indexes and ignores replies to its old requests" +
+        cite("4b.5")) {
   expect_old_replies_not_to_count();
 }
 
-GRADED_TEST(Replication, DuplicatedMessages, 1,
-            "when every message is duplicated, servers apply each command once and traffic "
-            "stays bounded (4b.4, 4b.7)") {
+GRADED_TEST(
+    Replication, DuplicatedMessages, 1,
+    "when every message is duplicated, servers apply each command once and traffic stays bounded" +
+        cite("4b.4", "4b.7")) {
   expect_duplicates_to_cause_nothing();
 }
 
-GRADED_TEST(Replication, EveryRequestIsAHeartbeat, 1,
-            "a busy leader neglects no follower, and each of its requests resets the election "
-            "timer (4a.6, 4a.7)") {
+GRADED_TEST(
+    Replication, EveryRequestIsAHeartbeat, 1,
+    "a busy leader neglects no follower, and each of its requests resets the election timer" +
+        cite("4a.6", "4a.7")) {
   simulate_with_nemesis({.crashes = false, .extra = {ExtraRule::heartbeats}, .runs = 15});
 }
 
 GRADED_TEST(Replication, RandomFaults, 5,
             "despite message loss, partitions and pauses, all servers agree on one log and any "
-            "majority can commit (4a.1 to 4b.6)") {
+            "majority can commit" +
+                cite("4a.1", "4a.2", "4a.3", "4a.4", "4a.5", "4a.6")) {
   grading::expect_marks(
       {"a follower truncates its log", "a leader gets a reply from its earlier term"});
   simulate_with_nemesis({.crashes = false, .runs = 150, .rotating_runs = 30});
 }
 
-GRADED_TEST(Replication, RandomWorkloads, 1,
-            "all rules hold during random faults, whatever the number, size and contents of the "
-            "commands (4b.1 to 4b.8)") {
+GRADED_TEST(
+    Replication, RandomWorkloads, 1,
+    "all rules hold during random faults, whatever the number, size and contents of the commands" +
+        cite("4b.1", "4b.2", "4b.3", "4b.4", "4b.5", "4b.6", "4b.7", "4b.8")) {
   simulate_random_workloads({.crashes = false, .runs = 30});
 }
 

@@ -10,7 +10,7 @@ namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
-            "a leader commits only entries that are in the logs of a majority (4b.5)") {
+            "a leader commits only entries that are in the logs of a majority" + cite("4b.5")) {
   const auto lose_the_majority = [](std::size_t size, const Config& config) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, config);
@@ -28,7 +28,7 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
       world.run_for(cluster.election_bound());
       EXPECT_EQ(cluster.committed().size(), before)
           << "the leader committed commands that are on only " << minority.size() << " of " << size
-          << " servers (4b.5)";
+          << " servers" << cite("4b.5");
 
       cluster.connect_all();
       cluster.expect_agreement();
@@ -40,8 +40,8 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
 }
 
 GRADED_TEST(Replication, OnlyRepliesCount, 1,
-            "a leader counts a follower only for entries that the follower has acknowledged "
-            "(4b.5)") {
+            "a leader counts a follower only for entries that the follower has acknowledged" +
+                cite("4b.5")) {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -55,24 +55,26 @@ GRADED_TEST(Replication, OnlyRepliesCount, 1,
     const std::string second = cluster.propose(leader);
     world.run_for(cluster.heartbeats(2));
     EXPECT_FALSE(cluster.is_committed(second))
-        << quote(second) << " is committed, although no other server has received it (4b.5)";
+        << quote(second) << " is committed, although no other server has received it"
+        << cite("4b.5");
 
     cluster.connect_all();
     cluster.expect_agreement();
     EXPECT_TRUE(cluster.is_committed(first))
-        << quote(first) << " is not committed, although a majority had it (4b.6, 4b.3)";
+        << quote(first) << " is not committed, although a majority had it" << cite("4b.6", "4b.3");
   });
 }
 
 GRADED_TEST(Replication, OnlyTheLeaderAcceptsProposals, 1,
-            "a follower either rejects a proposal or forwards it to the leader (4b.8)") {
+            "a follower either rejects a proposal or forwards it to the leader" + cite("4b.8")) {
   expect_followers_to_refuse_proposals();
 }
 
 /// Instead of rejecting such a proposal, a server may hold on to it until a leader is elected.
-GRADED_TEST(Replication, AProposalBeforeTheFirstElection, 1,
-            "a proposal that arrives before there is a leader is either rejected once or committed "
-            "(4b.8)") {
+GRADED_TEST(
+    Replication, AProposalBeforeTheFirstElection, 1,
+    "a proposal that arrives before there is a leader is either rejected once or committed" +
+        cite("4b.8")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
     std::vector<std::string> commands;
@@ -89,15 +91,15 @@ GRADED_TEST(Replication, AProposalBeforeTheFirstElection, 1,
     for (const std::string& command : commands) {
       EXPECT_EQ(ends[command] + (cluster.is_committed(command) ? 1 : 0), 1)
           << quote(command)
-          << ", which was proposed before any server led, must be either rejected once or "
-             "committed (4b.8)";
+          << ", which was proposed before any server led, must be either rejected once or committed"
+          << cite("4b.8");
     }
   });
 }
 
-GRADED_TEST(
-    Replication, NotLeaderNamesTheCurrentLeader, 1,
-    "under random faults, NotLeader never names anyone but the leader of the current term (4b.8)") {
+GRADED_TEST(Replication, NotLeaderNamesTheCurrentLeader, 1,
+            "under random faults, NotLeader never names anyone but the leader of the current term" +
+                cite("4b.8")) {
   simulate_with_nemesis({.crashes = false, .extra = {ExtraRule::refused_proposals}, .runs = 6});
 }
 

@@ -113,9 +113,10 @@ Script delay_a_request() {
   return script;
 }
 
-GRADED_TEST(Replication, ModelCheck, 1,
-            "no order of messages and timeouts makes two servers apply different commands "
-            "at one index (4b.4, 4b.5)") {
+GRADED_TEST(
+    Replication, ModelCheck, 1,
+    "no order of messages and timeouts makes two servers apply different commands at one index" +
+        cite("4b.4", "4b.5")) {
   const NodeId first = servers_of_size(3)[0];
   const NodeId second = servers_of_size(3)[1];
   Script script(/*size=*/3, {proposal(first, "x"), proposal(second, "y")});
@@ -137,7 +138,8 @@ GRADED_TEST(Replication, ModelCheck, 1,
 }
 
 GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
-            "no order of messages lets a reply from an earlier term commit an entry (4b.5)") {
+            "no order of messages lets a reply from an earlier term commit an entry" +
+                cite("4b.5")) {
   const Script script = lead_twice();
   const NodeId one = script.servers()[0];
 
@@ -157,11 +159,11 @@ GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
   model.max_duplicates = 1;
 
   // `two` and `five` are down, so "e" needs `three` and `four` for a majority.
-  model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> Description {
+  model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> Violation {
     if (!has_committed_e(at)) return "";
     if (has_in_log(at, three, "e") && has_in_log(at, four, "e")) return "";
-    return name(one) +
-           " commits \"e\", but fewer than a majority of the servers have it (4b.5, §5.3)";
+    return name(one) + " commits \"e\", but fewer than a majority of the servers have it" +
+           cite("4b.5").see("§5.3");
   });
 
   model.goal(

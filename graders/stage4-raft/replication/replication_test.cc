@@ -18,8 +18,8 @@ std::ptrdiff_t times_committed(const Cluster& cluster, const std::string& comman
 }
 
 GRADED_TEST(Replication, AllApplyTheSame, 1,
-            "every server applies every command in the same order, within ten heartbeats "
-            "(4b.4, 4b.6)") {
+            "every server applies every command in the same order, within ten heartbeats" +
+                cite("4b.4", "4b.6")) {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size);
@@ -33,14 +33,14 @@ GRADED_TEST(Replication, AllApplyTheSame, 1,
 
       cluster.expect_agreement();
       EXPECT_GE(cluster.committed().size(), commands)
-          << "commands are lost, although nothing failed (4b.6)";
+          << "commands are lost, although nothing failed" << cite("4b.6");
     });
   }
 }
 
-GRADED_TEST(
-    Replication, CommandsAreBytes, 1,
-    "a command may be any sequence of bytes, and proposing it again appends another entry (4b.8)") {
+GRADED_TEST(Replication, CommandsAreBytes, 1,
+            "a command may be any sequence of bytes, and proposing it again appends another entry" +
+                cite("4b.8")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/3, with_max_bytes(1'000));
 
@@ -59,14 +59,14 @@ GRADED_TEST(
     for (const std::string& command : commands) {
       EXPECT_EQ(times_committed(cluster, command), 3)
           << quote(printable(command.substr(0, 40)))
-          << " was proposed three times, so it must be applied three times (4b.8)";
+          << " was proposed three times, so it must be applied three times" << cite("4b.8");
     }
   });
 }
 
 GRADED_TEST(Replication, ConcurrentProposals, 1,
-            "a leader accepts many proposals at once, and all servers apply all of them "
-            "(4b.4, 4b.6)") {
+            "a leader accepts many proposals at once, and all servers apply all of them" +
+                cite("4b.4", "4b.6")) {
   for (const std::size_t size : {1U, 3U, 5U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, with_max_bytes(200));
@@ -79,8 +79,8 @@ GRADED_TEST(Replication, ConcurrentProposals, 1,
 
       cluster.expect_agreement();
       EXPECT_GE(cluster.committed().size(), 2 * commands)
-          << "some of the commands that were proposed at once are lost, although nothing failed "
-             "(4b.6, 4b.8)";
+          << "some of the commands that were proposed at once are lost, although nothing failed"
+          << cite("4b.6", "4b.8");
     });
   }
 }

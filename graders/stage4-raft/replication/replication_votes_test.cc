@@ -25,12 +25,12 @@ void elect_from_a_long_and_a_new_log(World& world) {
   world.heal();
   const NodeId winner = cluster.wait_for_stable_leader({old, newer});
   EXPECT_EQ(winner, newer) << "the wrong server won the election: the log of " << name(old)
-                           << " is longer, but its last term is older (4a.5)";
+                           << " is longer, but its last term is older" << cite("4a.5");
   cluster.wait_until_committed(cluster.propose(winner), {old, newer}, 2s);
 }
 
 GRADED_TEST(Replication, TheNewerLogWins, 1,
-            "a log with a later last term beats a longer log (4a.5)") {
+            "a log with a later last term beats a longer log" + cite("4a.5")) {
   grading::expect_marks({"the old log is longer"});
   simulate({.options = limited, .runs = 12}, elect_from_a_long_and_a_new_log);
 }
@@ -52,12 +52,12 @@ void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
   world.crash(leader);
   world.heal();
   EXPECT_EQ(cluster.wait_for_stable_leader({behind, ahead}), ahead)
-      << name(behind) << " has won, although it lacks committed entries (4a.5)";
+      << name(behind) << " has won, although it lacks committed entries" << cite("4a.5");
   cluster.expect_progress({behind, ahead});
 }
 
 GRADED_TEST(Replication, TheLongerLogWins, 1,
-            "if two logs end in the same term, the longer one wins (4a.5)") {
+            "if two logs end in the same term, the longer one wins" + cite("4a.5")) {
   for (const bool knows_it : {true, false}) {
     simulate({.options = limited, .runs = 12}, elect_from_a_short_and_a_long_log, knows_it);
   }

@@ -30,7 +30,8 @@ void read_at(World& world, KvCluster& cluster, NodeId server) {
 
   const Result read = read_beside_writes(world, cluster, call);
   EXPECT_EQ(read, read_beside_writes(world, cluster, cluster.call(writer, Get{"x"})))
-      << "two clients read different values, although nobody wrote this key in between (4d.1)";
+      << "two clients read different values, although nobody wrote this key in between"
+      << cite("4d.1");
 }
 
 }  // namespace

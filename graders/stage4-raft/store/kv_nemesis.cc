@@ -243,13 +243,13 @@ class DrawnCalls {
       EXPECT_TRUE(std::holds_alternative<Failed>(*record.end) &&
                   (took < config.retry_interval || took > 1min))
           << "client " << record.node.value << " must report Failed immediately for call "
-          << record.number << ", which exceeds max_bytes (4d.7)";
+          << record.number << ", which exceeds max_bytes" << cite("4d.7");
     } else if (!std::holds_alternative<Done>(*record.end)) {
       EXPECT_TRUE(took >= config.request_timeout - config.retry_interval)
           << "client " << record.node.value << " gave up call " << record.number << " after "
           << took / 1ms
-          << " ms, although it fits into max_bytes and request_timeout had not expired (4d.6, "
-             "4d.7)";
+          << " ms, although it fits into max_bytes and request_timeout had not expired"
+          << cite("4d.6", "4d.7");
     }
   }
 
@@ -296,7 +296,7 @@ void run_drawn_store(World& world, const StoreRuns& options, const grading::Magn
 
   if (!checks_limits(cluster)) return;
   for (const auto& [key, value] : cluster.view(cluster.servers().front()).values)
-    EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty (4d.4)";
+    EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty" << cite("4d.4");
 }
 
 }  // namespace

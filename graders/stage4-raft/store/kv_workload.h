@@ -43,7 +43,8 @@ class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
     const auto* done = std::get_if<Done>(&output);
     if (done != nullptr) {
       if (!fits(operation, done->result)) {
-        grading::fail(name(client) + " returns a result of the wrong kind for an operation (4d.1)");
+        grading::fail(name(client) + " returns a result of the wrong kind for an operation" +
+                      cite("4d.1"));
       }
       record_result(history_, call, done->result);
       if (const auto* got = std::get_if<Value>(&done->result))
@@ -67,7 +68,8 @@ class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
     for (const char key : keys) {
       const std::string problem = history_.why_not_linearizable({key});
       if (problem.empty()) continue;
-      grading::fail("the results of the clients are not linearizable (4d.1): " + problem);
+      grading::fail("the results of the clients are not linearizable" + cite("4d.1") + ": " +
+                    problem);
     }
   }
 

@@ -37,35 +37,36 @@ std::vector<Bytes> get_after_append(const Bytes& bytes) {
   return {encode(ClientInput(Call{2, Get{"x"}}))};
 }
 
-Description append_executed_twice(const model_checker::Snapshot& at) {
+Violation append_executed_twice(const model_checker::Snapshot& at) {
   for (const NodeId id : servers_in(at)) {
     if (!at.is_up(id) || !at.view<View>(id)->values.contains("x")) continue;
     const std::string& value = at.view<View>(id)->values.at("x");
     for (const auto& [client, letter] : appenders) {
       if (std::ranges::count(value, letter) <= 1) continue;
-      return describe("x is {} at {}, so the one Append of client {} has taken effect twice (4d.2)",
-                      raft::grader::in_quotes(value), raft::grader::name(id), client);
+      return describe("x is {} at {}, so the one Append of client {} has taken effect twice",
+                      raft::grader::in_quotes(value), raft::grader::name(id), client) +
+             cite("4d.2");
     }
   }
   return "";
 }
 
-Description get_misses_append(const model_checker::Snapshot& at) {
+Violation get_misses_append(const model_checker::Snapshot& at) {
   for (const auto& [client, letter] : appenders) {
     if (!octet::contains(at.nodes(), client)) continue;
     for (const ClientOutput& output : at.outputs<ClientOutput>(client)) {
       const auto* const done = std::get_if<Done>(&output);
       const auto* const got = done == nullptr ? nullptr : std::get_if<Value>(&done->result);
       if (got == nullptr || got->value.find(letter) != std::string::npos) continue;
-      return describe(
-          "client {} reads {}, although its Append was done before its Get began (4d.1)", client,
-          raft::grader::in_quotes(got->value));
+      return describe("client {} reads {}, although its Append was done before its Get began",
+                      client, raft::grader::in_quotes(got->value)) +
+             cite("4d.1");
     }
   }
   return "";
 }
 
-Description replicas_differ(const model_checker::Snapshot& at) {
+Violation replicas_differ(const model_checker::Snapshot& at) {
   const std::vector<NodeId> servers = servers_in(at);
   for (const NodeId one : servers) {
     for (const NodeId other : servers) {
@@ -73,16 +74,17 @@ Description replicas_differ(const model_checker::Snapshot& at) {
       const View* const second = at.view<View>(other);
       if (first == nullptr || second == nullptr) continue;
       if (first->applied != second->applied || first->values == second->values) continue;
-      return describe(
-          "{} and {} have applied the log up to index {}, but their values differ (4d.4)",
-          raft::grader::name(one), raft::grader::name(other), raft::grader::number(first->applied));
+      return describe("{} and {} have applied the log up to index {}, but their values differ",
+                      raft::grader::name(one), raft::grader::name(other),
+                      raft::grader::number(first->applied)) +
+             cite("4d.4");
     }
   }
   return "";
 }
 
 /// Checks the sandbox, in which each call appends its own number and a space.
-Description number_appended_twice(const model_checker::Snapshot& at) {
+Violation number_appended_twice(const model_checker::Snapshot& at) {
   for (const NodeId id : servers_in(at)) {
     if (!at.is_up(id) || !at.view<View>(id)->values.contains("x")) continue;
     const std::string& value = at.view<View>(id)->values.at("x");
@@ -91,8 +93,9 @@ Description number_appended_twice(const model_checker::Snapshot& at) {
     std::set<std::string> seen;
     for (std::string number; numbers >> number;) {
       if (seen.insert(number).second) continue;
-      return describe("x is {} at {}, so an Append has taken effect twice (4d.2)",
-                      raft::grader::in_quotes(value), raft::grader::name(id));
+      return describe("x is {} at {}, so an Append has taken effect twice",
+                      raft::grader::in_quotes(value), raft::grader::name(id)) +
+             cite("4d.2");
     }
   }
   return "";

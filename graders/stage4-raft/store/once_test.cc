@@ -24,7 +24,7 @@ void wait_until_all_hold(World& world, const KvCluster& cluster, const std::stri
     });
   };
   if (world.run_until(hold, cluster.bound())) return;
-  grading::fail("expected all servers to apply a write; some of them still lack it (4d.6)");
+  grading::fail("expected all servers to apply a write; some of them still lack it" + cite("4d.6"));
 }
 
 /// Makes a call whose reply is dropped, and runs until "x" has this value on all servers. Replies
@@ -38,7 +38,8 @@ std::size_t call_without_answer(World& world, KvCluster& cluster, const Operatio
 }
 
 GRADED_TEST(Once, ALostReply, 2,
-            "a call takes effect once, even if its reply is lost and the client retries (4d.2)") {
+            "a call takes effect once, even if its reply is lost and the client retries" +
+                cite("4d.2")) {
   simulate({.options = limited}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
@@ -58,7 +59,7 @@ GRADED_TEST(Once, ALostReply, 2,
     world.run_for(2s);
     world.heal();
     EXPECT_EQ(cluster.wait_until_done(swap), Result(Swapped{true}))
-        << "a retried Cas must return its original result (4d.2)";
+        << "a retried Cas must return its original result" << cite("4d.2");
   });
 }
 
@@ -71,7 +72,8 @@ void run_without_clients(World& world, const KvCluster& cluster, Duration time) 
 
 GRADED_TEST(Once, ADelayedDuplicate, 1,
             "a delayed duplicate of a request has no effect, even after many later calls from the "
-            "same client (4d.2)") {
+            "same client" +
+                cite("4d.2")) {
   simulate({.options = limited}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
@@ -88,7 +90,8 @@ GRADED_TEST(Once, ADelayedDuplicate, 1,
 }
 
 GRADED_TEST(Once, ADuplicateHoursLater, 1,
-            "a duplicate of a request has no effect, even if it arrives hours later (4d.2)") {
+            "a duplicate of a request has no effect, even if it arrives hours later" +
+                cite("4d.2")) {
   simulate({.options = limited}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/2, with_long_timeouts());
     const NodeId client = cluster.clients().front();
@@ -105,7 +108,8 @@ GRADED_TEST(Once, ADuplicateHoursLater, 1,
 
 GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
             "a duplicate of a request has no effect, even after calls from more than a thousand "
-            "other clients (4d.2)") {
+            "other clients" +
+                cite("4d.2")) {
   if (ScopedAlgorithm::algorithm() != consensus::Algorithm::raft) return;  // 4j to 4l skip this
   grading::simulate_untraced(limited, [](World& world) {
     KvCluster cluster(world, /*servers=*/1, /*clients=*/1, with_long_timeouts());
@@ -130,9 +134,10 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
   });
 }
 
-GRADED_TEST(Once, RetryAtANewLeader, 3,
-            "a call that the old leader executed takes effect once when the client retries "
-            "at the new one (4d.3)") {
+GRADED_TEST(
+    Once, RetryAtANewLeader, 3,
+    "a call that the old leader executed takes effect once when the client retries at the new one" +
+        cite("4d.3")) {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited}, [=](World& world) {
       KvCluster cluster(world, size, /*clients=*/2);
@@ -156,8 +161,8 @@ GRADED_TEST(Once, RetryAtANewLeader, 3,
 }
 
 GRADED_TEST(Once, AllServersRestart, 1,
-            "a call takes effect once, even if all servers restart before the client "
-            "retries (4d.3)") {
+            "a call takes effect once, even if all servers restart before the client retries" +
+                cite("4d.3")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
@@ -176,9 +181,10 @@ GRADED_TEST(Once, AllServersRestart, 1,
   });
 }
 
-GRADED_TEST(Once, AClientRestarts, 1,
-            "the calls of a restarted client count as new calls, although their numbers start at 1 "
-            "again (4d.3)") {
+GRADED_TEST(
+    Once, AClientRestarts, 1,
+    "the calls of a restarted client count as new calls, although their numbers start at 1 again" +
+        cite("4d.3")) {
   // We replay requests from before the restart, and set the wall clock back between incarnations.
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
@@ -201,7 +207,8 @@ GRADED_TEST(Once, AClientRestarts, 1,
 
 GRADED_TEST(Once, AClientCrashesDuringItsFirstCall, 1,
             "the calls of a restarted client count as new calls, even if it crashed right after "
-            "sending its first request (4d.3)") {
+            "sending its first request" +
+                cite("4d.3")) {
   // The client crashes right after its first call, before its disk has written anything.
   simulate({.options = limited, .runs = 20}, [](World& world) {
     KvCluster cluster(world, /*servers=*/1, /*clients=*/1);
@@ -219,13 +226,14 @@ GRADED_TEST(Once, AClientCrashesDuringItsFirstCall, 1,
     EXPECT_TRUE(value == "ac" || value == "abc")
         << "expected \"ac\" or \"abc\", because the calls of a restarted client are new ones; the "
            "value is "
-        << quote(value) << " (4d.3)";
+        << quote(value) << cite("4d.3");
   });
 }
 
 GRADED_TEST(Once, AnotherClientWrites, 1,
             "a duplicate of a Put or of an unsuccessful Cas does not overwrite another client's "
-            "later write (4d.2)") {
+            "later write" +
+                cite("4d.2")) {
   for (const Operation& operation : {Operation(Put{"x", "a"}), Operation(Cas{"x", "b", "a"})}) {
     for (const bool restarts : {false, true}) {
       simulate({.options = limited}, [&](World& world) {
@@ -267,8 +275,8 @@ void lose_many_answers(World& world, int count) {
 }
 
 GRADED_TEST(Once, ReorderedCalls, 1,
-            "all calls that a client has in flight take effect, in whatever order they "
-            "arrive (4d.2)") {
+            "all calls that a client has in flight take effect, in whatever order they arrive" +
+                cite("4d.2")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
     const NodeId client = cluster.clients().front();
@@ -290,13 +298,13 @@ GRADED_TEST(Once, ReorderedCalls, 1,
     const std::string value = cluster.get(client, "x");
     EXPECT_EQ(value.size(), calls.size())
         << "each of six Appends must take effect once, but the value is " << quote(value)
-        << " (4d.2)";
+        << cite("4d.2");
   });
 }
 
-GRADED_TEST(
-    Once, ManyLostReplies, 1,
-    "a client gets the original result of every call, however many replies were lost (4d.2)") {
+GRADED_TEST(Once, ManyLostReplies, 1,
+            "a client gets the original result of every call, however many replies were lost" +
+                cite("4d.2")) {
   // The challenges retest the same store code and can make do with fewer calls.
   const int count =
       ScopedAlgorithm::algorithm() == consensus::Algorithm::raft ? over_a_thousand : 140;

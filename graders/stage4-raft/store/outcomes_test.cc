@@ -20,15 +20,16 @@ void retry_until_the_deadline(World& world, Duration request_timeout) {
 
   const Duration retry_interval = cluster.client_config(client).retry_interval;
   EXPECT_TRUE(std::holds_alternative<Unknown>(*record.end))
-      << "a call without a response must end as Unknown (4d.5)";
+      << "a call without a response must end as Unknown" << cite("4d.5");
   EXPECT_TRUE(request_timeout - retry_interval <= took && took <= request_timeout)
       << "expected a call without a response to end when request_timeout expires, after "
-      << request_timeout / 1ms << " ms; it ended after " << took / 1ms << " ms (4d.6)";
+      << request_timeout / 1ms << " ms; it ended after " << took / 1ms << " ms" << cite("4d.6");
 }
 
-GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
-            "a call ends within request_timeout, and is not Done if no majority of servers "
-            "is connected (4d.5, 4d.6)") {
+GRADED_TEST(
+    Outcomes, TimeoutWithoutAQuorum, 1,
+    "a call ends within request_timeout, and is not Done if no majority of servers is connected" +
+        cite("4d.5", "4d.6")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     constexpr Duration request_timeout = 3s;
     KvCluster cluster(world, /*servers=*/3, /*clients=*/2, /*raft=*/{}, request_timeout);
@@ -45,32 +46,33 @@ GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
     for (const std::size_t call : calls) {
       cluster.wait_for_end(call);
       EXPECT_FALSE(cluster.is_done(call))
-          << "a call is done, although the leader reaches no majority (4d.5)";
+          << "a call is done, although the leader reaches no majority" << cite("4d.5");
     }
     EXPECT_LE(world.now() - begin, request_timeout)
-        << "a call took longer than request_timeout (4d.6)";
+        << "a call took longer than request_timeout" << cite("4d.6");
 
     // Either outcome is legal, since the next leader may or may not have the entry.
     world.heal();
     const std::string value = cluster.get(cluster.clients().back(), "x");
     EXPECT_TRUE(value == "a" || value == "ab")
         << "expected \"a\" or \"ab\", because a call takes effect at most once; the value is "
-        << quote(value) << " (4d.2)";
+        << quote(value) << cite("4d.2");
   });
 }
 
 GRADED_TEST(Outcomes, UnknownAtTheDeadline, 1,
             "a call that gets no response ends as Unknown when request_timeout expires, neither "
-            "early nor late (4d.5, 4d.6)") {
+            "early nor late" +
+                cite("4d.5", "4d.6")) {
   // Neither timeout is a multiple of retry_interval, so each expires between two retries.
   for (const Duration request_timeout : {3'050ms, 60'050ms}) {
     simulate({.options = limited}, retry_until_the_deadline, request_timeout);
   }
 }
 
-GRADED_TEST(
-    Outcomes, ADeposedLeader, 2,
-    "a call does not end as Done just because another command was committed at its index (4d.5)") {
+GRADED_TEST(Outcomes, ADeposedLeader, 2,
+            "a call does not end as Done just because another command was committed at its index" +
+                cite("4d.5")) {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       KvCluster cluster(world, size, /*clients=*/2);
@@ -126,7 +128,8 @@ void refuse_a_replicated_call(World& world, Duration request_timeout) {
 
 GRADED_TEST(Outcomes, CommittedByTheNextLeader, 1,
             "a call does not end as Failed when its leader is deposed, because the next leader may "
-            "commit it (4d.5)") {
+            "commit it" +
+                cite("4d.5")) {
   // These timeouts are one retry_interval apart, so the last attempt goes to a different server.
   for (const Duration request_timeout : {5'000ms, 5'200ms, 5'400ms}) {
     simulate({.options = limited}, refuse_a_replicated_call, request_timeout);

@@ -39,9 +39,10 @@ void inject_fault(KvWorkload& store, std::size_t round, grading::Random& random)
   store.processes().run_for(350ms);  // over twice the election timeout in KvWorkload
 }
 
-GRADED_TEST(Processes, KillsPausesAndPartitions, 1,
-            "five servers over TCP keep all acknowledged writes despite kill -9, pauses and "
-            "partitions (4d.1, 4d.3, 4d.6)") {
+GRADED_TEST(
+    Processes, KillsPausesAndPartitions, 1,
+    "five servers over TCP keep all acknowledged writes despite kill -9, pauses and partitions" +
+        cite("4d.1", "4d.3", "4d.6")) {
   grading::Random random(grading::seed(), "processes");
   KvWorkload store(grading::Random(grading::seed(), "calls"));
   store.run(/*max_rounds=*/10, /*calls=*/3, [&](std::size_t round) {

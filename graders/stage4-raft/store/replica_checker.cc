@@ -38,12 +38,12 @@ Description ReplicaChecker::check() {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id) || !world_.is_durable(id)) continue;
     if (world_.handled(id) == known_[id].handled) continue;
-    if (Description violation = check_node(id); !violation.empty()) return violation;
+    if (Violation violation = check_node(id); !violation.empty()) return violation;
   }
   return "";
 }
 
-Description ReplicaChecker::check_node(NodeId server) {
+Violation ReplicaChecker::check_node(NodeId server) {
   View now = world_.view<View>(server);
   Observed& known = known_[server];
   const bool is_same_incarnation = known.incarnation == world_.incarnation(server);
@@ -51,22 +51,24 @@ Description ReplicaChecker::check_node(NodeId server) {
   known = {world_.handled(server), world_.incarnation(server), now.applied, now.log};
 
   if (is_same_incarnation && now.applied < before) {
-    return describe("View::applied of {} went back from {} to {} (4d.4)", name(server),
-                    raft::grader::number(before), raft::grader::number(now.applied));
+    return describe("View::applied of {} went back from {} to {}", name(server),
+                    raft::grader::number(before), raft::grader::number(now.applied)) +
+           cite("4d.4");
   }
 
   if (now.log.role == consensus::Role::leader) {
     const NodeId first = leaders_.try_emplace(now.log.term, server).first->second;
     if (first != server) {
-      return describe("{} and {} both lead in term {} (4a.1, Election Safety, §5.2)", name(first),
-                      name(server), raft::grader::number(now.log.term));
+      return describe("{} and {} both lead in term {}", name(first), name(server),
+                      raft::grader::number(now.log.term)) +
+             cite("4a.1").see("Election Safety, §5.2");
     }
   }
 
   return compare(server, std::move(now));
 }
 
-Description ReplicaChecker::compare(NodeId server, View now) {
+Violation ReplicaChecker::compare(NodeId server, View now) {
   const auto [first, is_new] = first_.try_emplace(now.applied, server, std::move(now.values));
   if (is_new) return "";
   const auto& [other, values] = first->second;
@@ -77,10 +79,11 @@ Description ReplicaChecker::compare(NodeId server, View now) {
   const auto [there, here] =
       checker::diff_excerpts(value_of(values, key), value_of(now.values, key));
   return describe(
-      "servers that have applied the log up to index {} differ: the value of {} is {} at {} but "
-      "{} at {} (4d.4)",
-      raft::grader::number(now.applied), quote(printable(key)), there, name(other), here,
-      name(server));
+             "servers that have applied the log up to index {} differ: the value of {} is {} at {} "
+             "but {} at {}",
+             raft::grader::number(now.applied), quote(printable(key)), there, name(other), here,
+             name(server)) +
+         cite("4d.4");
 }
 
 }  // namespace octet::kv::grader

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "runtime/sim/world.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage4-raft/api/kv.h"
 
 namespace octet::kv::grader {
@@ -26,8 +26,8 @@ class ReplicaChecker {
 
  private:
   Description check();
-  Description check_node(NodeId server);
-  Description compare(NodeId server, View now);
+  Violation check_node(NodeId server);
+  Violation compare(NodeId server, View now);
 
   /// What we last observed in a server's View.
   struct Observed {

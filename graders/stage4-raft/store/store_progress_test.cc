@@ -4,9 +4,9 @@
 namespace octet::kv::grader {
 namespace {
 
-GRADED_TEST(
-    Store, LeaderDiscovery, 1,
-    "a client finds the leader, no matter which server leads and which one is down (4d.6)") {
+GRADED_TEST(Store, LeaderDiscovery, 1,
+            "a client finds the leader, no matter which server leads and which one is down" +
+                cite("4d.6")) {
   for (const std::size_t size : {3U, 4U, 5U}) {
     simulate({.options = limited}, [=](World& world) {
       KvCluster cluster(world, size, /*clients=*/2);
@@ -28,7 +28,8 @@ GRADED_TEST(
 
 GRADED_TEST(Store, LeaderFailover, 1,
             "calls complete after the leader has lost its majority, even if a follower still "
-            "redirects clients to it (4d.6)") {
+            "redirects clients to it" +
+                cite("4d.6")) {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     KvCluster cluster(world, /*servers=*/5, /*clients=*/1);
     const NodeId client = cluster.clients().front();
@@ -46,9 +47,9 @@ GRADED_TEST(Store, LeaderFailover, 1,
   });
 }
 
-GRADED_TEST(
-    Store, AnOverwrittenCallIsProposedAgain, 1,
-    "a re-elected leader proposes a retried call again if its first entry was overwritten (4d.6)") {
+GRADED_TEST(Store, AnOverwrittenCallIsProposedAgain, 1,
+            "a re-elected leader proposes a retried call again if its first entry was overwritten" +
+                cite("4d.6")) {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/2);
     const NodeId client = cluster.clients().front();
@@ -83,16 +84,18 @@ GRADED_TEST(
 
 GRADED_TEST(Store, RandomFaults, 4,
             "results are linearizable despite crashes, partitions and message loss, and any "
-            "majority can complete calls (4d.1 to 4d.6)") {
+            "majority can complete calls" +
+                cite("4d.1", "4d.2", "4d.3", "4d.4", "4d.5", "4d.6")) {
   grading::expect_marks({"a call is done after a retry", "a call of a restarted client is done",
                          "a call ends as Unknown", "a Cas does not swap",
                          "two servers have applied the same index"});
   simulate_random_calls({.runs = 80});
 }
 
-GRADED_TEST(Store, RandomWorkloads, 1,
-            "all rules hold during random faults, with hot keys and with long, empty or repeated "
-            "values (4d.1 to 4d.7)") {
+GRADED_TEST(
+    Store, RandomWorkloads, 1,
+    "all rules hold during random faults, with hot keys and with long, empty or repeated values" +
+        cite("4d.1", "4d.2", "4d.3", "4d.4", "4d.5", "4d.6", "4d.7")) {
   if (ScopedAlgorithm::algorithm() != consensus::Algorithm::raft) return;  // 4j to 4l skip this
   simulate_drawn_calls({.runs = 60});
 }

@@ -4,16 +4,18 @@
 namespace octet::kv::grader {
 namespace {
 
-GRADED_TEST(Store, NoStaleReads, 1,
-            "an isolated server never returns a stale value, whether it was the leader or a "
-            "follower (4d.1)") {
+GRADED_TEST(
+    Store, NoStaleReads, 1,
+    "an isolated server never returns a stale value, whether it was the leader or a follower" +
+        cite("4d.1")) {
   simulate({.options = limited, .runs = 3}, read_at_isolated_servers, raft::Reads::log);
 }
 
 /// To the isolated leader, which still holds "old", both operations look like no-ops.
 GRADED_TEST(Store, NoWriteIsJudgedByStaleState, 1,
             "a deposed leader does not answer a Put or a Cas from its stale state, even if the "
-            "operation seems to change nothing (4d.1)") {
+            "operation seems to change nothing" +
+                cite("4d.1")) {
   for (const Operation& operation :
        {Operation(Put{"x", "old"}), Operation(Cas{"x", "new", "old"})}) {
     simulate({.options = limited}, [&](World& world) {

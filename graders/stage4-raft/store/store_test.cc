@@ -11,9 +11,10 @@ namespace {
 
 const std::string binary("\0\xff \n\r\"", 6);
 
-GRADED_TEST(Store, SequentialCalls, 2,
-            "Get, Put, Append and Cas return the right results for arbitrary binary keys and "
-            "values (4d.1)") {
+GRADED_TEST(
+    Store, SequentialCalls, 2,
+    "Get, Put, Append and Cas return the right results for arbitrary binary keys and values" +
+        cite("4d.1")) {
   for (const std::size_t size : {1U, 3U}) {
     simulate({.options = limited}, [=](World& world) {
       KvCluster cluster(world, size, /*clients=*/1);
@@ -43,15 +44,17 @@ GRADED_TEST(Store, SequentialCalls, 2,
 
       cluster.expect_agreement();
       for (const auto& [key, value] : cluster.view(cluster.servers().front()).values) {
-        EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty (4d.4)";
+        EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty"
+                             << cite("4d.4");
       }
     });
   }
 }
 
-GRADED_TEST(Store, LongValues, 1,
-            "an operation of exactly max_bytes succeeds, and a larger one fails without taking "
-            "effect (4d.7)") {
+GRADED_TEST(
+    Store, LongValues, 1,
+    "an operation of exactly max_bytes succeeds, and a larger one fails without taking effect" +
+        cite("4d.7")) {
   simulate({.options = limited}, [](World& world) {
     constexpr std::size_t max_bytes = 70'002;
     KvCluster cluster(world, /*servers=*/3, /*clients=*/0, with_max_bytes(1'000));
@@ -77,9 +80,9 @@ GRADED_TEST(Store, LongValues, 1,
       EXPECT_TRUE(std::holds_alternative<Failed>(*record.end))
           << "an operation whose key and values have " << max_bytes + 1
           << " bytes together did not fail, although ClientConfig::max_bytes is " << max_bytes
-          << " (4d.7)";
+          << cite("4d.7");
       EXPECT_LT(record.ended_at - record.at, cluster.client_config(client).retry_interval)
-          << "an oversized operation must fail immediately, but the client waited (4d.7)";
+          << "an oversized operation must fail immediately, but the client waited" << cite("4d.7");
       world.run_for(1s);  // time to take effect, if it was sent
     }
 
@@ -87,9 +90,9 @@ GRADED_TEST(Store, LongValues, 1,
   });
 }
 
-GRADED_TEST(
-    Store, BatchesAreBounded, 1,
-    "a server limits the size of a command, even if many large requests arrive together (4d.7)") {
+GRADED_TEST(Store, BatchesAreBounded, 1,
+            "a server limits the size of a command, even if many large requests arrive together" +
+                cite("4d.7")) {
   if (ScopedAlgorithm::algorithm() != consensus::Algorithm::raft) return;  // 4j to 4l skip this
   simulate({.options = in_order}, [](World& world) {
     constexpr std::size_t bytes = 100'000;
@@ -109,19 +112,19 @@ GRADED_TEST(
     // requests, to which we add one for the encoding.
     constexpr std::size_t max_message_bytes = 13 * bytes;
     EXPECT_LE(traffic->largest, max_message_bytes)
-        << "too many large requests were batched into one command (4d.7)";
+        << "too many large requests were batched into one command" << cite("4d.7");
   });
 }
 
 GRADED_TEST(Store, ConcurrentClients, 2,
-            "the results of several clients with several calls in flight are linearizable "
-            "(4d.1)") {
+            "the results of several clients with several calls in flight are linearizable" +
+                cite("4d.1")) {
   simulate_random_calls({.faults = {}, .runs = 10});
 }
 
 GRADED_TEST(Store, ReplicasAgree, 1,
-            "servers that have applied the log up to the same index hold the same values "
-            "(4d.4)") {
+            "servers that have applied the log up to the same index hold the same values" +
+                cite("4d.4")) {
   using enum grading::FaultKind;
   simulate_random_calls({.faults = {clock_jump, clock_drift, slow_disk}, .runs = 5});
 }

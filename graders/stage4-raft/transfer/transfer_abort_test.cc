@@ -18,12 +18,12 @@ void expect_to_resume(World& world, Cluster& cluster, NodeId leader, Duration wi
   }
   EXPECT_TRUE(is_taken) << "the leader must accept proposals again after a failed transfer, but "
                         << name(leader) << " has committed none of them in " << within / 1ms
-                        << " ms (4g.2)";
+                        << " ms" << cite("4g.2");
 
   EXPECT_EQ(cluster.view(leader).role, Role::leader)
-      << name(leader) << " has stepped down after a failed transfer (4g.2)";
+      << name(leader) << " has stepped down after a failed transfer" << cite("4g.2");
   EXPECT_EQ(number(cluster.view(leader).term), number(term))
-      << name(leader) << " has not kept its term after a failed transfer (4g.2)";
+      << name(leader) << " has not kept its term after a failed transfer" << cite("4g.2");
 }
 
 using Fault = std::function<void(World&, const Cluster&, NodeId target)>;
@@ -57,9 +57,10 @@ void abort_a_transfer(std::size_t size, const Fault& lose) {
   }
 }
 
-GRADED_TEST(Transfer, AFailedTransferIsAborted, 1,
-            "if the target is unreachable, the leader resumes accepting proposals in the same term "
-            "(4g.2)") {
+GRADED_TEST(
+    Transfer, AFailedTransferIsAborted, 1,
+    "if the target is unreachable, the leader resumes accepting proposals in the same term" +
+        cite("4g.2")) {
   for (const std::size_t size : {3U, 5U}) {
     abort_a_transfer(size, [](World& world, auto&, NodeId target) { world.crash(target); });
     abort_a_transfer(size, [](World& world, auto&, NodeId target) { world.isolate(target); });
@@ -71,9 +72,10 @@ GRADED_TEST(Transfer, AFailedTransferIsAborted, 1,
 
 /// The target keeps replying but needs hundreds of round trips to catch up. InvariantChecker
 /// verifies when the leader stops and resumes accepting proposals.
-GRADED_TEST(Transfer, ASlowTransferTimesOut, 1,
-            "a transfer lasts until its time limit and no longer, even if the target keeps "
-            "replying (4g.2)") {
+GRADED_TEST(
+    Transfer, ASlowTransferTimesOut, 1,
+    "a transfer lasts until its time limit and no longer, even if the target keeps replying" +
+        cite("4g.2")) {
   simulate({.options = limited}, [](World& world) {
     CheckedCluster cluster(world, /*size=*/3, with_max_bytes(1), {ExtraRule::transfer});
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -81,7 +83,8 @@ GRADED_TEST(Transfer, ASlowTransferTimesOut, 1,
 
     const auto observation = world.observe([](const Envelope& sent) {
       EXPECT_TRUE(sent.bytes.find("command ") == sent.bytes.rfind("command "))
-          << name(sent.from) << " exceeded max_bytes with several commands in one message (4g.1)";
+          << name(sent.from) << " exceeded max_bytes with several commands in one message"
+          << cite("4g.1");
     });
 
     transfer(world, leader, cluster.others({leader}).front());

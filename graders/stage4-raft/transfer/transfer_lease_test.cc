@@ -119,16 +119,17 @@ void run_scenario(std::size_t size, bool pre_vote, const Scenario& scenario) {
 }
 
 GRADED_TEST(Transfer, LeasesEnd, 1,
-            "a leader stops using its lease as soon as it sends TimeoutNow (4g.4)") {
+            "a leader stops using its lease as soon as it sends TimeoutNow" + cite("4g.4")) {
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true})
       run_scenario(size, pre_vote, isolate_during_a_transfer);
   }
 }
 
-GRADED_TEST(Transfer, ADelayedTimeoutNow, 1,
-            "the lease does not return after an aborted transfer, because TimeoutNow may still "
-            "arrive (4g.4)") {
+GRADED_TEST(
+    Transfer, ADelayedTimeoutNow, 1,
+    "the lease does not return after an aborted transfer, because TimeoutNow may still arrive" +
+        cite("4g.4")) {
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) run_scenario(size, pre_vote, delay_timeout_now);
   }
@@ -136,7 +137,8 @@ GRADED_TEST(Transfer, ADelayedTimeoutNow, 1,
 
 GRADED_TEST(Transfer, ADuplicatedTimeoutNow, 1,
             "a duplicate of an old TimeoutNow causes no stale read and elects no outdated log, "
-            "even after another transfer (4a.5, 4g.4)") {
+            "even after another transfer" +
+                cite("4a.5", "4g.4")) {
   for (const bool misses_a_command : {false, true}) {
     simulate({.options = fast}, replay_timeout_now, misses_a_command);
   }
@@ -144,7 +146,8 @@ GRADED_TEST(Transfer, ADuplicatedTimeoutNow, 1,
 
 GRADED_TEST(Transfer, TheLeaseReturnsInALaterTerm, 1,
             "a server that has transferred its leadership uses a lease again when it leads in a "
-            "later term (4g.4)") {
+            "later term" +
+                cite("4g.4")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/3, with_reads(Reads::lease));
     Reader reader(world, cluster);

@@ -41,11 +41,11 @@ void transfer_in_turn(World& world, std::size_t size, const Config& config) {
     world.run_for(2s);
     for (const NodeId id : cluster.servers()) {
       EXPECT_EQ(number(cluster.view(id).term), number(term))
-          << name(id) << " is not in the term in which " << name(to)
-          << " took over 2 s ago (4g.1, 4g.2)";
+          << name(id) << " is not in the term in which " << name(to) << " took over 2 s ago"
+          << cite("4g.1", "4g.2");
     }
     EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{to})
-        << name(to) << " is not the only leader 2 s after it took over (4g.1)";
+        << name(to) << " is not the only leader 2 s after it took over" << cite("4g.1");
 
     cluster.expect_progress();
     leader = to;
@@ -70,12 +70,14 @@ void transfer_back(World& world, const Config& config) {
       << name(first)
       << " regained leadership, but then failed to commit a proposal or keep its term; its "
          "transfer to "
-      << name(second) << " belongs to an earlier term and must have no effect now (4a.7, 4g.1)";
+      << name(second) << " belongs to an earlier term and must have no effect now"
+      << cite("4a.7", "4g.1");
 }
 
 GRADED_TEST(Transfer, TheTargetLeads, 2,
             "the target becomes leader of the next term within an election timeout, and no "
-            "proposal is lost (4g.1)") {
+            "proposal is lost" +
+                cite("4g.1")) {
   for (const Config& config : all_configs()) {
     for (const std::size_t size : {2U, 3U, 5U}) {
       simulate({.options = limited}, transfer_in_turn, size, config);
@@ -83,9 +85,9 @@ GRADED_TEST(Transfer, TheTargetLeads, 2,
   }
 }
 
-GRADED_TEST(
-    Transfer, LeadershipCanReturn, 1,
-    "a leader that gets its leadership back does not resume its earlier transfer (4a.7, 4g.1)") {
+GRADED_TEST(Transfer, LeadershipCanReturn, 1,
+            "a leader that gets its leadership back does not resume its earlier transfer" +
+                cite("4a.7", "4g.1")) {
   for (const Config& config : all_configs()) simulate({.options = limited}, transfer_back, config);
 }
 
@@ -120,13 +122,13 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
 
   EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{to})
       << name(to)
-      << " started out with missing entries, and is not the only leader after a transfer to it "
-         "(4g.1)";
+      << " started out with missing entries, and is not the only leader after a transfer to it"
+      << cite("4g.1");
   EXPECT_EQ(number(cluster.view(to).term), number(term) + 1)
-      << name(to)
-      << " needed several elections: it was told to start one while it lacked entries (4g.1)";
+      << name(to) << " needed several elections: it was told to start one while it lacked entries"
+      << cite("4g.1");
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders + 1)
-      << "another server led before " << name(to) << " (4g.1)";
+      << "another server led before " << name(to) << cite("4g.1");
 
   world.run_for(6s);  // until the last scheduled proposal
   cluster.expect_progress();
@@ -134,8 +136,9 @@ void transfer_to_a_lagging_target(World& world, std::size_t size, bool pre_vote)
 }
 
 GRADED_TEST(Transfer, TheTargetCatchesUpFirst, 2,
-            "the leader brings the target's log up to date before it tells the target to "
-            "start an election (4g.1)") {
+            "the leader brings the target's log up to date before it tells the target to start an "
+            "election" +
+                cite("4g.1")) {
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) {
       simulate({.options = {.max_events = 500'000}, .runs = 3}, transfer_to_a_lagging_target, size,
@@ -145,7 +148,8 @@ GRADED_TEST(Transfer, TheTargetCatchesUpFirst, 2,
 }
 
 GRADED_TEST(Transfer, RandomFaults, 2,
-            "with frequent transfers, every step follows the rules despite faults (4g.1 to 4g.4)") {
+            "with frequent transfers, every step follows the rules despite faults" +
+                cite("4g.1", "4g.2", "4g.3", "4g.4")) {
   grading::expect_marks({"a target starts an election"});
   for (const Config& config : all_configs()) {
     simulate_with_nemesis({.config = config,

@@ -22,14 +22,14 @@ void expect_transfer(sim::World& world, Cluster& cluster, NodeId from, NodeId to
   if (!world.run_until(leads, cluster.config().election_timeout)) {
     grading::fail("expected " + name(from) + " to make " + name(to) + " the leader within " +
                   codec::duration_text(cluster.config().election_timeout) +
-                  ", because both belong to a connected majority; " + name(to) +
-                  " does not lead (4g.1)");
+                  ", because both belong to a connected majority; " + name(to) + " does not lead" +
+                  cite("4g.1"));
   }
 
   EXPECT_EQ(number(cluster.view(to).term), number(before) + 1)
-      << name(to) << " leads, but not in the term after that of " << name(from) << " (4g.1)";
+      << name(to) << " leads, but not in the term after that of " << name(from) << cite("4g.1");
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders + 1)
-      << "another server led before " << name(to) << " (4g.1)";
+      << "another server led before " << name(to) << cite("4g.1");
 }
 
 void expect_some_transfer(sim::World& world, Cluster& cluster) {
@@ -59,7 +59,7 @@ void Proposals::expect_ended() const {
   for (const std::string& command : proposed_) {
     EXPECT_TRUE(refused_.contains(command) || cluster_.is_committed(command))
         << quote(command) << " is lost: a leader neither rejected it nor passed it on in its log "
-        << "to the new leader (4g.1)";
+        << "to the new leader" << cite("4g.1");
   }
 }
 

@@ -102,7 +102,7 @@ void forget_a_view_change_unobserved(World& world) {
 
 /// By the end, every replica has lost the first commands and had to recover them from a peer.
 GRADED_TEST(Viewstamped, Recovery, 3,
-            "the log survives when all replicas restart, one after another (L3, 4k.5)") {
+            "the log survives when all replicas restart, one after another" + cite("L3", "4k.5")) {
   simulate({.options = limited}, [](World& world) {
     VrCluster cluster(world, {.servers = servers_of_size(3), .max_bytes = 30});
     for (const NodeId id : cluster.wait_for_a_view()) {
@@ -121,7 +121,7 @@ GRADED_TEST(Viewstamped, Recovery, 3,
 }
 
 GRADED_TEST(Viewstamped, RecoveryBesideAStalePrimary, 1,
-            "a replica does not recover from the primary of an outdated view (4k.5)") {
+            "a replica does not recover from the primary of an outdated view" + cite("4k.5")) {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 4}, recover_beside_an_old_primary, size);
   }
@@ -131,7 +131,7 @@ GRADED_TEST(Viewstamped, RecoveryBesideAStalePrimary, 1,
 /// 2. That backup reaches every replica except the primary, and must not finish recovering.
 /// 3. The primary receives a second backup's acknowledgment, which completes a majority.
 GRADED_TEST(Viewstamped, RecoveryWaitsForThePrimary, 1,
-            "a replica finishes its recovery only after the primary has responded (4k.5)") {
+            "a replica finishes its recovery only after the primary has responded" + cite("4k.5")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     VrCluster cluster(world, /*size=*/5);
     const std::vector<NodeId> replicas = cluster.wait_for_a_view();
@@ -158,7 +158,7 @@ GRADED_TEST(Viewstamped, RecoveryWaitsForThePrimary, 1,
 /// 2. Just before the duplicates are due, the backup helps commit a command and restarts.
 /// 3. For one second, the stale duplicates are the only messages that the backup receives.
 GRADED_TEST(Viewstamped, StaleRecoveryResponsesAreIgnored, 1,
-            "a recovering replica ignores the responses to its earlier recoveries (4k.5)") {
+            "a recovering replica ignores the responses to its earlier recoveries" + cite("4k.5")) {
   simulate({.options = in_order}, [](World& world) {
     VrCluster cluster(world, /*size=*/3);
     const std::vector<NodeId> replicas = cluster.wait_for_a_view();
@@ -187,7 +187,7 @@ GRADED_TEST(Viewstamped, StaleRecoveryResponsesAreIgnored, 1,
 }
 
 GRADED_TEST(Viewstamped, AForgottenViewChange, 2,
-            "a DoViewChange no longer counts once its sender has restarted (4k.4)") {
+            "a DoViewChange no longer counts once its sender has restarted" + cite("4k.4")) {
   simulate({.options = in_order}, forget_a_view_change);
   simulate({.options = in_order, .runs = 8}, forget_a_view_change_unobserved);
 }

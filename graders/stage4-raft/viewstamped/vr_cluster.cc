@@ -26,10 +26,10 @@ std::vector<NodeId> VrCluster::wait_for_a_view() {
 
 void VrCluster::wait_until_recovered(NodeId id) {
   if (world_.run_until([&] { return !status(id).is_recovering; }, election_bound())) return;
-  grading::fail(describe(
-      "expected {} to recover, because it reaches a majority of the other replicas; it is still "
-      "recovering after {} (L4, 4k.5)",
-      name(id), codec::duration_text(election_bound())));
+  grading::fail(describe("expected {} to recover, because it reaches a majority of the other "
+                         "replicas; it is still recovering after {}",
+                         name(id), codec::duration_text(election_bound())) +
+                cite("L4", "4k.5"));
 }
 
 bool VrCluster::holds(NodeId id, const Committed& committed) const {
@@ -43,7 +43,8 @@ void VrCluster::observe(const StepOf<View>& step) {
   if (step.cause == AnyStep::Cause::start && status(step.id).is_recovering)
     grading::mark("a replica restarts during its recovery");
   if (now.is_recovering && now.role != Role::follower) {
-    report_violation(describe("{} takes part in a view while it recovers (4k.5)", name(step.id)));
+    report_violation(describe("{} takes part in a view while it recovers", name(step.id)) +
+                     cite("4k.5"));
   }
 
   if (!now.is_recovering) {
@@ -51,9 +52,9 @@ void VrCluster::observe(const StepOf<View>& step) {
     if (now.role != Role::candidate) {
       check_primary(step.id, now);
       if (const std::size_t had = views_.length(step.id, now.term); step.view.log.size() < had) {
-        report_violation(
-            describe("the log of {} in view {} went from {} entries to {} (4k.3, 4k.5)",
-                     name(step.id), number(now.term), had, step.view.log.size()));
+        report_violation(describe("the log of {} in view {} went from {} entries to {}",
+                                  name(step.id), number(now.term), had, step.view.log.size()) +
+                         cite("4k.3", "4k.5"));
       }
       report_violation(views_.join(step.id, now.term, step.view.log));
     }
@@ -67,30 +68,33 @@ void VrCluster::observe(const StepOf<View>& step) {
 void VrCluster::check_disk(const StepOf<View>& step) {
   const bool starts = step.cause == AnyStep::Cause::start;
   if (std::ranges::count_if(step.effects, is_write) > (starts ? 1 : 0)) {
-    report_violation(describe("{} writes to its disk, which it may do only once, in start() (4k.1)",
-                              name(step.id)));
+    report_violation(
+        describe("{} writes to its disk, which it may do only once, in start()", name(step.id)) +
+        cite("4k.1"));
   }
 
   if (!starts) return;
   const Status& now = step.view.status;
   const bool is_first = world_.incarnation(step.id) == 1;
   if (is_first && (now.is_recovering || now.role == Role::candidate || now.term != Term{0})) {
-    report_violation(
-        name(step.id) +
-        " must be in normal operation in view 0 after its first start, but is not (4k.1)");
+    report_violation(name(step.id) +
+                     " must be in normal operation in view 0 after its first start, but is not" +
+                     cite("4k.1"));
   }
   if (!is_first && !now.is_recovering) {
-    report_violation(describe("{} has restarted, but does not show that it is recovering (4k.5)",
-                              name(step.id)));
+    report_violation(
+        describe("{} has restarted, but does not show that it is recovering", name(step.id)) +
+        cite("4k.5"));
   }
 }
 
 void VrCluster::check_primary(NodeId id, const Status& now) {
   const NodeId primary = primary_of(now.term, config_);
   if ((id == primary) != (now.role == Role::leader)) {
-    report_violation(describe("the primary of view {} is {}, but {} is a {} in that view (4k.2)",
+    report_violation(describe("the primary of view {} is {}, but {} is a {} in that view",
                               number(now.term), name(primary), name(id),
-                              now.role == Role::leader ? "primary" : "backup"));
+                              now.role == Role::leader ? "primary" : "backup") +
+                     cite("4k.2"));
   }
 
   if (now.role != Role::leader) return;
@@ -108,10 +112,10 @@ void VrCluster::check_earlier_views(NodeId id, const Status& now) {
     if (world_.is_up(each) && !its.is_recovering && its.term < *latest_) behind.insert(each);
   }
   if (behind.size() < majority()) return;
-  report_violation(
-      describe("{} has started view {}, but a majority ({}) is in earlier views; it may have "
-               "counted a DoViewChange whose sender has since crashed (4k.4)",
-               name(primary_of(*latest_, config_)), number(*latest_), names(behind)));
+  report_violation(describe("{} has started view {}, but a majority ({}) is in earlier views; it "
+                            "may have counted a DoViewChange whose sender has since crashed",
+                            name(primary_of(*latest_, config_)), number(*latest_), names(behind)) +
+                   cite("4k.4"));
 }
 
 }  // namespace octet::vr::grader

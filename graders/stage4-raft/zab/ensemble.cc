@@ -46,17 +46,18 @@ void Ensemble::check_epochs(const StepOf<View>& step, const Observed& known) {
   const Epochs& before = starts ? known.durable : known.now;
   const Epochs now = {step.view.status.term, step.view.current_epoch};
   if (now.promised < before.promised || now.current < before.current) {
-    report_violation(fmt::format(
-        "{} had promised epoch {} and accepted the history of epoch {}, but {} these epochs are {} "
-        "and {}; neither may decrease (4l.1)",
-        name(step.id), number(before.promised), number(before.current),
-        starts ? "after its restart" : "now", number(now.promised), number(now.current)));
+    report_violation(fmt::format("{} had promised epoch {} and accepted the history of epoch {}, "
+                                 "but {} these epochs are {} and {}; neither may decrease",
+                                 name(step.id), number(before.promised), number(before.current),
+                                 starts ? "after its restart" : "now", number(now.promised),
+                                 number(now.current)) +
+                     cite("4l.1"));
   }
 
   if (now.current > now.promised) {
-    report_violation(
-        fmt::format("{} has the history of epoch {}, but has promised only epoch {} (4l.1)",
-                    name(step.id), number(now.current), number(now.promised)));
+    report_violation(fmt::format("{} has the history of epoch {}, but has promised only epoch {}",
+                                 name(step.id), number(now.current), number(now.promised)) +
+                     cite("4l.1"));
   }
 }
 
@@ -66,19 +67,22 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
   const Epoch newest = step.view.history.empty() ? Epoch{0} : step.view.history.back().term;
   const Epoch broadcast = leads ? now.term : newest;
   if ((leads || newest > Epoch{0}) && epochs_.members(broadcast) < majority()) {
-    report_violation(fmt::format(
-        "{} {} epoch {}, although no majority has accepted the history of that epoch (4l.3)",
-        name(step.id), leads ? "broadcasts in" : "has a transaction of", number(broadcast)));
+    report_violation(
+        fmt::format("{} {} epoch {}, although no majority has accepted the history of that epoch",
+                    name(step.id), leads ? "broadcasts in" : "has a transaction of",
+                    number(broadcast)) +
+        cite("4l.3"));
     return;
   }
 
   if (!leads) return;
   check_leader_completeness(step.id, now.term, "4l.2");
   if (number(now.commit_index) < epochs_.inherited(now.term)) {
-    report_violation(fmt::format(
-        "{} broadcasts in epoch {}, but has delivered only {} of the {} transactions of earlier "
-        "epochs in its history (4l.4)",
-        name(step.id), number(now.term), number(now.commit_index), epochs_.inherited(now.term)));
+    report_violation(fmt::format("{} broadcasts in epoch {}, but has delivered only {} of the {} "
+                                 "transactions of earlier epochs in its history",
+                                 name(step.id), number(now.term), number(now.commit_index),
+                                 epochs_.inherited(now.term)) +
+                     cite("4l.4"));
   }
 
   if (step.cause != AnyStep::Cause::input) return;
@@ -99,11 +103,11 @@ void Ensemble::on_output(NodeId id, const Bytes& bytes) {
     return;
   }
 
-  world_.fail(
-      "primary order",
-      fmt::format("{} delivers {} out of order: the leader of that epoch accepted {} next (4l.4)",
-                  name(id), entry_at(delivered),
-                  undelivered.empty() ? "nothing" : in_quotes(undelivered.front())));
+  world_.fail("primary order",
+              fmt::format("{} delivers {} out of order: the leader of that epoch accepted {} next",
+                          name(id), entry_at(delivered),
+                          undelivered.empty() ? "nothing" : in_quotes(undelivered.front())) +
+                  cite("4l.4"));
 }
 
 }  // namespace octet::zab::grader

@@ -10,7 +10,7 @@ void expect_result(Store& store, const Transaction& transaction, const Result& e
   const Result result = store.execute(alice, transaction);
   if (result == expected) return;
   fail("expected " + to_string(expected) + " for " + to_string(Operation(transaction)) +
-       ", but got " + to_string(result) + " (5i.1)");
+       ", but got " + to_string(result) + cite("5i.1"));
 }
 
 /// Each row gives the shards of three keys. The rows put the keys in one shard, in one group, in
@@ -20,7 +20,8 @@ const std::vector<std::array<std::uint32_t, 3>> placements = {
 const Layout three_groups = {.owners = {one, three, four, one}, .others = {}};
 
 GRADED_TEST(Atomic, StepsHappenInTheirOrder, 3,
-            "each step sees the effects of the earlier steps and returns its own result (5i.1)") {
+            "each step sees the effects of the earlier steps and returns its own result" +
+                cite("5i.1")) {
   using namespace kv;
   for (const auto& shards : placements) {
     simulate({}, [&](World& world) {
@@ -40,14 +41,16 @@ GRADED_TEST(Atomic, StepsHappenInTheirOrder, 3,
 
       expect_result(store, {.steps = {Get{x}}}, Committed{{Value{"145"}}});
       const std::string of_z = store.get(bob, z);
-      EXPECT_EQ(store.get(bob, y) + of_z, "") << "two keys must be empty: a Cas has emptied one, "
-                                                 "and no step has written the other (5i.1)";
+      EXPECT_EQ(store.get(bob, y) + of_z, "")
+          << "two keys must be empty: a Cas has emptied one, and no step has written the other"
+          << cite("5i.1");
     });
   }
 }
 
 GRADED_TEST(Atomic, AllOrNothing, 3,
-            "if a key does not have the expected value, no step takes effect anywhere (5i.1)") {
+            "if a key does not have the expected value, no step takes effect anywhere" +
+                cite("5i.1")) {
   using namespace kv;
   for (const auto& shards : placements) {
     simulate({}, [&](World& world) {
@@ -69,9 +72,10 @@ GRADED_TEST(Atomic, AllOrNothing, 3,
   }
 }
 
-GRADED_TEST(Atomic, RetriesTakeEffectOnce, 2,
-            "a transaction whose response was lost takes effect once, even after its shards have "
-            "moved (5i.3)") {
+GRADED_TEST(
+    Atomic, RetriesTakeEffectOnce, 2,
+    "a transaction whose response was lost takes effect once, even after its shards have moved" +
+        cite("5i.3")) {
   for (const Change& change : {Change(Move{Shard{3}, one}), Change(Move{Shard{0}, four}),
                                Change(Move{Shard{1}, four}), Change(SetGroups{{four}})}) {
     simulate({}, [&](World& world) {
@@ -100,7 +104,8 @@ GRADED_TEST(Atomic, RetriesTakeEffectOnce, 2,
 
 GRADED_TEST(Atomic, ARejectionIsFinal, 1,
             "a late duplicate of a rejected transaction has no effect, even if its condition holds "
-            "by then (5i.3)") {
+            "by then" +
+                cite("5i.3")) {
   simulate({}, [](World& world) {
     Store store(world);
     ListAppend workload(store);

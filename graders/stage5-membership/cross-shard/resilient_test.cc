@@ -14,7 +14,8 @@ Transaction append_to_two(Store& store, ListAppend& workload) {
 
 GRADED_TEST(Resilient, NonBlockingCommit, 2,
             "a transaction ends and releases its locks, whichever server or client crashes at "
-            "whichever step (5i.4, 5i.5)") {
+            "whichever step" +
+                cite("5i.4", "5i.5")) {
   const std::vector<std::function<void(Store&)>> faults = {
       // The client fails.
       [](Store& store) { store.crash({alice}); }, [](Store& store) { store.restart({alice}); },
@@ -41,7 +42,7 @@ GRADED_TEST(Resilient, NonBlockingCommit, 2,
 
       if (store.world().is_up(alice)) store.call(alice, workload.append(store.key(0, 1)));
       store.wait_for(store.call(bob, append_to_two(store, workload)),
-                     "most servers of each group are up (5i.5)");
+                     "most servers of each group are up" + cite("5i.5"));
     };
     list_append_at_each_step(/*steps=*/6, a_spare_group, interrupt);
   }
@@ -49,7 +50,8 @@ GRADED_TEST(Resilient, NonBlockingCommit, 2,
 
 GRADED_TEST(Resilient, ALongPartition, 1,
             "a transaction stays atomic through a long partition between its groups, and blocks no "
-            "other shard (5i.1, 5i.5)") {
+            "other shard" +
+                cite("5i.1", "5i.5")) {
   list_append_at_each_step(
       /*steps=*/6, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
         store.call(alice, append_to_two(store, workload));
@@ -60,14 +62,15 @@ GRADED_TEST(Resilient, ALongPartition, 1,
         store.call(bob, kv::Get{store.key(0)});
         store.call(bob, kv::Get{store.key(1)});
         store.wait_for(store.call(bob, Transaction{.steps = {workload.append(store.key(2))}}),
-                       "no other transaction uses its shard (5i.5)");
+                       "no other transaction uses its shard" + cite("5i.5"));
         store.world().run_for(12s);
       });
 }
 
-GRADED_TEST(Resilient, ConcurrentShardMoves, 2,
-            "a transaction stays atomic and isolated while its shards move together with their "
-            "locks (5i.6)") {
+GRADED_TEST(
+    Resilient, ConcurrentShardMoves, 2,
+    "a transaction stays atomic and isolated while its shards move together with their locks" +
+        cite("5i.6")) {
   for (const Change& change : {Change(Move{Shard{0}, four}), Change(Move{Shard{1}, four}),
                                Change(Move{Shard{0}, three}), Change(SetGroups{{four}})}) {
     list_append_at_each_step(
@@ -95,9 +98,9 @@ GRADED_TEST(Resilient, ConcurrentShardMoves, 2,
   }
 }
 
-GRADED_TEST(
-    Resilient, ALargeShardMovesSlowly, 1,
-    "conflicting transactions stay correct while their shard moves in several chunks (5i.6)") {
+GRADED_TEST(Resilient, ALargeShardMovesSlowly, 1,
+            "conflicting transactions stay correct while their shard moves in several chunks" +
+                cite("5i.6")) {
   simulate({.runs = 6}, [](World& world) {
     Store store(world, {.owners = {one, three}, .snapshot_interval = 10'000});
     ListAppend workload(store);
@@ -124,9 +127,9 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(
-    Resilient, AnOldCopyDoesNotVote, 1,
-    "a group does not vote for a shard that it has handed over but not yet deleted (5i.6)") {
+GRADED_TEST(Resilient, AnOldCopyDoesNotVote, 1,
+            "a group does not vote for a shard that it has handed over but not yet deleted" +
+                cite("5i.6")) {
   simulate({}, [](World& world) {
     Store store(world, a_spare_group);
     ListAppend workload(store);
@@ -149,7 +152,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Resilient, LateMessagesChangeNothing, 2,
-            "late and duplicated messages neither lock a key nor repeat a step (5i.3, 5i.4)") {
+            "late and duplicated messages neither lock a key nor repeat a step" +
+                cite("5i.3", "5i.4")) {
   for (const Duration delay : {Duration(30ms), Duration(150ms), Duration(3s)}) {
     simulate({.runs = 2}, [&](World& world) {
       Store store(world, a_spare_group);
@@ -179,9 +183,9 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 2,
   }
 }
 
-GRADED_TEST(
-    Resilient, AnAbortOvertakesItsRequest, 1,
-    "a request to prepare that arrives after the abort of its transaction locks nothing (5i.4)") {
+GRADED_TEST(Resilient, AnAbortOvertakesItsRequest, 1,
+            "a request to prepare that arrives after the abort of its transaction locks nothing" +
+                cite("5i.4")) {
   list_append_at_each_step(
       /*steps=*/3, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach_step) {
         World& world = store.world();
@@ -203,7 +207,8 @@ GRADED_TEST(
 
 GRADED_TEST(Resilient, RandomFaults, 3,
             "transactions are strictly serializable while shards move, servers crash and messages "
-            "are lost (5i.1 to 5i.6)") {
+            "are lost" +
+                cite("5i.1", "5i.2", "5i.3", "5i.4", "5i.5", "5i.6")) {
   with_random_layouts(/*runs=*/70, [](Store& store) {
     ListAppend workload(store);
     std::vector<std::string> keys = {store.key(0, 1), store.key(1, 1)};

@@ -44,10 +44,12 @@ void HeartbeatNodes::on_output(NodeId id, const HeartbeatOutput& output) {
   const bool is_new =
       suspicion != nullptr ? reported(id).insert(about).second : reported(id).erase(about) > 0;
   if (is_new) return;
-  world_.fail("a node reports changes",
-              describe("node {} must report each change once, but it reports twice in a row that "
-                       "it {} node {} (5a.3)",
-                       id, suspicion != nullptr ? "suspects" : "trusts", about));
+  world_.fail(
+      "a node reports changes",
+      describe(
+          "node {} must report each change once, but it reports twice in a row that it {} node {}",
+          id, suspicion != nullptr ? "suspects" : "trusts", about) +
+          cite("5a.3"));
 }
 
 sim::Observation HeartbeatNodes::expect_steady_heartbeats() {
@@ -56,10 +58,12 @@ sim::Observation HeartbeatNodes::expect_steady_heartbeats() {
     Duration& before = last.try_emplace({sent.from, sent.to}, world_.now()).first->second;
     const Duration pause = world_.now() - std::exchange(before, world_.now());
     if (pause > config_.heartbeat_interval * 21 / 20) {  // 5% slack for disk latency
-      world_.fail("a node sends in every interval",
-                  describe("node {} must send to node {} once per heartbeat_interval, but it "
-                           "has paused for {} (5a.2)",
-                           sent.from, sent.to, codec::duration_text(pause)));
+      world_.fail(
+          "a node sends in every interval",
+          describe(
+              "node {} must send to node {} once per heartbeat_interval, but it has paused for {}",
+              sent.from, sent.to, codec::duration_text(pause)) +
+              cite("5a.2"));
     }
   });
 }
@@ -77,10 +81,10 @@ void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Descr
                              format_nodes(expected), because, format_nodes(shown)));
     }
     if (reported(id) != expected) {
-      grading::fail(
-          describe("the view of node {} says that it suspects {}, but its outputs say that it "
-                   "suspects {} (5a.3)",
-                   id, format_nodes(expected), format_nodes(reported(id))));
+      grading::fail(describe("the view of node {} says that it suspects {}, but its outputs say "
+                             "that it suspects {}",
+                             id, format_nodes(expected), format_nodes(reported(id))) +
+                    cite("5a.3"));
     }
   }
 }

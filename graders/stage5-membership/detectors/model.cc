@@ -6,7 +6,7 @@ namespace octet::membership::grader {
 namespace {
 
 /// This model has no crashes, because a restart clears all suspicions without producing an output.
-Description check_suspicions(const model_checker::Snapshot& at) {
+Violation check_suspicions(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     std::set<NodeId> reported;
     for (const HeartbeatOutput& output : at.outputs<HeartbeatOutput>(id)) {
@@ -15,14 +15,16 @@ Description check_suspicions(const model_checker::Snapshot& at) {
                                  ? reported.insert(peer).second
                                  : reported.erase(peer) > 0;
       if (is_change) continue;
-      return describe("node {} reports a change for node {} although nothing has changed (5a.3)",
-                      id, peer);
+      return describe("node {} reports a change for node {} although nothing has changed", id,
+                      peer) +
+             cite("5a.3");
     }
 
     const auto* const view = at.view<HeartbeatView>(id);
     if (view == nullptr || view->suspected == reported) continue;
-    return describe(
-        "node {} shows suspicions in view() that differ from those it has reported (5a.3)", id);
+    return describe("node {} shows suspicions in view() that differ from those it has reported",
+                    id) +
+           cite("5a.3");
   }
   return "";
 }

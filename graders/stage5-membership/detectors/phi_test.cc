@@ -55,20 +55,22 @@ void expect_growth(const MonitoredNode& node, Duration mean, const char* descrip
     ASSERT_TRUE(std::isfinite(phi) && phi >= last)
         << "phi must be finite and must not fall during a silence, but for " << description
         << " it goes from " << last << " to " << phi << " when the silence reaches "
-        << codec::duration_text(silence) << " (5a.5)";
+        << codec::duration_text(silence) << cite("5a.5");
     last = phi;
   }
 
   EXPECT_GE(node.phi_after(intervals_until_phi_1 * mean), 1)
-      << "phi must reach 1 when " << description << " has been silent for 5 usual intervals (5a.5)";
+      << "phi must reach 1 when " << description << " has been silent for 5 usual intervals"
+      << cite("5a.5");
   EXPECT_GE(node.phi_after(intervals_until_phi_8 * mean), 8)
-      << "phi must reach 8 when " << description
-      << " has been silent for 25 usual intervals (5a.5)";
+      << "phi must reach 8 when " << description << " has been silent for 25 usual intervals"
+      << cite("5a.5");
 }
 
-GRADED_TEST(Phi, SilenceIsSuspicious, 1,
-            "phi grows as the silence continues, reaches 1 and then 8 in time, and always stays "
-            "finite (5a.5)") {
+GRADED_TEST(
+    Phi, SilenceIsSuspicious, 1,
+    "phi grows as the silence continues, reaches 1 and then 8 in time, and always stays finite" +
+        cite("5a.5")) {
   MonitoredNode regular;
   regular.beat(/*times=*/30, 100ms);
   expect_growth(regular, 100ms, "a regular node");
@@ -92,16 +94,18 @@ GRADED_TEST(Phi, SilenceIsSuspicious, 1,
 }
 
 GRADED_TEST(Phi, ANodeThatNeverStarts, 1,
-            "phi grows for a node that has never sent a heartbeat (5a.5)") {
+            "phi grows for a node that has never sent a heartbeat" + cite("5a.5")) {
   expect_growth(MonitoredNode(), 100ms, "a node that never sent a heartbeat");
   const MonitoredNode slow({.first_interval = 10s});
   EXPECT_LE(slow.phi_after(10s), 1)
-      << "before the first heartbeat, a silence of `first_interval` must count as normal (5a.5)";
+      << "before the first heartbeat, a silence of `first_interval` must count as normal"
+      << cite("5a.5");
   expect_growth(slow, 10s, "a node that never sent a heartbeat");
 }
 
 GRADED_TEST(Phi, RegularHeartbeats, 1,
-            "after regular heartbeats, a delay of `min_deviation` is not suspicious (5a.6)") {
+            "after regular heartbeats, a delay of `min_deviation` is not suspicious" +
+                cite("5a.6")) {
   const std::vector<std::pair<Duration, Duration>> cases = {
       {100ms, 10ms}, {100ms, 50ms}, {2'999us, 1ms}, {7'654'321us, 1'500us}, {1h, 2min}};
   for (const auto& [interval, deviation] : cases) {
@@ -111,12 +115,12 @@ GRADED_TEST(Phi, RegularHeartbeats, 1,
 
       const std::string description = "a node with intervals of " + codec::duration_text(interval);
       const std::string too_high = "phi is too high when " + description;
-      ASSERT_LE(node.phi_after(interval), 0.6) << too_high << " is exactly on time (5a.6)";
+      ASSERT_LE(node.phi_after(interval), 0.6) << too_high << " is exactly on time" << cite("5a.6");
       ASSERT_LE(node.phi_after(interval + 1ms), 1)
-          << too_high << " is late by a millisecond (5a.6)";
+          << too_high << " is late by a millisecond" << cite("5a.6");
       ASSERT_LE(node.phi_after(interval + deviation), 2)
           << too_high << " is late by min_deviation, which is " << codec::duration_text(deviation)
-          << " (5a.6)";
+          << cite("5a.6");
       expect_growth(node, interval, description.c_str());
     }
   }
@@ -133,11 +137,13 @@ void expect_whole_window_used(int older, int window) {
   was_slow.beat(window - older, 100ms);
   EXPECT_LT(was_slow.phi_after(500ms), regular.phi_after(500ms) - min_visible_difference)
       << "phi must be lower for a node whose window of " << window << " intervals begins with "
-      << older << " intervals of 1 s than for a node whose intervals are all 100 ms (5a.7)";
+      << older << " intervals of 1 s than for a node whose intervals are all 100 ms"
+      << cite("5a.7");
 }
 
 GRADED_TEST(Phi, TheWholeWindowCounts, 2,
-            "phi is based on all intervals in the window, even before the window is full (5a.7)") {
+            "phi is based on all intervals in the window, even before the window is full" +
+                cite("5a.7")) {
   expect_whole_window_used(/*older=*/1, /*window=*/2);
   expect_whole_window_used(/*older=*/600, /*window=*/1'000);
 
@@ -145,12 +151,14 @@ GRADED_TEST(Phi, TheWholeWindowCounts, 2,
   MonitoredNode large({.window = 500, .first_interval = 1s});
   for (MonitoredNode* const node : {&small, &large}) node->beat(20, 100ms);
   EXPECT_NEAR(small.phi_after(600ms), large.phi_after(600ms), rounding_tolerance)
-      << "phi must not depend on the window size while all intervals fit in the window (5a.7)";
+      << "phi must not depend on the window size while all intervals fit in the window"
+      << cite("5a.7");
 }
 
-GRADED_TEST(Phi, OldIntervalsAreForgotten, 2,
-            "only the latest `window` intervals count, so phi adapts when the heartbeat rate "
-            "changes (5a.7)") {
+GRADED_TEST(
+    Phi, OldIntervalsAreForgotten, 2,
+    "only the latest `window` intervals count, so phi adapts when the heartbeat rate changes" +
+        cite("5a.7")) {
   for (const int window : {10, 100}) {
     const auto size = static_cast<std::size_t>(window);
     MonitoredNode node({.window = size});
@@ -163,12 +171,12 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 2,
 
     EXPECT_LE(node.phi_after(1s), 1)
         << "phi must be at most 1 after 1 s of silence, because each of the latest " << window
-        << " intervals took 1 s (5a.7)";
+        << " intervals took 1 s" << cite("5a.7");
     expect_growth(node, 1s, "a node that has slowed down");
     for (const Duration silence : {500ms, 1'000ms, 1'005ms, 1'500ms}) {
       EXPECT_NEAR(node.phi_after(silence), other.phi_after(silence), rounding_tolerance)
           << "two nodes must have the same phi, because their latest " << window
-          << " intervals were the same (5a.7)";
+          << " intervals were the same" << cite("5a.7");
     }
   }
 }
@@ -191,16 +199,17 @@ void expect_few_suspicions(Duration mean) {
   }
 
   EXPECT_LE(over_one, beats / 5)
-      << "phi reached 1 in more than a fifth of a live node's heartbeat intervals (5a.8)";
+      << "phi reached 1 in more than a fifth of a live node's heartbeat intervals" << cite("5a.8");
   EXPECT_LE(over_two, beats / 20)
-      << "phi reached 2 in more than 5% of a live node's heartbeat intervals (5a.8)";
+      << "phi reached 2 in more than 5% of a live node's heartbeat intervals" << cite("5a.8");
   EXPECT_GE(node.phi_after(intervals_until_phi_8 * mean), 8)
-      << "phi must reach 8 when the node has been silent for 25 usual intervals (5a.5)";
+      << "phi must reach 8 when the node has been silent for 25 usual intervals" << cite("5a.5");
 }
 
 GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
             "for a live node, phi reaches 1 in at most a fifth of the intervals, and 2 in at most "
-            "one in 20 (5a.8)") {
+            "one in 20" +
+                cite("5a.8")) {
   for (const Duration mean : {100ms, 10'000ms}) expect_few_suspicions(mean);
 }
 

@@ -12,7 +12,8 @@ namespace {
 
 GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
             "a member that receives all messages 3 periods late accuses others in at most a third "
-            "of the periods (5g.1)") {
+            "of the periods" +
+                cite("5g.1")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, /*size=*/8, {.lifeguard = true});
     const NodeId slow = group.ids()[3];
@@ -31,7 +32,8 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
     constexpr int max_accusations = measured_periods / 3;  // in a third of the periods (5g.1)
     EXPECT_LE(accusations, max_accusations)
         << name(slow)
-        << " gets all messages late, so it must report at most 30 suspicions in 90 periods (5g.1)";
+        << " gets all messages late, so it must report at most 30 suspicions in 90 periods"
+        << cite("5g.1");
 
     world.heal();
     group.expect_convergence(group.rejoin_time(), "5b.8");
@@ -72,7 +74,8 @@ void check_suspicion_timeout(const ExpectedSuspicion& expected) {
 }
 
 GRADED_TEST(Lifeguard, UnconfirmedSuspicionsLastLonger, 3,
-            "a suspicion takes longer to time out if fewer than four members share it (5g.2)") {
+            "a suspicion takes longer to time out if fewer than four members share it" +
+                cite("5g.2")) {
   // A lone accuser waits six times as long as four do, and two wait at least twice as long (5g.2).
   // With three, any visible increase is enough.
   check_suspicion_timeout({.survivors = 1, .min_periods = 600, .max_periods = 600});
@@ -101,7 +104,7 @@ void accuse_again(World& world, bool duplicates) {
 }
 
 GRADED_TEST(Lifeguard, OldAccusersDoNotCount, 1,
-            "the accusers of a refuted suspicion do not shorten the next one (5g.2)") {
+            "the accusers of a refuted suspicion do not shorten the next one" + cite("5g.2")) {
   for (const bool duplicates : {false, true}) {
     simulate({.options = limited, .runs = 4}, accuse_again, duplicates);
   }
@@ -110,7 +113,8 @@ GRADED_TEST(Lifeguard, OldAccusersDoNotCount, 1,
 /// Four members accuse a victim, but one misses the refutation. After three crashes, just two
 /// members remain to accuse the new incarnation.
 GRADED_TEST(Lifeguard, AMissedRefutation, 1,
-            "a suspicion does not inherit the accusers of the one that it replaces (5g.2)") {
+            "a suspicion does not inherit the accusers of the one that it replaces" +
+                cite("5g.2")) {
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, /*size=*/5, {.suspicion_periods = 300, .lifeguard = true});
     const NodeId unaware = group.ids().front();
@@ -136,7 +140,7 @@ GRADED_TEST(Lifeguard, AMissedRefutation, 1,
     world.run_for(400s);
     EXPECT_TRUE(group.status(unaware, victim) == Status::suspect)
         << name(unaware) << " must still suspect " << name(victim)
-        << ", whose latest incarnation has only two accusers, but it does not (5g.2)";
+        << ", whose latest incarnation has only two accusers, but it does not" << cite("5g.2");
   });
 }
 
@@ -149,7 +153,8 @@ void expect_a_lone_accuser_to_wait() {
 
 GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 3,
             "a suspicion ends after about `suspicion_periods` periods once four members share it, "
-            "or all other members in a smaller group (5g.2)") {
+            "or all other members in a smaller group" +
+                cite("5g.2")) {
   for (const std::size_t size : {2U, 5U, 8U}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       ConvergedGroup group(world, size, {.lifeguard = true});
@@ -182,15 +187,17 @@ void let_the_last_two_accuse(World& world, std::size_t size) {
 }
 
 GRADED_TEST(Lifeguard, FailedMembersNeedNotConfirm, 1,
-            "a suspicion does not wait for confirmations from members that have failed (5g.2)") {
+            "a suspicion does not wait for confirmations from members that have failed" +
+                cite("5g.2")) {
   for (const auto size : {3U, 6U}) simulate({.options = limited}, let_the_last_two_accuse, size);
   expect_a_lone_accuser_to_wait();
 }
 
 /// We pause the fourth accuser for half of the minimum suspicion timeout.
-GRADED_TEST(Lifeguard, ALateConfirmation, 1,
-            "the shortened timeout counts from the start of the suspicion, not from the "
-            "confirmation (5g.2)") {
+GRADED_TEST(
+    Lifeguard, ALateConfirmation, 1,
+    "the shortened timeout counts from the start of the suspicion, not from the confirmation" +
+        cite("5g.2")) {
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, /*size=*/5, {.suspicion_periods = 100, .lifeguard = true});
     const NodeId late = group.ids()[3];
@@ -211,7 +218,7 @@ GRADED_TEST(Lifeguard, ALateConfirmation, 1,
 /// We isolate a member until the suspicion is no longer gossiped, and then restore just the
 /// incoming links, so that the member has to learn of the suspicion from a probe.
 GRADED_TEST(Lifeguard, BuddySystem, 3,
-            "the next probe tells a suspected member about the suspicion (5g.3)") {
+            "the next probe tells a suspected member about the suspicion" + cite("5g.3")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, /*size=*/6,
                          {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
@@ -226,12 +233,13 @@ GRADED_TEST(Lifeguard, BuddySystem, 3,
     const sim::Observation observation = world.observe(
         [&](const sim::SentMessage& message) { is_probed = is_probed || message.to == suspect; });
     ASSERT_TRUE(world.run_until([&] { return is_probed; }, group.periods(100)))
-        << "the others must keep probing " << name(suspect) << " while they suspect it (5b.1)";
+        << "the others must keep probing " << name(suspect) << " while they suspect it"
+        << cite("5b.1");
 
     world.run_for(20ms);
     EXPECT_GT(group.own_incarnation(suspect), number)
         << name(suspect) << " must refute at once, because a member that suspects it has just "
-        << "probed it (5g.3)";
+        << "probed it" << cite("5g.3");
 
     world.heal();
     group.expect_convergence(group.rejoin_time(), "5b.8");

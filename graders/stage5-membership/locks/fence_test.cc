@@ -13,13 +13,13 @@ void expect_admits(AnyFence& fence, const std::string& lock, std::uint64_t token
                    const std::string& why) {
   const bool admits = verdict == Verdict::accept;
   if (fence.admits(lock, token) == admits) return;
-  grading::fail(
-      fmt::format("{}, so the resource must {} a write with token {} of lock \"{}\" (5f.9)", why,
-                  admits ? "accept" : "reject", token, lock));
+  grading::fail(fmt::format("{}, so the resource must {} a write with token {} of lock \"{}\"", why,
+                            admits ? "accept" : "reject", token, lock) +
+                cite("5f.9"));
 }
 
 GRADED_TEST(Fence, RefusesOldTokens, 2,
-            "a resource rejects any token lower than the highest one it has seen (5f.9)") {
+            "a resource rejects any token lower than the highest one it has seen" + cite("5f.9")) {
   const auto fence = make_fence();
   expect_admits(*fence, "a", 0, Verdict::reject, "no grant has token 0");
   expect_admits(*fence, "a", 33, Verdict::accept, "this is the first write");
@@ -36,7 +36,7 @@ GRADED_TEST(Fence, RefusesOldTokens, 2,
 }
 
 GRADED_TEST(Fence, EachLockHasItsOwnTokens, 2,
-            "the tokens of different locks are independent (5f.9)") {
+            "the tokens of different locks are independent" + cite("5f.9")) {
   const auto fence = make_fence();
   expect_admits(*fence, "a", 50, Verdict::accept, "this is the first write with lock \"a\"");
   expect_admits(*fence, "b", 3, Verdict::accept, "this is the first write with lock \"b\"");

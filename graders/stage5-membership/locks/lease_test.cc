@@ -16,16 +16,18 @@ void expect_expiry(const AnyLease& lease, Duration end, const std::string& why,
                    Duration granted = 10s) {
   const bool is_too_short = !lease.is_valid(Time(end - granted / 10 - 1ns));
   if (!is_too_short && !lease.is_valid(Time(end))) return;
-  grading::fail(fmt::format("{}, so the lease must end at {}; it ends {} (5f.8)", why,
-                            codec::duration_text(end), is_too_short ? "much earlier" : "later"));
+  grading::fail(fmt::format("{}, so the lease must end at {}; it ends {}", why,
+                            codec::duration_text(end), is_too_short ? "much earlier" : "later") +
+                cite("5f.8"));
 }
 
 GRADED_TEST(Lease, CountsFromTheRequest, 3,
-            "a lease counts from the moment the request was sent, not from the response (5f.8)") {
+            "a lease counts from the moment the request was sent, not from the response" +
+                cite("5f.8")) {
   const auto lease = make_lease();
   lease->sent(1, Time(100s));
   if (lease->is_valid(Time(100s)))
-    grading::fail("the lease must not be valid before the service has responded (5f.8)");
+    grading::fail("the lease must not be valid before the service has responded" + cite("5f.8"));
   lease->answered(1, 10s);
   expect_expiry(*lease, 110s, "a request was sent at 100 s, and the service grants 10 s");
 
@@ -41,7 +43,8 @@ GRADED_TEST(Lease, CountsFromTheRequest, 3,
 
 GRADED_TEST(Lease, AShorterLeaseReplacesALongerOne, 1,
             "the response to the latest request determines the end of the lease, even if that is "
-            "earlier than before (5f.8)") {
+            "earlier than before" +
+                cite("5f.8")) {
   const auto lease = make_lease();
   lease->sent(3, Time(200s));
   lease->answered(3, 10s);
@@ -57,7 +60,7 @@ GRADED_TEST(Lease, AShorterLeaseReplacesALongerOne, 1,
 }
 
 GRADED_TEST(Lease, AnyLength, 1,
-            "a lease ends on time, whether it lasts milliseconds or weeks (5f.8)") {
+            "a lease ends on time, whether it lasts milliseconds or weeks" + cite("5f.8")) {
   for (const Duration granted : {Duration(1'900us), Duration(250ms), Duration(1'000h)}) {
     const auto other = make_lease();
     other->sent(1, Time(3'700us));
@@ -70,7 +73,8 @@ GRADED_TEST(Lease, AnyLength, 1,
 }
 
 GRADED_TEST(Lease, AnswersAreLostAndLate, 2,
-            "lost, duplicated and reordered responses neither shorten nor extend a lease (5f.8)") {
+            "lost, duplicated and reordered responses neither shorten nor extend a lease" +
+                cite("5f.8")) {
   const auto lease = make_lease();
   for (std::uint64_t request = 1; request <= 5; ++request) {
     lease->sent(request, Time(request * 1s));
@@ -97,7 +101,8 @@ GRADED_TEST(Lease, AnswersAreLostAndLate, 2,
 
 GRADED_TEST(Lease, ALateRetryExtendsNothing, 1,
             "retrying a request does not extend the lease once that request, or a newer one, has "
-            "been answered (5f.8)") {
+            "been answered" +
+                cite("5f.8")) {
   const auto lease = make_lease();
   lease->sent(5, Time(5s));
   lease->sent(6, Time(9s));
@@ -116,7 +121,8 @@ GRADED_TEST(Lease, ALateRetryExtendsNothing, 1,
 
 GRADED_TEST(Lease, ManyRequestsInFlight, 1,
             "a lease is measured from the request that was answered, even with hundreds of "
-            "requests in flight (5f.8)") {
+            "requests in flight" +
+                cite("5f.8")) {
   const auto lease = make_lease();
 
   // The request numbers differ only in their upper 32 bits, to catch truncation.

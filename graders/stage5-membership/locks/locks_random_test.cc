@@ -154,7 +154,8 @@ class RandomWorkload {
 };
 
 GRADED_TEST(Locks, RandomCommands, 4,
-            "all replicas produce the same, correct events for any log (5f.1 to 5f.7)") {
+            "all replicas produce the same, correct events for any log" +
+                cite("5f.1", "5f.2", "5f.3", "5f.4", "5f.5", "5f.6", "5f.7")) {
   for (std::size_t run = 0; run < 90; ++run) {
     LockService service;
     RandomWorkload workload(service, run);

@@ -77,7 +77,7 @@ void LockService::run(Operation operation, std::vector<Event> expected) {
     return std::holds_alternative<Granted>(event) && !octet::contains(expected, event);
   });
   const char* const rules =
-      std::holds_alternative<Release>(operation) ? " (5f.1, 5f.5)" : " (5f.1)";
+      std::holds_alternative<Release>(operation) ? cite("5f.1", "5f.5") : cite("5f.1");
   if (!problem.empty())
     fail(fmt::format("after {}, the table {}{}", shown(operation), problem,
                      grants_wrongly ? rules : ""));
@@ -95,15 +95,15 @@ void LockService::check_token(const Granted& granted) {
   const auto known = std::ranges::find_if(grants_, is_same);
   if (known != grants_.end()) {
     if (known->token == granted.token) return;
-    fail(fmt::format("a retried Acquire gets token {}, but the original grant had token {} (5f.6)",
-                     granted.token, known->token));
+    fail(fmt::format("a retried Acquire gets token {}, but the original grant had token {}",
+                     granted.token, known->token) +
+         cite("5f.6"));
   }
 
   if (granted.token <= last_token(granted.lock)) {
-    fail(
-        fmt::format("session {} gets lock \"{}\" with token {}, but an earlier grant had token {} "
-                    "(5f.2)",
-                    granted.session, granted.lock, granted.token, last_token(granted.lock)));
+    fail(fmt::format("session {} gets lock \"{}\" with token {}, but an earlier grant had token {}",
+                     granted.session, granted.lock, granted.token, last_token(granted.lock)) +
+         cite("5f.2"));
   }
   grants_.push_back(granted);
 }

@@ -18,9 +18,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-GRADED_TEST(
-    Locks, OneHolderAndAQueue, 4,
-    "a lock has one holder, and each release passes it to the next session in the queue (5f.1)") {
+GRADED_TEST(Locks, OneHolderAndAQueue, 4,
+            "a lock has one holder, and each release passes it to the next session in the queue" +
+                cite("5f.1")) {
   LockService service;
   constexpr SessionId last = grading::large_count;
   open_sessions(service, {1});
@@ -50,9 +50,10 @@ GRADED_TEST(
   service.run(Release{0, "a", largest}, {Granted{largest, "a", largest}});
 }
 
-GRADED_TEST(Locks, FencingTokensIncrease, 4,
-            "each grant of a lock has a higher token than all earlier ones, across sessions and "
-            "leaders (5f.2)") {
+GRADED_TEST(
+    Locks, FencingTokensIncrease, 4,
+    "each grant of a lock has a higher token than all earlier ones, across sessions and leaders" +
+        cite("5f.2")) {
   LockService service;
   SessionId session = 0;
   for (const auto& clock : {10h, 2h, 0h, 30h, 1h}) {
@@ -72,9 +73,9 @@ GRADED_TEST(Locks, FencingTokensIncrease, 4,
   }
 }
 
-GRADED_TEST(
-    Locks, SilentSessionsExpire, 3,
-    "a session loses its locks if, and only if, it is not renewed within its lease (5f.3)") {
+GRADED_TEST(Locks, SilentSessionsExpire, 3,
+            "a session loses its locks if, and only if, it is not renewed within its lease" +
+                cite("5f.3")) {
   LockService service;
   open_sessions(service, {1, 2, 3, 4});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
@@ -122,9 +123,10 @@ void expire_before(const LockService::Operation& operation, std::vector<Event> e
   service.run(operation, expected);
 }
 
-GRADED_TEST(Locks, SessionsExpireBeforeAnyCommand, 1,
-            "overdue sessions expire before the next command is executed, whatever that command is "
-            "(5f.3)") {
+GRADED_TEST(
+    Locks, SessionsExpireBeforeAnyCommand, 1,
+    "overdue sessions expire before the next command is executed, whatever that command is" +
+        cite("5f.3")) {
   expire_before(Open{1}, {NoSession{1}});
   expire_before(Close{1}, {NoSession{1}});
   expire_before(Acquire{1, "a", 1}, {NoSession{1}});
@@ -153,7 +155,7 @@ void expire_after_a_grant(const LockService::Operation& operation, Duration hold
 }
 
 GRADED_TEST(Locks, AGrantDoesNotRenew, 1,
-            "getting a lock does not extend the lease of a session (5f.3)") {
+            "getting a lock does not extend the lease of a session" + cite("5f.3")) {
   expire_after_a_grant(Release{1, "a", 1}, 1'000h, {});
   expire_after_a_grant(Close{1}, 1'000h, {});
   expire_after_a_grant(Tick{}, 1ms, {Expired{1}});
@@ -161,7 +163,8 @@ GRADED_TEST(Locks, AGrantDoesNotRenew, 1,
 
 GRADED_TEST(Locks, ANewLeaderHasAnotherClock, 3,
             "after an election, every session gets one more full lease, whatever the new leader's "
-            "clock shows (5f.4)") {
+            "clock shows" +
+                cite("5f.4")) {
   for (const Duration clock : {Duration(0s), Duration(105s), Duration(5h), Duration(90h)}) {
     LockService service;
     open_sessions(service, {1, 2, 3});
@@ -184,9 +187,9 @@ GRADED_TEST(Locks, ANewLeaderHasAnotherClock, 3,
   }
 }
 
-GRADED_TEST(
-    Locks, EachSessionHasItsOwnLease, 1,
-    "`Elected` and `Renew` extend each session by the lease that it asked for (5f.3, 5f.4)") {
+GRADED_TEST(Locks, EachSessionHasItsOwnLease, 1,
+            "`Elected` and `Renew` extend each session by the lease that it asked for" +
+                cite("5f.3", "5f.4")) {
   LockService service;
   service.run(Open{1, 1min});
   service.run(Open{2, 3s});
@@ -206,7 +209,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Locks, StaleReleases, 2,
-            "a late release does not free a lock that has been granted again since (5f.5)") {
+            "a late release does not free a lock that has been granted again since" +
+                cite("5f.5")) {
   LockService service;
   open_sessions(service, {1, 2});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
@@ -225,7 +229,8 @@ GRADED_TEST(Locks, StaleReleases, 2,
 
 GRADED_TEST(Locks, Retries, 2,
             "a retry gets the same response, a retried `Open` or `Renew` extends the lease, and an "
-            "`Acquire` retried after its `Release` has no effect (5f.6)") {
+            "`Acquire` retried after its `Release` has no effect" +
+                cite("5f.6")) {
   LockService service;
   open_sessions(service, {1, 2, 3});
   for (int i = 0; i < 3; ++i) {
@@ -260,7 +265,8 @@ GRADED_TEST(Locks, Retries, 2,
 
 GRADED_TEST(Locks, RequestNumbersArePerLock, 1,
             "a delayed request still gets its lock after a later request for another lock has been "
-            "released (5f.6)") {
+            "released" +
+                cite("5f.6")) {
   LockService service;
   open_sessions(service, {8});
   service.run(Acquire{8, "c", 1}, {Granted{8, "c", 1}});
@@ -272,7 +278,8 @@ GRADED_TEST(Locks, RequestNumbersArePerLock, 1,
 
 GRADED_TEST(Locks, ASessionOpensOnlyOnce, 1,
             "a late `Open` never revives a session that has ended, while any unused number opens a "
-            "new one (5f.6)") {
+            "new one" +
+                cite("5f.6")) {
   LockService service;
   open_sessions(service, {1, 2, 3});
 
@@ -297,7 +304,8 @@ GRADED_TEST(Locks, ASessionOpensOnlyOnce, 1,
 
 GRADED_TEST(Locks, ClosingFreesEverything, 2,
             "closing a session releases its locks and its places in the queues, and affects no "
-            "other session (5f.3)") {
+            "other session" +
+                cite("5f.3")) {
   LockService service;
   open_sessions(service, {1, 2, 3});
   service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});

@@ -10,7 +10,8 @@ namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Members, OnlyMembersCount, 2,
-            "a copy on a server that is not yet a member does not count toward a majority (5d.3)") {
+            "a copy on a server that is not yet a member does not count toward a majority" +
+                cite("5d.3")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 1});
     std::set<NodeId> members = cluster.members();
@@ -51,9 +52,10 @@ void add_two(World& world, bool at_once) {
   cluster.reconnect_and_expect_progress();
 }
 
-GRADED_TEST(Members, OneChangeAtATime, 2,
-            "adding two servers, at once or in quick succession, never creates two disjoint "
-            "majorities (5d.2)") {
+GRADED_TEST(
+    Members, OneChangeAtATime, 2,
+    "adding two servers, at once or in quick succession, never creates two disjoint majorities" +
+        cite("5d.2")) {
   for (const bool at_once : {false, true}) {
     simulate({.options = limited, .runs = 3}, add_two, at_once);
   }
@@ -78,9 +80,9 @@ void change_to_three(World& world, const Setup& setup, bool at_once) {
   cluster.reconnect_and_expect_progress();
 }
 
-GRADED_TEST(
-    Members, OneRemovalAtATime, 1,
-    "removing two servers, or replacing one, never creates two disjoint majorities (5d.2)") {
+GRADED_TEST(Members, OneRemovalAtATime, 1,
+            "removing two servers, or replacing one, never creates two disjoint majorities" +
+                cite("5d.2")) {
   for (const bool at_once : {false, true}) {
     for (const auto& setup : {Setup{.members = 5}, Setup{.members = 3, .spares = 1}}) {
       simulate({.options = limited}, change_to_three, setup, at_once);
@@ -115,7 +117,7 @@ void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>
     EXPECT_TRUE(cluster.is_answered(change))
         << name(leader)
         << " must commit or reject each change, but it does neither for the change to "
-        << names(change) << " (5d.2)";
+        << names(change) << cite("5d.2");
   }
 
   const std::size_t committed = cluster.changes().size();
@@ -126,14 +128,15 @@ void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>
       return std::holds_alternative<MembersChanged>(output);
     });
     EXPECT_GE(static_cast<std::size_t>(reports), committed)
-        << name(id) << " must report each committed change with MembersChanged (5d.1)";
+        << name(id) << " must report each committed change with MembersChanged" << cite("5d.1");
   }
   cluster.expect_progress();
 }
 
 GRADED_TEST(Members, EveryChangeIsAnswered, 1,
             "a leader commits or rejects each of two concurrent changes, and the members report "
-            "those that commit (5d.1, 5d.2)") {
+            "those that commit" +
+                cite("5d.1", "5d.2")) {
   grading::expect_marks({"a leader outlasts two changes"});
   using Positions = std::vector<std::size_t>;
   for (const Positions& first :
@@ -181,13 +184,14 @@ void change_before_a_commit(World& world) {
 }
 
 GRADED_TEST(Members, ChangesBetweenFailovers, 4,
-            "committed entries survive when successive leaders each begin a change (5d.4)") {
+            "committed entries survive when successive leaders each begin a change" +
+                cite("5d.4")) {
   simulate({.options = limited, .runs = 4}, steered(change_before_a_commit));
 }
 
-GRADED_TEST(
-    Members, NoChangeWithoutACommit, 1,
-    "a new leader that reaches only half of the members cannot remove one of the others (5d.4)") {
+GRADED_TEST(Members, NoChangeWithoutACommit, 1,
+            "a new leader that reaches only half of the members cannot remove one of the others" +
+                cite("5d.4")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 4});
     const NodeId old = cluster.wait_for_committing_leader();
@@ -201,7 +205,8 @@ GRADED_TEST(
     EXPECT_FALSE(world.run_until([&] { return !cluster.changes().empty(); }, 2s))
         << name(leader)
         << " must first commit an entry of its term on 3 of the 4 members, but it changes the "
-           "membership with only 2 (5d.4)";
+           "membership with only 2"
+        << cite("5d.4");
 
     cluster.connect_all();
     cluster.change_to({rest.begin(), rest.end()}, rest);
@@ -210,7 +215,8 @@ GRADED_TEST(
 
 /// A former leader returns with a conflicting entry, and its replies stall during the repair.
 GRADED_TEST(Members, RepliesFromAnEarlierAttempt, 1,
-            "a server is added even if its replies to an abandoned attempt arrive late (5d.1)") {
+            "a server is added even if its replies to an abandoned attempt arrive late" +
+                cite("5d.1")) {
   const sim::NetworkOptions steady = {.min_latency = 5ms, .max_latency = 5ms};
   simulate({.options = {.network = steady, .max_events = limited.max_events}}, [](World& world) {
     SnapshotCluster cluster(world, {.max_bytes = 1});

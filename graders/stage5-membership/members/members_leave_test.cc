@@ -29,7 +29,7 @@ void reconnect_a_removed_server(World& world) {
   }
   EXPECT_LE(cluster.figure3().leaders().size(), before + 1)
       << name(removed) << " was removed while isolated; after reconnecting, it must "
-      << "depose at most one leader in 20 fault-free seconds, but it deposed more (5d.5)";
+      << "depose at most one leader in 20 fault-free seconds, but it deposed more" << cite("5d.5");
 
   members.insert(removed);
   cluster.change_to(members);
@@ -37,14 +37,16 @@ void reconnect_a_removed_server(World& world) {
 }
 
 GRADED_TEST(Members, ARemovedServerDisturbsNobody, 2,
-            "a server that is unaware of its removal does not keep deposing leaders (5d.5)") {
+            "a server that is unaware of its removal does not keep deposing leaders" +
+                cite("5d.5")) {
   const sim::WorldOptions slow = {.network = {.max_latency = 60ms}, .max_events = 100'000};
   simulate({.options = slow, .runs = 2}, reconnect_a_removed_server);
 }
 
 GRADED_TEST(Members, APartialPartitionBlocksNoElection, 1,
             "a leader without a majority of the current members steps down, so that its remaining "
-            "followers can vote again (5d.7)") {
+            "followers can vote again" +
+                cite("5d.7")) {
   for (const std::size_t members : {3U, 4U, 5U}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       SnapshotCluster cluster(world, {.members = members, .spares = 1});
@@ -54,9 +56,10 @@ GRADED_TEST(Members, APartialPartitionBlocksNoElection, 1,
   }
 }
 
-GRADED_TEST(Members, ALearnerKeepsNoLeaderInOffice, 1,
-            "replies from a server that is still catching up do not count toward the leader's "
-            "majority (5d.7)") {
+GRADED_TEST(
+    Members, ALearnerKeepsNoLeaderInOffice, 1,
+    "replies from a server that is still catching up do not count toward the leader's majority" +
+        cite("5d.7")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
     const std::set<NodeId> all(cluster.servers().begin(), cluster.servers().end());
@@ -72,16 +75,17 @@ GRADED_TEST(Members, ALearnerKeepsNoLeaderInOffice, 1,
 
     EXPECT_NE(cluster.view(leader).role, Role::leader)
         << name(leader) << " still leads, although only the new " << name(spare)
-        << " has replied to it for 3 election timeouts (5d.7)";
+        << " has replied to it for 3 election timeouts" << cite("5d.7");
 
     world.heal();
     cluster.change_to(all);
   });
 }
 
-GRADED_TEST(Members, TheLeaderLeaves, 2,
-            "a leader can be removed, after which another server leads and the cluster no longer "
-            "needs it (5d.5)") {
+GRADED_TEST(
+    Members, TheLeaderLeaves, 2,
+    "a leader can be removed, after which another server leads and the cluster no longer needs it" +
+        cite("5d.5")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3});
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -91,14 +95,15 @@ GRADED_TEST(Members, TheLeaderLeaves, 2,
     cluster.request_change({rest.begin(), rest.end()}, leader);
     world.run_for(200ms);
     EXPECT_TRUE(cluster.view(leader).role == Role::leader || !cluster.changes().empty())
-        << name(leader)
-        << " must lead until its removal is committed; it stepped down before (5d.5)";
+        << name(leader) << " must lead until its removal is committed; it stepped down before"
+        << cite("5d.5");
 
     cluster.change_to({rest.begin(), rest.end()});
     cluster.expect_progress();
     world.run_for(2s);
     EXPECT_FALSE(cluster.view(leader).role == Role::leader)
-        << name(leader) << " is still the leader, although it is no longer a member (5d.5)";
+        << name(leader) << " is still the leader, although it is no longer a member"
+        << cite("5d.5");
 
     world.crash(leader);
     cluster.expect_progress();
@@ -132,8 +137,8 @@ void remove_the_leader(World& world, std::size_t size, Duration isolation_time) 
   cluster.request_change({rest.begin(), rest.end()}, leader);
   world.run_for(100ms);
   EXPECT_TRUE(cluster.members().contains(leader))
-      << name(leader)
-      << " has committed its own removal, but no other member has a copy of it (5d.3)";
+      << name(leader) << " has committed its own removal, but no other member has a copy of it"
+      << cite("5d.3");
 
   // 3. It restarts and campaigns without reaching a majority of the others.
   const std::size_t leaders = cluster.figure3().leaders().size();
@@ -143,7 +148,7 @@ void remove_the_leader(World& world, std::size_t size, Duration isolation_time) 
   world.run_for(isolation_time);
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders)
       << "a server was elected without a majority of the members; the vote of " << name(leader)
-      << " does not count after its removal (5d.3)";
+      << " does not count after its removal" << cite("5d.3");
 
   cluster.connect_all();
   if (size == 4) cluster.change_to({rest.begin(), rest.end()});
@@ -152,7 +157,8 @@ void remove_the_leader(World& world, std::size_t size, Duration isolation_time) 
 
 GRADED_TEST(Members, ALeavingServerCanBeElected, 2,
             "a server whose removal is not yet committed can still be elected, but its own vote "
-            "does not count (5d.3, 5d.5)") {
+            "does not count" +
+                cite("5d.3", "5d.5")) {
   for (const Duration isolation_time : {0s, 2s}) {
     simulate({.options = limited, .runs = 3},
              [=](World& world) { remove_the_leader(world, /*size=*/2, isolation_time); });
@@ -185,16 +191,17 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
     for (const NodeId id : cluster.leaders(rest)) cluster.request_change(members, id);
   }
   ASSERT_TRUE(is_done()) << "expected a change to " << names(members) << ", because only "
-                         << name(leader) << " is isolated; it is not committed (5d.1)";
+                         << name(leader) << " is isolated; it is not committed" << cite("5d.1");
 
   world.heal();
   world.run_for(1s);
   cluster.expect_progress();
 }
 
-GRADED_TEST(Members, FailoverDuringAChange, 1,
-            "the remaining servers complete a change after their leader is isolated in the middle "
-            "of it (5d.1, 5d.3)") {
+GRADED_TEST(
+    Members, FailoverDuringAChange, 1,
+    "the remaining servers complete a change after their leader is isolated in the middle of it" +
+        cite("5d.1", "5d.3")) {
   for (const std::size_t missed : {1U, 3U}) {
     simulate({.options = limited}, lose_the_leader, /*size*/ 3U, /*changed=*/3U, missed);
     for (const std::size_t changed : {0U, 3U})
@@ -229,7 +236,8 @@ void expect_a_commit(World& world, SnapshotCluster& cluster, const std::vector<N
     }
   }
   grading::fail("expected a commit, because " + names({healthy.begin(), healthy.end()}) +
-                " reach each other, and are a majority of the old and of the new members (5d.1)");
+                " reach each other, and are a majority of the old and of the new members" +
+                cite("5d.1"));
 }
 
 void run_with_changes(World& world, bool draws_workload) {
@@ -269,12 +277,13 @@ void run_with_changes(World& world, bool draws_workload) {
     world.run_for(2 * cluster.election_timeout());
   }
   EXPECT_GT(cluster.changes().size(), before)
-      << "no membership change could be committed after all faults had ended (5d.1)";
+      << "no membership change could be committed after all faults had ended" << cite("5d.1");
 }
 
 GRADED_TEST(Members, RandomFaults, 4,
             "servers agree while members are added and removed, despite crashes, partitions and "
-            "message loss (5d.1 to 5d.6)") {
+            "message loss" +
+                cite("5d.1", "5d.2", "5d.3", "5d.4", "5d.5", "5d.6")) {
   grading::expect_marks(
       {"the members change", "a leader removes itself", "a snapshot arrives in several chunks"});
   simulate({.options = limited, .runs = 300}, run_with_changes, /*draws_workload*/ false);

@@ -23,9 +23,10 @@ std::set<NodeId> members_and_spares(const SnapshotCluster& cluster) {
   return first_servers(cluster, cluster.servers().size());
 }
 
-GRADED_TEST(Members, TheClusterGrowsAndShrinks, 3,
-            "a cluster grows from one member to five and shrinks again, making progress throughout "
-            "(5d.1)") {
+GRADED_TEST(
+    Members, TheClusterGrowsAndShrinks, 3,
+    "a cluster grows from one member to five and shrinks again, making progress throughout" +
+        cite("5d.1")) {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 1, .spares = 4, .snapshot_interval = 10});
     std::set<NodeId> members = cluster.members();
@@ -34,7 +35,7 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 3,
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.run_for(1s);
       EXPECT_TRUE(cluster.view(id).term <= term)
-          << name(id) << " must not start elections before it is added (5d.1)";
+          << name(id) << " must not start elections before it is added" << cite("5d.1");
 
       members.insert(id);
       cluster.change_to(members);
@@ -52,15 +53,15 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 3,
     EXPECT_TRUE(cluster.is_answered({}) && cluster.members() == members)
         << "the leader must reject the removal of the last member, but "
         << (cluster.members() == members ? "it has not responded" : "the members have changed")
-        << " (5d.2)";
+        << cite("5d.2");
   });
 }
 
 /// Although the new server keeps responding, 40 chunks with a 20 ms delay can take several election
 /// timeouts.
-GRADED_TEST(
-    Members, ANewServerNeedsALongSnapshot, 1,
-    "a new server is added even if its snapshot takes several election timeouts to arrive (5d.1)") {
+GRADED_TEST(Members, ANewServerNeedsALongSnapshot, 1,
+            "a new server is added even if its snapshot takes several election timeouts to arrive" +
+                cite("5d.1")) {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(
         world, {.spares = 1, .snapshot_interval = 1, .state_bytes = 4'000, .max_bytes = 100});
@@ -73,7 +74,7 @@ GRADED_TEST(
     cluster.request_change(members_and_spares(cluster), leader);
     EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
         << name(leader) << " must add " << name(spare) << ", because all servers are connected; "
-        << "it has not, although the snapshot has only 40 chunks (5d.1)";
+        << "it has not, although the snapshot has only 40 chunks" << cite("5d.1");
   });
 }
 
@@ -99,15 +100,15 @@ void abandon_a_new_server(World& world, std::size_t initial_members) {
     world.run_for(1s);
     ASSERT_TRUE(cluster.view(spare).term == term)
         << name(spare) << " must start no election, because it was never a member; it starts one "
-        << when << " (5d.1, 5d.5)";
+        << when << cite("5d.1", "5d.5");
     world.crash(spare);
     world.restart(spare);
   }
 }
 
-GRADED_TEST(
-    Members, ANewServerStartsNoElection, 1,
-    "a server that has part of the log but was never added starts no election (5d.1, 5d.5)") {
+GRADED_TEST(Members, ANewServerStartsNoElection, 1,
+            "a server that has part of the log but was never added starts no election" +
+                cite("5d.1", "5d.5")) {
   for (const std::size_t initial_members : {3U, 2U}) {
     simulate({.options = limited}, abandon_a_new_server, initial_members);
   }
@@ -159,9 +160,9 @@ void restart_with_five(World& world, bool with_snapshots) {
   }
 }
 
-GRADED_TEST(
-    Members, ARestartKnowsTheMembers, 2,
-    "after a restart, servers recover the membership from their log or their snapshot (5d.3)") {
+GRADED_TEST(Members, ARestartKnowsTheMembers, 2,
+            "after a restart, servers recover the membership from their log or their snapshot" +
+                cite("5d.3")) {
   for (const bool with_snapshots : {false, true}) {
     simulate({.options = limited, .runs = 3}, restart_with_five, with_snapshots);
   }
@@ -169,9 +170,9 @@ GRADED_TEST(
 
 /// We connect just three of five members: two new servers and an old one that is unaware of them
 /// and can't win with its shorter log.
-GRADED_TEST(
-    Members, AnUnknownCandidateMayWin, 2,
-    "a server votes for, and follows, a candidate that it does not know to be a member (5d.3)") {
+GRADED_TEST(Members, AnUnknownCandidateMayWin, 2,
+            "a server votes for, and follows, a candidate that it does not know to be a member" +
+                cite("5d.3")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 2});
     std::vector<NodeId> three = cluster.spares();
@@ -220,9 +221,10 @@ void roll_back_a_change(World& world, std::size_t initial_members, Compacts comp
   cluster.reconnect_and_expect_progress();
 }
 
-GRADED_TEST(Members, ATruncatedChangeIsRolledBack, 2,
-            "a server that truncates a membership change from its log reverts to the previous "
-            "members (5d.3)") {
+GRADED_TEST(
+    Members, ATruncatedChangeIsRolledBack, 2,
+    "a server that truncates a membership change from its log reverts to the previous members" +
+        cite("5d.3")) {
   for (const Compacts compacts : {Compacts::nobody, Compacts::old_leader, Compacts::next_leader}) {
     for (const std::size_t initial_members : {3U, 2U}) {
       simulate({.options = limited, .runs = 2}, roll_back_a_change, initial_members, compacts);
@@ -231,9 +233,9 @@ GRADED_TEST(Members, ATruncatedChangeIsRolledBack, 2,
 }
 
 /// Sends a follower a snapshot that precedes an uncommitted change, but not the change itself.
-GRADED_TEST(
-    Members, ASnapshotEndsBeforeAChange, 1,
-    "a snapshot carries the members as of its last index, not those of a later change (5d.3)") {
+GRADED_TEST(Members, ASnapshotEndsBeforeAChange, 1,
+            "a snapshot carries the members as of its last index, not those of a later change" +
+                cite("5d.3")) {
   grading::expect_marks({"a snapshot ends before a change"});
   simulate({.options = limited, .runs = 6}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 1});
@@ -272,7 +274,7 @@ void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader,
         world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(10)))
         << in_quotes(command)
         << " is not committed within 10 heartbeats, although two of three members "
-        << "are connected; " << why << " (5d.6)";
+        << "are connected; " << why << cite("5d.6");
     world.run_for(100ms);
   }
 }
@@ -286,13 +288,14 @@ void expect_eventually_added(World& world, SnapshotCluster& cluster, NodeId lead
   };
   EXPECT_TRUE(world.run_until(is_over, 2 * cluster.election_bound()))
       << name(leader) << " must commit or reject the change, because "
-      << name(cluster.servers().back()) << " is responding by now; it does neither (5d.2)";
+      << name(cluster.servers().back()) << " is responding by now; it does neither" << cite("5d.2");
   cluster.change_to(all);
   cluster.expect_progress();
 }
 
 GRADED_TEST(Members, ANewServerBlocksNothing, 2,
-            "commits do not wait for a new server that is down or lacks most of the log (5d.6)") {
+            "commits do not wait for a new server that is down or lacks most of the log" +
+                cite("5d.6")) {
   for (const bool is_dead : {true, false}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
@@ -325,9 +328,10 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
 }
 
 /// Copying the initial log takes about three seconds, during which the log grows by more than half.
-GRADED_TEST(Members, ASlowServerCatchesUp, 1,
-            "a slow new server is added once it has caught up with a growing log, and delays no "
-            "commits (5d.2, 5d.6)") {
+GRADED_TEST(
+    Members, ASlowServerCatchesUp, 1,
+    "a slow new server is added once it has caught up with a growing log, and delays no commits" +
+        cite("5d.2", "5d.6")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
     const NodeId leader = cluster.wait_for_stable_leader();
@@ -345,17 +349,18 @@ GRADED_TEST(Members, ASlowServerCatchesUp, 1,
     expect_quick_commits(world, cluster, leader, /*count=*/60,
                          name(spare) + " is to be added, and is slow");
     EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
-        << name(leader) << " must add " << name(spare)
-        << ", which has caught up; it has not (5d.2)";
+        << name(leader) << " must add " << name(spare) << ", which has caught up; it has not"
+        << cite("5d.2");
   });
 }
 
 /// Each new server lags for seven election timeouts, which is too short to use up the leader's ten
 /// catch-up rounds. We raise the server's delay in two steps so that it is never silent for a whole
 /// timeout.
-GRADED_TEST(Members, EachLearnerGetsTenRounds, 1,
-            "a leader adds one server after another, even if each needs several rounds to catch up "
-            "(5d.2)") {
+GRADED_TEST(
+    Members, EachLearnerGetsTenRounds, 1,
+    "a leader adds one server after another, even if each needs several rounds to catch up" +
+        cite("5d.2")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 3});
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -374,16 +379,17 @@ GRADED_TEST(Members, EachLearnerGetsTenRounds, 1,
       ASSERT_TRUE(
           world.run_until([&] { return cluster.members() == members; }, cluster.election_bound()))
           << name(leader) << " must add " << name(spare)
-          << ", which needs fewer than ten rounds to catch up; it has not (5d.2)";
+          << ", which needs fewer than ten rounds to catch up; it has not" << cite("5d.2");
     }
   });
 }
 
 /// The new server's replies take 1.75 election timeouts, so the leader is allowed to give up but
 /// has to report the rejection.
-GRADED_TEST(Members, ADistantServerIsAddedOrRejected, 1,
-            "a leader eventually commits or rejects the addition of a server whose replies are "
-            "very late (5d.2)") {
+GRADED_TEST(
+    Members, ADistantServerIsAddedOrRejected, 1,
+    "a leader eventually commits or rejects the addition of a server whose replies are very late" +
+        cite("5d.2")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 1});
     const NodeId leader = cluster.wait_for_stable_leader();
@@ -407,7 +413,7 @@ GRADED_TEST(Members, ADistantServerIsAddedOrRejected, 1,
 /// The log grows by one entry in the time it takes to send the new server one entry, so that server
 /// can't catch up unless the leader pipelines requests.
 GRADED_TEST(Members, ALaggingServerIsNotAdded, 1,
-            "commits do not wait for a new server that never catches up (5d.6)") {
+            "commits do not wait for a new server that never catches up" + cite("5d.6")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
     const NodeId leader = cluster.wait_for_stable_leader();

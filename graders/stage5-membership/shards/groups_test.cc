@@ -7,8 +7,8 @@ namespace octet::shards::grader {
 namespace {
 
 GRADED_TEST(Groups, EachServesItsOwnShards, 3,
-            "each group executes the calls for its own shards without depending on any other node "
-            "(5h.1, 5h.7)") {
+            "each group executes the calls for its own shards without depending on any other node" +
+                cite("5h.1", "5h.7")) {
   simulate({}, [](World& world) {
     Store store(world);
     const std::vector<std::string> keys = {store.key(0), store.key(1), store.key(2),
@@ -29,17 +29,19 @@ GRADED_TEST(Groups, EachServesItsOwnShards, 3,
     store.crash(servers_of(three));
     store.crash(controllers);
     store.call(alice, kv::Append{store.key(1), "5"});
-    store.wait_for(store.call(alice, kv::Append{store.key(0), "6"}), "its group is up (5h.7)");
+    store.wait_for(store.call(alice, kv::Append{store.key(0), "6"}),
+                   "its group is up" + cite("5h.7"));
 
     store.restart(servers_of(one));
-    store.wait_for(store.call(bob, kv::Get{store.key(0)}), "its group is up again (5h.7)");
+    store.wait_for(store.call(bob, kv::Get{store.key(0)}), "its group is up again" + cite("5h.7"));
     store.finish();
   });
 }
 
 GRADED_TEST(Groups, ACallTakesEffectOnce, 2,
             "a call takes effect at most once and ends in time, despite retries, late messages and "
-            "client restarts (5h.1, 5h.2)") {
+            "client restarts" +
+                cite("5h.1", "5h.2")) {
   simulate({}, [](World& world) {
     constexpr Duration request_timeout = 10'050ms;
     Store store(world, {.request_timeout = request_timeout});
@@ -72,12 +74,14 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 2,
     drop_replies_to(world, bob);
     const std::size_t unanswered = store.call(bob, kv::Append{key, "7,"});
     world.run_for(request_timeout + 50ms);
-    ASSERT_TRUE(store.has_ended(unanswered)) << "a call must end within request_timeout (5h.2)";
+    ASSERT_TRUE(store.has_ended(unanswered))
+        << "a call must end within request_timeout" << cite("5h.2");
     store.finish();
   });
 }
 
-GRADED_TEST(Groups, NoStaleReads, 1, "a deposed leader never returns a stale value (5h.1)") {
+GRADED_TEST(Groups, NoStaleReads, 1,
+            "a deposed leader never returns a stale value" + cite("5h.1")) {
   for (const bool writes_too : {false, true}) {
     simulate({}, [&](World& world) {
       Store store(world);

@@ -16,9 +16,9 @@ void cut_one_way(World& world, Group from, const Nodes& to) {
   }
 }
 
-GRADED_TEST(
-    Moves, AFaultAtEachStep, 2,
-    "a move resumes after a crash or a partition at any step, and loses no writes (5h.4 to 5h.6)") {
+GRADED_TEST(Moves, AFaultAtEachStep, 2,
+            "a move resumes after a crash or a partition at any step, and loses no writes" +
+                cite("5h.4", "5h.5", "5h.6")) {
   const std::vector<std::function<void(Store&)>> faults = {
       [](Store& store) { store.restart(servers_of(one)); },
       [](Store& store) { store.restart(servers_of(three)); },
@@ -51,8 +51,8 @@ GRADED_TEST(
 
 /// We move the shard back before the old owner has received the acknowledgment of the first move.
 GRADED_TEST(Moves, AShardReturnsUnacknowledged, 1,
-            "a shard keeps its writes when it returns to a group that still has the old copy "
-            "(5h.5, 5h.6)") {
+            "a shard keeps its writes when it returns to a group that still has the old copy" +
+                cite("5h.5", "5h.6")) {
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     store.execute(alice, kv::Append{store.key(0), "1,"});
@@ -77,9 +77,10 @@ GRADED_TEST(Moves, AShardReturnsUnacknowledged, 1,
   });
 }
 
-GRADED_TEST(Moves, CallsRaceWithTheHandover, 1,
-            "calls that enter the old owner's log during a handover are neither lost nor executed "
-            "twice (5h.4, 5h.5)") {
+GRADED_TEST(
+    Moves, CallsRaceWithTheHandover, 1,
+    "calls that enter the old owner's log during a handover are neither lost nor executed twice" +
+        cite("5h.4", "5h.5")) {
   simulate({}, [](World& world) {
     Store store(world, two_shards);
 
@@ -137,16 +138,16 @@ void move_and_replay(World& world, const std::vector<Group>& route, bool is_back
   //    newer map.
   if (route.back() != one) world.cut_off(grading::joined({bob}, servers_of(route.back())));
   store.wait_for(store.call(bob, kv::Get{y}),
-                 "the client can still reach the group that it last used (5h.7)");
+                 "the client can still reach the group that it last used" + cite("5h.7"));
 
   world.heal();
   store.execute(admin, SetGroups{{route.back()}});
   store.finish();
 }
 
-GRADED_TEST(
-    Moves, OldMessagesChangeNothing, 2,
-    "late messages neither restore old content nor delete a shard that has returned (5h.4, 5h.6)") {
+GRADED_TEST(Moves, OldMessagesChangeNothing, 2,
+            "late messages neither restore old content nor delete a shard that has returned" +
+                cite("5h.4", "5h.6")) {
   for (const std::vector<Group>& route : std::vector<std::vector<Group>>{
            {three}, {three, one}, {three, four}, {three, one, three}, {three, four, one}}) {
     for (const bool is_backwards : {false, true}) {
@@ -157,7 +158,8 @@ GRADED_TEST(
 
 GRADED_TEST(Moves, AnOldAcknowledgmentDeletesNothing, 1,
             "the acknowledgment of an earlier handover does not complete a later handover of the "
-            "same shard (5h.6)") {
+            "same shard" +
+                cite("5h.6")) {
   simulate({}, [](World& world) {
     Store store(world, two_shards);
 
@@ -176,8 +178,8 @@ GRADED_TEST(Moves, AnOldAcknowledgmentDeletesNothing, 1,
 }
 
 GRADED_TEST(Moves, TheMapArrivesLate, 1,
-            "a move completes, and loses no writes, even if the new owner learns the map late "
-            "(5h.4, 5h.9)") {
+            "a move completes, and loses no writes, even if the new owner learns the map late" +
+                cite("5h.4", "5h.9")) {
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     store.execute(alice, kv::Append{store.key(0), "1,"});
@@ -201,8 +203,8 @@ Operation operation_on(const std::string& key, const std::string& value, Random&
 }
 
 GRADED_TEST(Moves, RandomFaults, 3,
-            "results are linearizable while shards move, servers crash and messages are lost "
-            "(5h.1 to 5h.9)") {
+            "results are linearizable while shards move, servers crash and messages are lost" +
+                cite("5h.1", "5h.2", "5h.3", "5h.4", "5h.5", "5h.6", "5h.7", "5h.8", "5h.9")) {
   with_random_layouts(/*runs=*/120, [](Store& store) {
     run_nemesis(store, [&store, count = 0](Random& random) mutable {
       const std::string key =

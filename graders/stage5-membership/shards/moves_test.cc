@@ -17,7 +17,8 @@ void append_to_each_shard(Store& store, NodeId client, const std::string& value)
 
 GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 3,
             "as groups join and leave, shards follow the map with all their keys, and old copies "
-            "are deleted (5h.3 to 5h.6)") {
+            "are deleted" +
+                cite("5h.3", "5h.4", "5h.5", "5h.6")) {
   simulate({}, [](World& world) {
     Store store(world, six_shards);
     append_to_each_shard(store, alice, "1,");
@@ -58,7 +59,8 @@ GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 3,
 
 GRADED_TEST(Moves, RetriesFollowTheShard, 2,
             "a call whose response was lost takes effect once and keeps its result, wherever its "
-            "shard moves (5h.5)") {
+            "shard moves" +
+                cite("5h.5")) {
   for (const std::vector<Group>& route :
        std::vector<std::vector<Group>>{{three}, {four, three}, {three, one}}) {
     simulate({}, [&](World& world) {
@@ -89,7 +91,8 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 2,
 
 GRADED_TEST(Moves, AnArrivingShardKeepsOtherResults, 1,
             "an arriving shard does not make a group forget the calls that it has executed on its "
-            "other shards (5h.5)") {
+            "other shards" +
+                cite("5h.5")) {
   simulate({}, [](World& world) {
     Store store(world);
     log_step("a shard arrives at a group that has executed newer calls from the same client");
@@ -106,7 +109,8 @@ GRADED_TEST(Moves, AnArrivingShardKeepsOtherResults, 1,
 }
 
 GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
-            "a group that is down blocks only the shards that it must send or receive (5h.7)") {
+            "a group that is down blocks only the shards that it must send or receive" +
+                cite("5h.7")) {
   for (const Group down : {one, three, four, seven}) {
     simulate({}, [&](World& world) {
       Store store(world, {.owners = {one, one, one, one, one, three, three, three},
@@ -134,17 +138,19 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
       for (std::uint32_t shard = 0; shard < before.owners.size(); ++shard) {
         const Group from = before.owners[shard];
         const Group to = store.map().owners[shard];
-        ASSERT_TRUE(to != down || store.ownership().holds(from, Shard{shard})) << fmt::format(
-            "group {} must show shard {} in its view, because its new owner is down (5h.6)",
-            from.value, shard);
+        ASSERT_TRUE(to != down || store.ownership().holds(from, Shard{shard}))
+            << fmt::format("group {} must show shard {} in its view, because its new owner is down",
+                           from.value, shard)
+            << cite("5h.6");
         if (from == down || to == down) continue;
-        store.wait_for(calls[shard], "the old and the new owner of its shard are up (5h.7)");
+        store.wait_for(calls[shard],
+                       "the old and the new owner of its shard are up" + cite("5h.7"));
         ASSERT_TRUE(world.run_until([&] { return store.ownership().serves(to, Shard{shard}); },
                                     liveness_bound))
             << fmt::format(
-                   "shard {} did not finish moving from group {} to group {}, although both are up "
-                   "(5h.7)",
-                   shard, from.value, to.value);
+                   "shard {} did not finish moving from group {} to group {}, although both are up",
+                   shard, from.value, to.value)
+            << cite("5h.7");
       }
       store.finish();
     });
@@ -153,7 +159,8 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
 
 GRADED_TEST(Moves, ACallTimesOutDuringAMove, 1,
             "a call must end within request_timeout even if its shard gets a new owner, and does "
-            "not block later calls (5h.2, 5h.7)") {
+            "not block later calls" +
+                cite("5h.2", "5h.7")) {
   simulate({}, [](World& world) {
     Store store(world, {.others = {four, seven}, .request_timeout = 5s});
     store.move(/*shard=*/0, four);
@@ -172,14 +179,14 @@ GRADED_TEST(Moves, ACallTimesOutDuringAMove, 1,
     store.crash(servers_of(one));
     world.run_for(3s);
 
-    store.wait_for(store.call(alice, kv::Get{store.key(0)}), "its group is up (5h.7)");
-    EXPECT_TRUE(store.has_ended(stuck)) << "a call must end within request_timeout (5h.2)";
+    store.wait_for(store.call(alice, kv::Get{store.key(0)}), "its group is up" + cite("5h.7"));
+    EXPECT_TRUE(store.has_ended(stuck)) << "a call must end within request_timeout" << cite("5h.2");
   });
 }
 
-GRADED_TEST(
-    Moves, WhileClientsWrite, 2,
-    "a call waits only while its own shard is moving, however quickly the map changes (5h.8)") {
+GRADED_TEST(Moves, WhileClientsWrite, 2,
+            "a call waits only while its own shard is moving, however quickly the map changes" +
+                cite("5h.8")) {
   simulate({.runs = 24}, [](World& world) {
     Store store(world, six_shards);
     append_to_each_shard(store, alice, "0,");

@@ -6,9 +6,10 @@ namespace {
 
 const Layout two_owners = {.owners = {one, three}};
 
-GRADED_TEST(Controllers, Failover, 2,
-            "a controller that crashes or resumes late neither leaves a change half done nor "
-            "undoes one (5h.3, 5h.4, 5h.9)") {
+GRADED_TEST(
+    Controllers, Failover, 2,
+    "a controller that crashes or resumes late neither leaves a change half done nor undoes one" +
+        cite("5h.3", "5h.4", "5h.9")) {
   for (const bool wakes_up : {false, true}) {
     at_each_step(/*steps=*/6, two_owners, [&](Store& store, const auto& reach_step) {
       World& world = store.world();
@@ -23,7 +24,7 @@ GRADED_TEST(Controllers, Failover, 2,
         world.crash(first);
       }
 
-      store.wait_for(change, "two of three controllers are up (5h.9)");
+      store.wait_for(change, "two of three controllers are up" + cite("5h.9"));
       store.wait_for_moves();
       store.execute(alice, kv::Append{store.key(0), "2,"});
       store.move(/*shard=*/0, four);
@@ -36,9 +37,10 @@ GRADED_TEST(Controllers, Failover, 2,
   }
 }
 
-GRADED_TEST(Controllers, ARetriedChangeTakesEffectOnce, 1,
-            "a retried change of the map takes effect once, even after later changes and a restart "
-            "(5h.3)") {
+GRADED_TEST(
+    Controllers, ARetriedChangeTakesEffectOnce, 1,
+    "a retried change of the map takes effect once, even after later changes and a restart" +
+        cite("5h.3")) {
   simulate({}, [](World& world) {
     Store store(world, two_owners);
 

@@ -179,12 +179,12 @@ void Store::check_result(std::size_t call, const Result& result) {
     const std::string problem = history_->why_not_linearizable(keys_of(operation).front());
     if (problem.empty()) return;
     const bool has_moved = maps_.size() > 1 || !changes_.empty();
-    world_.fail(
-        "linearizability (5h.1)",
-        problem.substr(0, problem.find_last_not_of('\n') + 1) +
-            (has_moved ? "\nvalues and the results of calls must survive a move (5h.1, 5h.5)"
-                       : "") +
-            recent_events(operation));
+    world_.fail("linearizability (5h.1)",
+                problem.substr(0, problem.find_last_not_of('\n') + 1) +
+                    (has_moved ? "\nvalues and the results of calls must survive a move" +
+                                     cite("5h.1", "5h.5")
+                               : "") +
+                    recent_events(operation));
   }
 }
 
@@ -213,7 +213,8 @@ Result Store::wait_for(std::size_t call, std::string why) {
   world_.run_until([&] { return has_ended(call); }, liveness_bound);
   if (result_of(call) != nullptr && world_.failure().empty()) return *result_of(call);
   if (!why.ends_with(')'))
-    why += history_ ? " (5h.9)" : "; a transaction is stuck or has left a lock behind (5i.4)";
+    why += history_ ? cite("5h.9")
+                    : "; a transaction is stuck or has left a lock behind" + cite("5i.4");
   fail(describe("{} of client {} is not done within {}, although {}{}",
                 to_string(calls_[call].what), calls_[call].node,
                 codec::duration_text(liveness_bound), why, recent_events(calls_[call].what)));
@@ -241,10 +242,11 @@ void Store::wait_for_moves(const Nodes& cut_off) {
   const auto is_settled = [&] { return ownership_.mismatch_with(map(), cut_off).empty(); };
   const bool in_time = grading::run_in_steps(world_, is_settled, liveness_bound, 50ms);
   const std::string violation = ownership_.check_owner_order(maps_);
-  if (!violation.empty()) fail(violation + " (5h.4)");
+  if (!violation.empty()) fail(violation + cite("5h.4"));
   if (in_time) return;
-  fail(describe("{} after the last fault, {} (5h.6, 5h.9)", codec::duration_text(liveness_bound),
-                ownership_.mismatch_with(map(), cut_off)));
+  fail(describe("{} after the last fault, {}", codec::duration_text(liveness_bound),
+                ownership_.mismatch_with(map(), cut_off)) +
+       cite("5h.6", "5h.9"));
 }
 
 void Store::move(std::uint32_t shard, Group to) {

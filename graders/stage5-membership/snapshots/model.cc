@@ -26,7 +26,7 @@ std::vector<Bytes> save_after_a_command(const Bytes& bytes) {
   return {encode(AnyInput(*state_after(output)))};
 }
 
-Description check_equal_states(const model_checker::Snapshot& at) {
+Violation check_equal_states(const model_checker::Snapshot& at) {
   std::map<Index, std::pair<NodeId, std::string>> states;
   for (const NodeId id : at.nodes()) {
     for (const AnyOutput& output : at.outputs<AnyOutput>(id)) {
@@ -34,22 +34,24 @@ Description check_equal_states(const model_checker::Snapshot& at) {
       if (!after) continue;
       const auto& [other, state] = states.try_emplace(after->index, id, after->state).first->second;
       if (state == after->state) continue;
-      return describe("{} and {} give their applications different states at index {} (4b.4, 5c.6)",
-                      name(other), name(id), number(after->index));
+      return describe("{} and {} give their applications different states at index {}", name(other),
+                      name(id), number(after->index)) +
+             cite("4b.4", "5c.6");
     }
   }
   return "";
 }
 
 /// This invariant assumes no crashes, because a restart rewinds the application to the snapshot.
-Description check_no_way_back(const model_checker::Snapshot& at) {
+Violation check_no_way_back(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     Index reached{};
     for (const AnyOutput& output : at.outputs<AnyOutput>(id)) {
       const auto after = state_after(output);
       if (after && after->index < reached) {
-        return describe("{} takes its application back from index {} to index {} (5c.7)", name(id),
-                        number(reached), number(after->index));
+        return describe("{} takes its application back from index {} to index {}", name(id),
+                        number(reached), number(after->index)) +
+               cite("5c.7");
       }
       if (after) reached = after->index;
     }

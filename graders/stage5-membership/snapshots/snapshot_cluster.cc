@@ -65,10 +65,10 @@ void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vect
     world_.run_until(is_done, election_bound() / tries);
   }
 
-  grading::fail(
-      describe("the membership did not change from {} to {}, although all of them are connected "
-               "and we asked the leader {} times (5d.1)",
-               names(this->members()), names(members), tries));
+  grading::fail(describe("the membership did not change from {} to {}, although all of them are "
+                         "connected and we asked the leader {} times",
+                         names(this->members()), names(members), tries) +
+                cite("5d.1"));
 }
 
 bool SnapshotCluster::is_quorum(std::vector<NodeId> servers) const {
@@ -110,8 +110,9 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
   if (is_first_after_restart && skips_commands && !saved_.empty()) {
     world_.fail("a restart begins with the snapshot",
                 describe("{} must begin with Install or the first command after a restart, but it "
-                         "begins with the command at index {} (5c.2)",
-                         name(id), number(next->index)));
+                         "begins with the command at index {}",
+                         name(id), number(next->index)) +
+                    cite("5c.2"));
   }
 
   if (output.index() < std::variant_size_v<Output>)
@@ -121,7 +122,7 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
     take_snapshot_if_due(id, application);
   }
 
-  Description violation;
+  Violation violation;
   if (const auto* install = std::get_if<Install>(&output)) violation = check_output(id, *install);
   if (const auto* change = std::get_if<MembersChanged>(&output))
     violation = check_output(id, *change);
@@ -155,9 +156,9 @@ void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) 
   if (std::cmp_less_equal(kept, max_intervals_in_log * interval)) return;
   world_.fail(
       "the log stays short",
-      describe(
-          "{} may keep at most {} entries that its latest snapshot covers, but it keeps {} (5c.1)",
-          name(id), max_intervals_in_log * interval, kept));
+      describe("{} may keep at most {} entries that its latest snapshot covers, but it keeps {}",
+               name(id), max_intervals_in_log * interval, kept) +
+          cite("5c.1"));
 }
 
 /// Returns the length of the longest prefix shared with a state saved at the same index.
@@ -171,14 +172,15 @@ std::size_t SnapshotCluster::matching_prefix(const Install& install) const {
   return longest;
 }
 
-Description SnapshotCluster::check_output(NodeId id, const Install& install) {
+Violation SnapshotCluster::check_output(NodeId id, const Install& install) {
   const Index last_applied = std::exchange(applications_[id].last_applied, install.index);
   if (!saved_.contains({install.index, install.state})) {
     return describe(
-        "{} tells its application to install {} as the state at index {}, but no application has "
-        "saved this state; its first {} match one that was saved (5c.6)",
-        name(id), count_of(install.state.size(), "byte"), number(install.index),
-        count_of(matching_prefix(install), "byte"));
+               "{} tells its application to install {} as the state at index {}, but no "
+               "application has saved this state; its first {} match one that was saved",
+               name(id), count_of(install.state.size(), "byte"), number(install.index),
+               count_of(matching_prefix(install), "byte")) +
+           cite("5c.6");
   }
 
   std::size_t executed = 0;
@@ -190,9 +192,10 @@ Description SnapshotCluster::check_output(NodeId id, const Install& install) {
 
   if (install.index <= last_applied) {
     return describe(
-        "{} tells its application to install the state after {}, although the application has "
-        "already executed {} (5c.7)",
-        name(id), count_of(executed, "command"), agreement_.committed_at(id));
+               "{} tells its application to install the state after {}, although the application "
+               "has already executed {}",
+               name(id), count_of(executed, "command"), agreement_.committed_at(id)) +
+           cite("5c.7");
   }
 
   if (last_applied > Index{0} && install.state.size() > setup_.max_bytes)
@@ -203,17 +206,18 @@ Description SnapshotCluster::check_output(NodeId id, const Install& install) {
   return "";
 }
 
-Description SnapshotCluster::check_output(NodeId id, const MembersChanged& change) {
+Violation SnapshotCluster::check_output(NodeId id, const MembersChanged& change) {
   if (std::ranges::binary_search(agreement_.committed(), change.index, {}, &Committed::index)) {
-    return describe(
-        "{} reports a membership change at index {}, but that entry is a command (5d.1)", name(id),
-        number(change.index));
+    return describe("{} reports a membership change at index {}, but that entry is a command",
+                    name(id), number(change.index)) +
+           cite("5d.1");
   }
 
   const auto [agreed, is_new] = changes_.emplace(change.index, change.members);
   if (agreed->second != change.members) {
-    return describe("the members from index {} on are {}, but {} reports {} (5d.1)",
-                    number(change.index), names(agreed->second), name(id), names(change.members));
+    return describe("the members from index {} on are {}, but {} reports {}", number(change.index),
+                    names(agreed->second), name(id), names(change.members)) +
+           cite("5d.1");
   }
 
   members_.assign(changes_.rbegin()->second.begin(), changes_.rbegin()->second.end());
@@ -222,15 +226,17 @@ Description SnapshotCluster::check_output(NodeId id, const MembersChanged& chang
 
   if (!is_new || --pending_changes_[change.members] >= 0) return "";
   return describe(
-      "{} reports a change to {} at index {}, but the application has not asked for it, or the "
-      "request was already rejected or committed (5d.2, safety)",
-      name(id), names(change.members), number(change.index));
+             "{} reports a change to {} at index {}, but the application has not asked for it, or "
+             "the request was already rejected or committed",
+             name(id), names(change.members), number(change.index)) +
+         cite("5d.2").as(FailureKind::safety);
 }
 
-Description SnapshotCluster::check_output(NodeId id, const ChangeRefused& refused) {
+Violation SnapshotCluster::check_output(NodeId id, const ChangeRefused& refused) {
   if (--pending_changes_[refused.members] >= 0) return "";
-  return describe("{} rejects a change to {}, but no such request is pending (5d.2)", name(id),
-                  names(refused.members));
+  return describe("{} rejects a change to {}, but no such request is pending", name(id),
+                  names(refused.members)) +
+         cite("5d.2");
 }
 
 Setup random_setup(Random& random) {
@@ -287,7 +293,7 @@ void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
   EXPECT_TRUE(world.run_until(has_all, limit))
       << name(id)
       << " is connected, but its application has not caught up; it needs entries that its "
-      << "leader has removed from its log (5c.5)";
+      << "leader has removed from its log" << cite("5c.5");
 }
 
 }  // namespace octet::raft::grader

@@ -11,7 +11,7 @@
 #include "graders/harness/coverage.h"
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/cluster.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::raft::grader {
@@ -101,9 +101,9 @@ class SnapshotCluster : public Cluster {
   std::size_t matching_prefix(const Install& install) const;
 
   // These record an output and describe any violation, or return "".
-  Description check_output(NodeId id, const Install& install);
-  Description check_output(NodeId id, const MembersChanged& change);
-  Description check_output(NodeId id, const ChangeRefused& refused);
+  Violation check_output(NodeId id, const Install& install);
+  Violation check_output(NodeId id, const MembersChanged& change);
+  Violation check_output(NodeId id, const ChangeRefused& refused);
 
   Setup setup_;
   std::map<NodeId, Application> applications_;

@@ -31,7 +31,8 @@ void catch_up_and_restart(World& world, const Setup& setup) {
 
 GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 3,
             "a server that needs compacted entries receives the snapshot, and still has it after a "
-            "restart (5c.5)") {
+            "restart" +
+                cite("5c.5")) {
   for (const std::size_t bytes : {0U, 100U, 101U, 4'000U}) {
     simulate({.options = limited}, catch_up_and_restart,
              Setup{.state_bytes = bytes, .max_bytes = 100});
@@ -47,7 +48,7 @@ GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 3,
 }
 
 GRADED_TEST(Snapshots, ChunksAreSmall, 2,
-            "a message carries at most max_bytes of a snapshot (5c.5)") {
+            "a message carries at most max_bytes of a snapshot" + cite("5c.5")) {
   for (const Setup& setup : {chunked_setup, Setup{.state_bytes = 70'001, .max_bytes = 9'973}}) {
     simulate({.options = limited}, [&](World& world) {
       SnapshotCluster cluster(world, setup);
@@ -61,7 +62,8 @@ GRADED_TEST(Snapshots, ChunksAreSmall, 2,
       EXPECT_LE(traffic->largest, setup.max_bytes + snapshot_overhead)
           << "a message is too large: it may carry max_bytes = " << setup.max_bytes
           << " bytes of a snapshot, plus 400 bytes "
-          << "of overhead; the whole snapshot has " << setup.state_bytes << " bytes (5c.5)";
+          << "of overhead; the whole snapshot has " << setup.state_bytes << " bytes"
+          << cite("5c.5");
       cluster.expect_progress();
     });
   }
@@ -84,9 +86,10 @@ void send_until(World& world, SnapshotCluster& cluster,
 }
 
 /// Entries known to be committed must survive in either the log or a snapshot.
-GRADED_TEST(Snapshots, ACrashWhileInstalling, 2,
-            "a server that crashes while installing a snapshot has either its old log or the "
-            "snapshot (5c.3)") {
+GRADED_TEST(
+    Snapshots, ACrashWhileInstalling, 2,
+    "a server that crashes while installing a snapshot has either its old log or the snapshot" +
+        cite("5c.3")) {
   for (const std::size_t effects : {1U, 2U, 3U, 4U}) {
     simulate({.options = limited, .runs = 5}, [=](World& world) {
       SnapshotCluster cluster(world, {});
@@ -109,7 +112,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 2,
       world.restart(behind);
       EXPECT_TRUE(cluster.end_of_log(behind) > known)
           << name(behind) << " has lost entries that it knew to be committed, because it crashed "
-          << "while it installed a snapshot (5c.3)";
+          << "while it installed a snapshot" << cite("5c.3");
       expect_to_catch_up(world, cluster, behind);
     });
   }
@@ -124,9 +127,10 @@ void begin_a_transfer(World& world, SnapshotCluster& cluster, NodeId behind, std
              [&](const Envelope& message) { return message.to == behind && ++sent >= chunks; });
 }
 
-GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 2,
-            "a server never combines chunks of different snapshots, even if they are for the same "
-            "index (5c.6)") {
+GRADED_TEST(
+    Snapshots, ChunksOfTwoLeaders, 2,
+    "a server never combines chunks of different snapshots, even if they are for the same index" +
+        cite("5c.6")) {
   for (const std::size_t chunks : {5U, 15U, 25U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, chunked_setup);
@@ -144,7 +148,8 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 2,
 
 GRADED_TEST(Snapshots, TheLeaderRestartsDuringATransfer, 1,
             "a leader that restarts as a follower ignores the replies to its chunks, and the "
-            "transfer still completes (5c.6)") {
+            "transfer still completes" +
+                cite("5c.6")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, chunked_setup);
     const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
@@ -161,9 +166,9 @@ GRADED_TEST(Snapshots, TheLeaderRestartsDuringATransfer, 1,
 
 /// Interleaves chunks from two leaders. We use delayed duplicates for the old leader's chunks,
 /// because that server might have stepped down by then.
-GRADED_TEST(
-    Snapshots, TwoLeadersSendAtOnce, 1,
-    "a server keeps the chunks of a deposed leader apart from those of the new leader (5c.6)") {
+GRADED_TEST(Snapshots, TwoLeadersSendAtOnce, 1,
+            "a server keeps the chunks of a deposed leader apart from those of the new leader" +
+                cite("5c.6")) {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 5, .state_bytes = 1'000, .max_bytes = 100});
     const NodeId old = cluster.wait_for_stable_leader();

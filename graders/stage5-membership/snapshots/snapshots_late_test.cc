@@ -40,19 +40,20 @@ void send_a_redundant_snapshot(World& world, int later, bool restarts) {
     EXPECT_GE(number(cluster.end_of_log(follower)), number(end))
         << name(follower)
         << " lost entries after receiving a snapshot; if its log has the snapshot's last entry, it "
-           "must keep the later entries, in memory and on disk (5c.3, 5c.7)";
+           "must keep the later entries, in memory and on disk"
+        << cite("5c.3", "5c.7");
     EXPECT_TRUE(cluster.view(follower).voted_for == vote ||
                 cluster.view(follower).term > cluster.view(leader).term)
-        << name(follower) << " lost its vote after receiving a snapshot (5c.3)";
+        << name(follower) << " lost its vote after receiving a snapshot" << cite("5c.3");
   }
 
   world.heal();
   cluster.expect_progress();
 }
 
-GRADED_TEST(
-    Snapshots, AcknowledgedEntriesStay, 2,
-    "a server that installs a snapshot keeps the later entries that it has acknowledged (5c.7)") {
+GRADED_TEST(Snapshots, AcknowledgedEntriesStay, 2,
+            "a server that installs a snapshot keeps the later entries that it has acknowledged" +
+                cite("5c.7")) {
   for (const int later : {0, 2}) {
     for (const bool restarts : {false, true}) {
       simulate({.options = limited}, send_a_redundant_snapshot, later, restarts);
@@ -63,7 +64,8 @@ GRADED_TEST(
 
 GRADED_TEST(Snapshots, FaultyLinks, 6,
             "busy servers agree and make progress while they save one snapshot after another, and "
-            "chunks are delayed, duplicated or lost (5c.4 to 5c.7)") {
+            "chunks are delayed, duplicated or lost" +
+                cite("5c.4", "5c.5", "5c.6", "5c.7")) {
   grading::expect_marks({"a snapshot arrives in several chunks",
                          "a follower has entries after the snapshot that it installs"});
   // On a slow network, a leader often saves a snapshot while an acknowledgement is in flight.
@@ -73,9 +75,10 @@ GRADED_TEST(Snapshots, FaultyLinks, 6,
   expect_compaction();
 }
 
-GRADED_TEST(Snapshots, RandomFaults, 6,
-            "servers with snapshots agree despite crashes, partitions, message loss and "
-            "duplicates (5c.1 to 5c.7)") {
+GRADED_TEST(
+    Snapshots, RandomFaults, 6,
+    "servers with snapshots agree despite crashes, partitions, message loss and duplicates" +
+        cite("5c.1", "5c.2", "5c.3", "5c.4", "5c.5", "5c.6", "5c.7")) {
   grading::expect_marks({"a snapshot arrives in several chunks"});
   simulate({.options = limited, .runs = 300}, run_with_snapshots, Focus::all_faults);
   expect_compaction();

@@ -14,7 +14,8 @@ const sim::NetworkOptions duplicating = {
 
 GRADED_TEST(Snapshots, ChunksOutOfOrder, 2,
             "a snapshot arrives intact even though its chunks are lost, duplicated and reordered, "
-            "and the receiver restarts midway (5c.6, 4b.7)") {
+            "and the receiver restarts midway" +
+                cite("5c.6", "4b.7")) {
   const sim::NetworkOptions jittery = {
       .max_latency = 60ms, .loss = 10_percent, .duplication = 50_percent};
   for (const sim::NetworkOptions& network : {jittery, duplicating}) {
@@ -35,9 +36,10 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 2,
 }
 
 /// Every command fills max_bytes, so catching up takes 60 requests.
-GRADED_TEST(Snapshots, DuplicatedRepliesCauseNoFlood, 1,
-            "a server catches up on log entries with bounded traffic even if every message is "
-            "duplicated (4b.7)") {
+GRADED_TEST(
+    Snapshots, DuplicatedRepliesCauseNoFlood, 1,
+    "a server catches up on log entries with bounded traffic even if every message is duplicated" +
+        cite("4b.7")) {
   simulate({.options = {.network = duplicating, .max_events = 100'000}}, [](World& world) {
     SnapshotCluster cluster(world, {.max_bytes = 100});
     const NodeId leader = cluster.wait_for_committing_leader();
@@ -88,7 +90,8 @@ void inject_at_each_step(World& world, FaultKind fault) {
 
 GRADED_TEST(Snapshots, AFaultAtEachChunk, 1,
             "a transfer completes whichever of its messages is lost, delayed, duplicated or "
-            "followed by a restart (5c.5, 5c.6)") {
+            "followed by a restart" +
+                cite("5c.5", "5c.6")) {
   using enum FaultKind;
   for (const FaultKind fault : {lost, late, repeated, restart}) {
     simulate({.options = limited}, inject_at_each_step, fault);

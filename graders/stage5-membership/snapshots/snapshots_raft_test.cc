@@ -8,8 +8,8 @@ namespace octet::raft::grader {
 namespace {
 
 GRADED_TEST(Snapshots, TheRulesOfRaftStillHold, 1,
-            "a server with snapshots still commits commands and rejects proposals as in stage 4 "
-            "(4a.1 to 4c.3, 5c.4)") {
+            "a server with snapshots still commits commands and rejects proposals as in stage 4" +
+                cite("4a.1", "4a.2", "4a.3", "5c.4")) {
   expect_old_replies_not_to_count();
   expect_followers_to_refuse_proposals();
   using enum ExtraRule;
@@ -20,7 +20,8 @@ GRADED_TEST(Snapshots, TheRulesOfRaftStillHold, 1,
 
 GRADED_TEST(Snapshots, ElectionsStillWork, 1,
             "a server with snapshots still keeps the configured timeouts, and counts only one vote "
-            "per server (4a.1 to 4a.7)") {
+            "per server" +
+                cite("4a.1", "4a.2", "4a.3", "4a.4", "4a.5", "4a.6", "4a.7")) {
   expect_one_vote_of_each_server();
   expect_the_configured_times();
 }
@@ -43,12 +44,12 @@ void propose_without_a_follower(World& world) {
   constexpr std::uint64_t max_full_messages = 15;
   EXPECT_LE(traffic->bytes, max_full_messages * cluster.config().max_bytes)
       << "the leader sends too many bytes to " << name(down) << ", which is down, in one "
-      << "heartbeat_interval; the new commands total only about 20000 bytes (4b.7)";
+      << "heartbeat_interval; the new commands total only about 20000 bytes" << cite("4b.7");
 }
 
-GRADED_TEST(
-    Snapshots, TrafficIsStillBounded, 1,
-    "a server with snapshots still respects max_bytes and sends no needless messages (4b.7)") {
+GRADED_TEST(Snapshots, TrafficIsStillBounded, 1,
+            "a server with snapshots still respects max_bytes and sends no needless messages" +
+                cite("4b.7")) {
   expect_duplicates_to_cause_nothing();
   expect_messages_of_max_bytes();
   simulate({.options = limited}, propose_without_a_follower);
@@ -57,7 +58,7 @@ GRADED_TEST(
 /// Now that the log contains internal entries, we check that a command can still start with any
 /// byte, including one that the solution uses to tag those entries.
 GRADED_TEST(Snapshots, ACommandMayBeginWithAnyByte, 1,
-            "a server never mistakes a command for an internal log entry (4b.4)") {
+            "a server never mistakes a command for an internal log entry" + cite("4b.4")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {});
     const NodeId leader = cluster.wait_for_stable_leader();

@@ -20,9 +20,9 @@ std::size_t bytes_on_disk(const World& world, NodeId id) {
   return bytes;
 }
 
-GRADED_TEST(
-    Snapshots, TheLogStaysShort, 2,
-    "a server that saves snapshots keeps its log short, both in its view and on disk (5c.1)") {
+GRADED_TEST(Snapshots, TheLogStaysShort, 2,
+            "a server that saves snapshots keeps its log short, both in its view and on disk" +
+                cite("5c.1")) {
   constexpr std::size_t interval = 50;
   constexpr std::size_t command = 100;
   simulate({.options = limited}, [&](World& world) {
@@ -35,19 +35,20 @@ GRADED_TEST(
         EXPECT_LE(cluster.view(id).log.size(), max_intervals_in_log * interval)
             << name(id)
             << " keeps too many entries in its log, although it gets a snapshot after every "
-            << interval << " commands (5c.1)";
+            << interval << " commands" << cite("5c.1");
         EXPECT_LE(bytes_on_disk(world, id), max_intervals_in_log * interval * (command + overhead))
             << name(id)
             << " keeps too many bytes on its disk, although it gets a snapshot after every "
-            << interval << " commands of " << command << " bytes (5c.1)";
+            << interval << " commands of " << command << " bytes" << cite("5c.1");
       }
     }
   });
 }
 
-GRADED_TEST(Snapshots, TheLogStaysShortDuringFaults, 1,
-            "a server compacts its log on every `SaveSnapshot`, even during faults and snapshot "
-            "transfers (5c.1)") {
+GRADED_TEST(
+    Snapshots, TheLogStaysShortDuringFaults, 1,
+    "a server compacts its log on every `SaveSnapshot`, even during faults and snapshot transfers" +
+        cite("5c.1")) {
   simulate({.options = limited, .runs = 60}, run_with_snapshots, Focus::short_logs);
 }
 
@@ -76,15 +77,16 @@ void expect_free_memory(World& world) {
   }
 
   constexpr std::size_t max_memory = 20'000'000;  // a third of what all the entries take
-  EXPECT_LT(memory.taken(), max_memory) << name(id) << " must free the memory of " << entries
-                                        << " entries of 100 kB once a snapshot covers them (5c.1)";
+  EXPECT_LT(memory.taken(), max_memory)
+      << name(id) << " must free the memory of " << entries
+      << " entries of 100 kB once a snapshot covers them" << cite("5c.1");
   EXPECT_TRUE(world.run_until([&] { return commits >= entries; }, 10s))
       << name(id) << " must commit all " << entries << " commands, but commits " << commits
-      << " (4b.6)";
+      << cite("4b.6");
 }
 
 GRADED_TEST(Snapshots, CompactionFreesMemory, 1,
-            "a server frees the memory of the entries that its snapshot covers (5c.1)") {
+            "a server frees the memory of the entries that its snapshot covers" + cite("5c.1")) {
   grading::simulate_untraced({.keep_outputs = false}, expect_free_memory);
 }
 
@@ -102,13 +104,15 @@ void restart_all_with_their_votes(World& world, const Cluster& cluster) {
     const bool keeps_vote = !vote || now.voted_for == vote || now.voted_for == id;
     EXPECT_TRUE(now.term > term || (now.term == term && keeps_vote))
         << name(id) << " must keep its term and its vote; after a restart, it has lost "
-        << (now.term < term ? "its term " : "its vote of term ") << number(term) << " (4c.3, 5c.3)";
+        << (now.term < term ? "its term " : "its vote of term ") << number(term)
+        << cite("4c.3", "5c.3");
   }
 }
 
 GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 3,
             "after a restart, the application receives its latest snapshot and then each later "
-            "command exactly once (5c.2)") {
+            "command exactly once" +
+                cite("5c.2")) {
   for (const std::size_t members : {1U, 3U}) {
     simulate({.options = limited, .runs = 2}, [&](World& world) {
       SnapshotCluster cluster(world, {.members = members, .snapshot_interval = 10});
@@ -127,7 +131,7 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 3,
 
       // In each round, expect_progress() has added two commands to ours.
       EXPECT_GE(cluster.committed().size(), rounds * (commands + 2))
-          << "a leader must commit all commands that it gets while nothing fails (4b.6)";
+          << "a leader must commit all commands that it gets while nothing fails" << cite("4b.6");
 
       cluster.connect({});  // force elections that no server can win
       world.run_for(1s);
@@ -140,9 +144,9 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 3,
   expect_compaction();
 }
 
-GRADED_TEST(
-    Snapshots, TheLogMayBeEmpty, 2,
-    "replication, elections and restarts work when the snapshot covers the whole log (5c.4)") {
+GRADED_TEST(Snapshots, TheLogMayBeEmpty, 2,
+            "replication, elections and restarts work when the snapshot covers the whole log" +
+                cite("5c.4")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {.snapshot_interval = 1});
     for (int round = 0; round < 3; ++round) {
@@ -198,7 +202,8 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
                   10 * cluster.election_timeout());
   EXPECT_FALSE(has_voted())
       << name(voter) << " must reject " << name(old)
-      << ", whose log is less up to date than the voter's snapshot, but it grants its vote (5c.4)";
+      << ", whose log is less up to date than the voter's snapshot, but it grants its vote"
+      << cite("5c.4");
 
   world.skew_clock(voter, normal_speed);  // now the voter must win
   cluster.expect_progress({voter, old});
@@ -206,9 +211,10 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   cluster.expect_progress();
 }
 
-GRADED_TEST(Snapshots, VotersUseTheLastIncludedEntry, 2,
-            "a voter whose log is empty after a snapshot rejects candidates whose log is less up "
-            "to date (5c.4)") {
+GRADED_TEST(
+    Snapshots, VotersUseTheLastIncludedEntry, 2,
+    "a voter whose log is empty after a snapshot rejects candidates whose log is less up to date" +
+        cite("5c.4")) {
   for (const bool has_led : {false, true}) {
     simulate({.options = limited, .runs = 4}, ask_a_voter_with_an_empty_log, has_led);
   }
@@ -217,7 +223,8 @@ GRADED_TEST(Snapshots, VotersUseTheLastIncludedEntry, 2,
 
 GRADED_TEST(Snapshots, ACrashWhileSaving, 2,
             "a crash between any two effects of a handler leaves the snapshot consistent with the "
-            "rest of the log (5c.3)") {
+            "rest of the log" +
+                cite("5c.3")) {
   for (const std::size_t members : {1U, 3U}) {
     for (const std::size_t effects : {0U, 1U, 2U, 3U, 4U}) {
       simulate({.options = limited}, [&](World& world) {
@@ -242,7 +249,8 @@ GRADED_TEST(Snapshots, ACrashWhileSaving, 2,
 }
 
 GRADED_TEST(Snapshots, AStaleSaveIsIgnored, 1,
-            "a `SaveSnapshot` that is not newer than the current snapshot has no effect (5c.1)") {
+            "a `SaveSnapshot` that is not newer than the current snapshot has no effect" +
+                cite("5c.1")) {
   simulate({.options = limited}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 1});
     const NodeId id = cluster.wait_for_committing_leader();
@@ -259,7 +267,7 @@ GRADED_TEST(Snapshots, AStaleSaveIsIgnored, 1,
       for (const Bytes& record : world.durable_records(id)) {
         EXPECT_TRUE(record.find("a stale state") == Bytes::npos)
             << name(id) << " must ignore a second snapshot for index " << number(stale.index)
-            << ", but writes it to disk (5c.1)";
+            << ", but writes it to disk" << cite("5c.1");
       }
     }
 

@@ -24,10 +24,10 @@ sim::Observation check_chunk_sizes(World& world, std::size_t max_bytes) {
   return world.observe([&world, max_bytes](const Envelope& sent) {
     const bool is_small = sent.bytes.size() <= max_bytes + snapshot_overhead;
     if (is_small || sent.bytes.find("written by") == Bytes::npos) return;
-    world.fail("chunks are small",
-               describe("{} sends {} bytes in one message, but a chunk may take only max_bytes = "
-                        "{}, plus 400 bytes of overhead (5c.5)",
-                        name(sent.from), sent.bytes.size(), max_bytes));
+    world.fail("chunks are small", describe("{} sends {} bytes in one message, but a chunk may "
+                                            "take only max_bytes = {}, plus 400 bytes of overhead",
+                                            name(sent.from), sent.bytes.size(), max_bytes) +
+                                       cite("5c.5"));
   });
 }
 
@@ -51,10 +51,10 @@ void expect_progress_after_transfers(World& world, SnapshotCluster& cluster,
       return;
   }
 
-  grading::fail(
-      describe("a majority ({}) is connected and had time to transfer a snapshot of {} chunks, but "
-               "not all of these servers have applied a new command (5c.5, 4a.7)",
-               names({healthy.begin(), healthy.end()}), cluster.chunk_count()));
+  grading::fail(describe("a majority ({}) is connected and had time to transfer a snapshot of {} "
+                         "chunks, but not all of these servers have applied a new command",
+                         names({healthy.begin(), healthy.end()}), cluster.chunk_count()) +
+                cite("5c.5", "4a.7"));
 }
 
 /// Commits short commands until snapshots cover all earlier ones, and measures the leader's disk.
@@ -78,8 +78,8 @@ void expect_a_small_disk(World& world, SnapshotCluster& cluster, const Setup& se
   const std::size_t snapshot_bytes = max_snapshots * (setup.state_bytes + snapshot_overhead);
   EXPECT_LE(bytes, snapshot_bytes + max_entries * (last.size() + overhead))
       << name(leader) << " keeps too many bytes on its disk, although it gets a snapshot of "
-      << setup.state_bytes << " bytes after every " << setup.snapshot_interval
-      << " commands (5c.1)";
+      << setup.state_bytes << " bytes after every " << setup.snapshot_interval << " commands"
+      << cite("5c.1");
 }
 
 void run_drawn_snapshots(World& world) {
@@ -107,7 +107,8 @@ void run_drawn_snapshots(World& world) {
 
 GRADED_TEST(Snapshots, RandomWorkloads, 2,
             "all rules hold during random faults, whatever the size of the state and the length of "
-            "the log (5c.1 to 5c.7)") {
+            "the log" +
+                cite("5c.1", "5c.2", "5c.3", "5c.4", "5c.5", "5c.6", "5c.7")) {
   simulate({.runs = 100}, run_drawn_snapshots);
   for (const bool crashes : {true, false})
     simulate_random_workloads({.crashes = crashes, .runs = 5});

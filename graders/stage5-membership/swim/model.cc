@@ -24,22 +24,23 @@ bool has_reported(const Snapshot& at, NodeId id, NodeId about, std::optional<Sta
   });
 }
 
-Description check_self_reports(const Snapshot& at) {
+Violation check_self_reports(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
-    if (has_reported(at, id, id)) return describe("{} reports itself (5b.10)", name(id));
+    if (has_reported(at, id, id)) return describe("{} reports itself", name(id)) + cite("5b.10");
   }
   return "";
 }
 
 /// This invariant assumes no crashes, in which a member would forget its incarnation number.
-Description check_numbers(const Snapshot& at) {
+Violation check_numbers(const Snapshot& at) {
   for (const NodeId member : at.nodes()) {
     for (const NodeId id : at.nodes()) {
       const auto own = belief(at, member, member);
       const auto known = belief(at, id, member);
       if (!own || !known || known->incarnation <= own->incarnation) continue;
-      return describe("{} knows {} with incarnation number {}, which it has never had (5b.4)",
-                      name(id), name(member), known->incarnation);
+      return describe("{} knows {} with incarnation number {}, which it has never had", name(id),
+                      name(member), known->incarnation) +
+             cite("5b.4");
     }
   }
   return "";

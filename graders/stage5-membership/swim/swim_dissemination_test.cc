@@ -8,7 +8,8 @@ namespace {
 
 GRADED_TEST(Swim, ALiveMemberRefutes, 4,
             "a wrongly suspected member refutes the suspicion with a higher incarnation number, "
-            "and is not declared failed (5b.3, 5b.4)") {
+            "and is not declared failed" +
+                cite("5b.3", "5b.4")) {
   for (const std::size_t size : {2U, 3U, 5U, 8U}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       ConvergedGroup group(world, size, {.suspicion_periods = 20});
@@ -19,21 +20,21 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
       const auto violation = [&] {
         return group.first_report({member, Status::suspect}) ? "" : "nobody does";
       };
-      group.wait_until(
-          violation, group.periods(2 * size + 2),
-          "some member must suspect " + name(member) + ", because it is isolated (5b.1, 5b.2)");
+      group.wait_until(violation, group.periods(2 * size + 2),
+                       "some member must suspect " + name(member) + ", because it is isolated" +
+                           cite("5b.1", "5b.2"));
 
       world.heal();
       group.expect_convergence(group.periods(20), "5b.3");
       EXPECT_GT(group.own_incarnation(member), number)
-          << name(member) << " must refute with a higher incarnation number (5b.4)";
+          << name(member) << " must refute with a higher incarnation number" << cite("5b.4");
 
       world.run_for(group.periods(30));
       if (const auto failed = group.first_report({member, Status::failed})) {
-        grading::fail(
-            describe("{} reports that {} has failed, although that member was reachable for most "
-                     "of the 20 periods that it had to refute (5b.3, safety)",
-                     name(failed->by), name(member)));
+        grading::fail(describe("{} reports that {} has failed, although that member was reachable "
+                               "for most of the 20 periods that it had to refute",
+                               name(failed->by), name(member)) +
+                      cite("5b.3").as(FailureKind::safety));
       }
     });
   }
@@ -47,10 +48,10 @@ void expect_no_resurrection(World& world, const Group& group, NodeId victim, con
   world.run_for(65s);
   for (const Status status : {Status::alive, Status::suspect}) {
     if (const auto revived = group.first_report({victim, status}, known)) {
-      grading::fail(
-          describe("{} has {}, and all members knew it; but after a stale message, {} considers it "
-                   "a member again (5b.4)",
-                   name(victim), how, name(revived->by)));
+      grading::fail(describe("{} has {}, and all members knew it; but after a stale message, {} "
+                             "considers it a member again",
+                             name(victim), how, name(revived->by)) +
+                    cite("5b.4"));
     }
   }
 }
@@ -74,9 +75,9 @@ void repeat_old_messages(World& world, std::size_t size, Duration end, bool leav
   group.expect_convergence(1ms, "5b.10");  // 1 ms for outputs that wait for the disk
 }
 
-GRADED_TEST(
-    Swim, OldMessagesChangeNothing, 3,
-    "old acks do not count for new probes, and stale updates do not revive a member (5b.2, 5b.4)") {
+GRADED_TEST(Swim, OldMessagesChangeNothing, 3,
+            "old acks do not count for new probes, and stale updates do not revive a member" +
+                cite("5b.2", "5b.4")) {
   for (const std::size_t size : {2U, 5U}) {
     for (const Duration end : {Duration(65s), Duration(20s)}) {
       for (const bool leaves : {false, true}) {
@@ -89,7 +90,8 @@ GRADED_TEST(
 
 GRADED_TEST(Swim, AMemberFailsTwice, 1,
             "a failure with a higher incarnation number replaces an earlier failure, so that stale "
-            "updates cannot revive the member (5b.4)") {
+            "updates cannot revive the member" +
+                cite("5b.4")) {
   grading::expect_marks({"a member fails twice"});
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, /*size=*/3);

@@ -93,9 +93,9 @@ void Group::on_output(NodeId by, const Changed& change) {
   if (is_present(change.status) && reported.contains(change.node) &&
       reported.at(change.node) == change.status) {
     world_.fail("a member reports changes",
-                describe("{} must report only changes, but it reports twice in a row that it {} "
-                         "(5b.10)",
-                         name(by), describe_status(change.status, change.node)));
+                describe("{} must report only changes, but it reports twice in a row that it {}",
+                         name(by), describe_status(change.status, change.node)) +
+                    cite("5b.10"));
   }
 
   if (is_present(change.status) && reported.contains(change.node)) {
@@ -147,7 +147,7 @@ Description Group::wrong_belief(NodeId at, NodeId about) const {
 }
 
 /// Compares one member's view and reports with the actual membership.
-Description Group::check_view(NodeId at) const {
+Violation Group::check_view(NodeId at) const {
   const SwimView view = world_.view<SwimView>(at);
   const auto reports = reported_.find({at, world_.incarnation(at)});
   for (const NodeId id : ids_) {
@@ -163,8 +163,8 @@ Description Group::check_view(NodeId at) const {
       reported = reports->second.at(id);
     }
     if (is_active(id) ? reported != Status::alive : is_present(reported)) {
-      return describe("according to its outputs, {} {} (5b.10)", name(at),
-                      describe_status(reported, id));
+      return describe("according to its outputs, {} {}", name(at), describe_status(reported, id)) +
+             cite("5b.10");
     }
   }
   return "";
@@ -199,10 +199,9 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_
   const auto suspected = first_report({id, Status::suspect}, crash);
   const auto failed = first_report({id, Status::failed}, crash);
   if (!suspected || !failed) {
-    fail(
-        describe("some member must report that {} is suspected, and later that it has failed "
-                 "(5b.10)",
-                 name(id)));
+    fail(describe("some member must report that {} is suspected, and later that it has failed",
+                  name(id)) +
+         cite("5b.10"));
   }
 
   const Duration time = failed->at - suspected->at;
@@ -227,7 +226,7 @@ void Group::expect_no_change(Duration time, const Description& because) {
 }
 
 /// Checks how a member's view has changed since the previous check.
-Description Group::check_transition(NodeId at, const SwimView& view) {
+Violation Group::check_transition(NodeId at, const SwimView& view) {
   const auto before = std::exchange(last_views_[{at, world_.incarnation(at)}], view.members);
   const auto& reported = reported_[{at, world_.incarnation(at)}];
   for (const auto& [id, current] : view.members) {
@@ -239,9 +238,9 @@ Description Group::check_transition(NodeId at, const SwimView& view) {
     }
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
       return describe(
-          "{} left with incarnation number {}, but later {} {}, with incarnation number {} "
-          "(5b.9, safety)",
-          name(id), left_.at(id), name(at), describe_status(status, id), number);
+                 "{} left with incarnation number {}, but later {} {}, with incarnation number {}",
+                 name(id), left_.at(id), name(at), describe_status(status, id), number) +
+             cite("5b.9").as(FailureKind::safety);
     }
 
     if (!before.contains(id)) continue;
@@ -256,15 +255,16 @@ Description Group::check_transition(NodeId at, const SwimView& view) {
     constexpr std::size_t periods_to_remember = 99;
     if (gone && world_.now() > gone->at + periods(periods_to_remember)) continue;
     return describe(
-        "only a newer update may change a view. {} {} (incarnation {}), but then it {} "
-        "(incarnation {}) (5b.4)",
-        name(at), describe_status(previous.status, id), previous.incarnation,
-        describe_status(status, id), number);
+               "only a newer update may change a view. {} {} (incarnation {}), but then it {} "
+               "(incarnation {})",
+               name(at), describe_status(previous.status, id), previous.incarnation,
+               describe_status(status, id), number) +
+           cite("5b.4");
   }
   return "";
 }
 
-Description Group::missing_report() const {
+Violation Group::missing_report() const {
   for (const auto& [what, since] : unreported_) {
     const auto [at, incarnation, about] = what;
     if (!world_.is_up(at) || world_.incarnation(at) != incarnation) continue;
@@ -273,14 +273,14 @@ Description Group::missing_report() const {
     constexpr Duration time_to_report = 50ms;
     const Duration last_active = last_active_.at(at);
     if (last_active < since + time_to_report || last_active == world_.now()) continue;
-    return describe(
-        "{} must report each change of its view, but it has not reported that it {} (5b.10)",
-        name(at), describe_status(status(at, about), about));
+    return describe("{} must report each change of its view, but it has not reported that it {}",
+                    name(at), describe_status(status(at, about), about)) +
+           cite("5b.10");
   }
   return "";
 }
 
-Description Group::check_incarnations() {
+Violation Group::check_incarnations() {
   std::vector<std::pair<NodeId, SwimView>> changed;
   for (const NodeId id : ids_) {
     if (!world_.is_up(id) ||
@@ -290,7 +290,8 @@ Description Group::check_incarnations() {
 
     last_active_[id] = world_.now();
     SwimView view = world_.view<SwimView>(id);
-    if (!view.members.contains(id)) return name(id) + " must show itself in its view (5b.10)";
+    if (!view.members.contains(id))
+      return name(id) + " must show itself in its view" + cite("5b.10");
     if (view.members == last_views_[{id, world_.incarnation(id)}]) continue;
     max_incarnations_[id] = std::max(max_incarnations_[id], view.members.at(id).incarnation);
     changed.emplace_back(id, std::move(view));
@@ -301,9 +302,10 @@ Description Group::check_incarnations() {
     for (const auto& [id, known] : view.members) {
       if (known.incarnation <= max_incarnations_[id]) continue;
       return describe(
-          "only {0} may raise its own incarnation number, which is {1}, but {2} lists it with "
-          "incarnation number {3} (5b.4)",
-          name(id), max_incarnations_[id], name(at), known.incarnation);
+                 "only {0} may raise its own incarnation number, which is {1}, but {2} lists it "
+                 "with incarnation number {3}",
+                 name(id), max_incarnations_[id], name(at), known.incarnation) +
+             cite("5b.4");
     }
   }
   return "";

@@ -14,7 +14,7 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::membership::grader {
@@ -102,10 +102,10 @@ class Group {
 
  private:
   Description wrong_belief(NodeId at, NodeId about) const;
-  Description check_view(NodeId at) const;
-  Description check_transition(NodeId at, const SwimView& view);
-  Description check_incarnations();
-  Description missing_report() const;
+  Violation check_view(NodeId at) const;
+  Violation check_transition(NodeId at, const SwimView& view);
+  Violation check_incarnations();
+  Violation missing_report() const;
   void on_output(NodeId by, const Changed& change);
 
   sim::World& world_;

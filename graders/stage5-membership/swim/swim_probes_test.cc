@@ -16,7 +16,7 @@ namespace {
 using grading::cut;
 
 GRADED_TEST(Swim, IndirectProbes, 4,
-            "a member suspects its target only if its relays get no ack either (5b.2)") {
+            "a member suspects its target only if its relays get no ack either" + cite("5b.2")) {
   for (const std::size_t size : {3U, 4U, 7U}) {
     for (const bool is_symmetric : {true, false}) {
       simulate({.options = limited}, [=](World& world) {
@@ -27,7 +27,7 @@ GRADED_TEST(Swim, IndirectProbes, 4,
         world.cut_one_way(one, other);
         if (is_symmetric) world.cut_one_way(other, one);
         group.expect_no_change(group.periods(50), "only the link between " + name(one) + " and " +
-                                                      name(other) + " is broken (5b.2)");
+                                                      name(other) + " is broken" + cite("5b.2"));
 
         world.crash(group.ids()[2]);
         group.expect_failed(group.ids()[2], group.detection_time() + group.dissemination_time());
@@ -48,11 +48,12 @@ void leave_one_path(World& world, std::size_t size, std::size_t relays) {
   cut(world, {target}, others);
   group.expect_no_change(group.periods(50),
                          name(relay) + " reaches " + name(target) +
-                             ", and every indirect probe must use all available relays (5b.2)");
+                             ", and every indirect probe must use all available relays" +
+                             cite("5b.2"));
 }
 
 GRADED_TEST(Swim, EnoughRelaysAreAsked, 1,
-            "a member asks `relays` others to probe, and one ack is enough (5b.2)") {
+            "a member asks `relays` others to probe, and one ack is enough" + cite("5b.2")) {
   simulate({.options = limited}, leave_one_path, /*size*/ 4U, /*relays=*/3U);
   simulate({.options = limited}, leave_one_path, /*size*/ 7U, /*relays=*/5U);
   expect_probing();
@@ -60,7 +61,7 @@ GRADED_TEST(Swim, EnoughRelaysAreAsked, 1,
 
 /// Once three members have failed or left, each probe has a single eligible relay.
 GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
-            "members that have failed or left are not chosen as relays (5b.2)") {
+            "members that have failed or left are not chosen as relays" + cite("5b.2")) {
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, /*size=*/6, {.relays = 1});
 
@@ -72,10 +73,10 @@ GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
     world.run_for(group.periods(20));
 
     cut(world, {group.ids()[1]}, {group.ids()[2]});
-    group.expect_no_change(
-        group.periods(40),
-        name(group.ids()[0]) +
-            " is the only possible relay and can reach every live member (5b.2)");
+    group.expect_no_change(group.periods(40),
+                           name(group.ids()[0]) +
+                               " is the only possible relay and can reach every live member" +
+                               cite("5b.2"));
   });
   expect_probing();
 }
@@ -83,18 +84,21 @@ GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
 /// Latency is nearly half of `ping_timeout`, and the sole relay's clock drifts so that requests
 /// arrive at every phase of its period, including during its own probe of the same target.
 GRADED_TEST(Swim, ARelayProbesTheSameTarget, 1,
-            "a relay forwards an ack even while it is probing the same target itself (5b.2)") {
+            "a relay forwards an ack even while it is probing the same target itself" +
+                cite("5b.2")) {
   simulate({.options = with_latency(23ms)}, [](World& world) {
     ConvergedGroup group(world, /*size=*/3, {.protocol_period = 170ms, .ping_timeout = 50ms});
     world.skew_clock(group.ids()[0], /*parts_per_million=*/-30'000);
     cut(world, {group.ids()[1]}, {group.ids()[2]});
-    group.expect_no_change(group.periods(200),
-                           name(group.ids()[0]) + " can relay probes to every member (5b.2)");
+    group.expect_no_change(
+        group.periods(200),
+        name(group.ids()[0]) + " can relay probes to every member" + cite("5b.2"));
   });
   expect_probing();
 }
 
-GRADED_TEST(Swim, ARelayPingsASuspect, 1, "a relay pings even a target that it suspects (5b.2)") {
+GRADED_TEST(Swim, ARelayPingsASuspect, 1,
+            "a relay pings even a target that it suspects" + cite("5b.2")) {
   simulate({.options = with_latency(1ms), .runs = 3}, [](World& world) {
     ConvergedGroup group(world, /*size=*/3, {.suspicion_periods = 1'000});
     const NodeId target = group.ids().back();
@@ -111,32 +115,34 @@ GRADED_TEST(Swim, ARelayPingsASuspect, 1, "a relay pings even a target that it s
     });
 
     EXPECT_TRUE(world.run_until([&] { return is_relayed; }, group.periods(20)))
-        << "a relay must ping the suspected " << name(target) << " on request; none does (5b.2)";
+        << "a relay must ping the suspected " << name(target) << " on request; none does"
+        << cite("5b.2");
   });
   expect_probing();
 }
 
 /// Ten members can reach each other only through two relays, which therefore serve many probes
 /// concurrently when one target crashes.
-GRADED_TEST(Swim, ARelayServesManyProbes, 1,
-            "a relay that serves several probes at once forwards each ack only to the right prober "
-            "(5b.2)") {
+GRADED_TEST(
+    Swim, ARelayServesManyProbes, 1,
+    "a relay that serves several probes at once forwards each ack only to the right prober" +
+        cite("5b.2")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, /*size=*/12, {.relays = 10});
 
     const std::vector<NodeId> relays = grading::first_of(group.ids(), 2);
     const std::vector<NodeId> disconnected = grading::without(group.ids(), relays);
     cut(world, disconnected, disconnected);
-    group.expect_no_change(group.periods(10), "two relays reach all members (5b.2)");
+    group.expect_no_change(group.periods(10), "two relays reach all members" + cite("5b.2"));
 
     const NodeId victim = disconnected.back();
     world.crash(victim);
     const auto violation = [&] {
       return group.first_report({victim, Status::suspect}) ? "" : "nobody does";
     };
-    group.wait_until(
-        violation, group.periods(2 * group.ids().size() + 1),
-        "some member must suspect " + name(victim) + ", because no relay reaches it (5b.2)");
+    group.wait_until(violation, group.periods(2 * group.ids().size() + 1),
+                     "some member must suspect " + name(victim) + ", because no relay reaches it" +
+                         cite("5b.2"));
   });
   expect_probing();
 }
@@ -156,8 +162,9 @@ void watch_probes(World& world, const Group& group, std::size_t n,
     if (pause <= group.periods(2 * n - 1)) return;
     world.fail("every member is probed",
                describe("{} must probe each of its {} peers at least once every 2 * {} - 1 "
-                        "periods, but it has not probed {} for {} (5b.1)",
-                        name(prober), n - 1, n, name(target), codec::duration_text(pause)));
+                        "periods, but it has not probed {} for {}",
+                        name(prober), n - 1, n, name(target), codec::duration_text(pause)) +
+                   cite("5b.1"));
   };
   const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {
     if (probed.contains({sent.from, sent.to})) note_probe(sent.from, sent.to);
@@ -171,9 +178,10 @@ void watch_probes(World& world, const Group& group, std::size_t n,
 /// suspicion timeout ensures that probing continues.
 const SwimConfig long_suspicions = {.relays = 0, .suspicion_periods = 10'000};
 
-GRADED_TEST(Swim, EveryMemberIsProbed, 2,
-            "a member probes every other member at least once in 2 n - 1 periods, even a suspected "
-            "one (5b.1)") {
+GRADED_TEST(
+    Swim, EveryMemberIsProbed, 2,
+    "a member probes every other member at least once in 2 n - 1 periods, even a suspected one" +
+        cite("5b.1")) {
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, /*size=*/8, long_suspicions);
     const NodeId victim = group.ids().back();
@@ -185,9 +193,9 @@ GRADED_TEST(Swim, EveryMemberIsProbed, 2,
 }
 
 /// One member repeatedly leaves and rejoins in the middle of its peers' rounds.
-GRADED_TEST(
-    Swim, ALeaveSkipsNoProbes, 1,
-    "when a member leaves in the middle of a round, all others are still probed in time (5b.1)") {
+GRADED_TEST(Swim, ALeaveSkipsNoProbes, 1,
+            "when a member leaves in the middle of a round, all others are still probed in time" +
+                cite("5b.1")) {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     ConvergedGroup group(world, /*size=*/10, long_suspicions);
     const std::vector<NodeId> probers = grading::first_of(group.ids(), 4);
@@ -228,7 +236,8 @@ void probe_the_last_one(World& world, bool have_left) {
 }
 
 GRADED_TEST(Swim, OnlyLiveMembersAreProbed, 1,
-            "members that have failed or left are not included in later rounds of probes (5b.1)") {
+            "members that have failed or left are not included in later rounds of probes" +
+                cite("5b.1")) {
   for (const bool have_left : {false, true}) {
     simulate({.options = limited}, probe_the_last_one, have_left);
   }
@@ -264,9 +273,10 @@ void probe_after_many_have_left(World& world, std::size_t wait) {
                [&] { world.run_for(group.periods(20)); });
 }
 
-GRADED_TEST(Swim, LeaversDropOutOfTheRound, 1,
-            "members that have left are not probed in the current round, or in a new member's "
-            "first round (5b.1)") {
+GRADED_TEST(
+    Swim, LeaversDropOutOfTheRound, 1,
+    "members that have left are not probed in the current round, or in a new member's first round" +
+        cite("5b.1")) {
   grading::expect_marks({"a member joins after many have left"});
   for (const std::size_t wait : {0U, 3U, 6U, 9U, 12U, 15U}) {
     simulate({.options = limited}, probe_after_many_have_left, wait);

@@ -7,7 +7,8 @@ namespace octet::membership::grader {
 namespace {
 
 GRADED_TEST(Swim, ARestartedMemberReturns, 3,
-            "a member rejoins after a restart, even if it is the only seed (5b.7, 5b.8)") {
+            "a member rejoins after a restart, even if it is the only seed" +
+                cite("5b.7", "5b.8")) {
   for (const std::size_t size : {2U, 5U, 10U}) {
     for (const bool is_seed : {false, true}) {
       simulate({.options = limited}, [=](World& world) {
@@ -27,7 +28,8 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 3,
 
 GRADED_TEST(Swim, AMemberRestartsManyTimes, 1,
             "a restarted member outbids the verdict on it, however high the incarnation number in "
-            "that verdict is (5b.4, 5b.8)") {
+            "that verdict is" +
+                cite("5b.4", "5b.8")) {
   // Each restart raises the verdict's number, so a member that counts up from 0 runs out of time.
   constexpr int restarts = 200;
   simulate({.options = limited}, [](World& world) {
@@ -44,7 +46,8 @@ GRADED_TEST(Swim, AMemberRestartsManyTimes, 1,
 }
 
 GRADED_TEST(Swim, TheSeedStartsLate, 1,
-            "members that start while their seed is down join once it is back (5b.7, 5b.8)") {
+            "members that start while their seed is down join once it is back" +
+                cite("5b.7", "5b.8")) {
   simulate({.options = limited}, [](World& world) {
     Group group(world, /*size=*/1);
     const NodeId seed = group.ids().front();
@@ -70,16 +73,17 @@ void split(World& world, Group& group, const std::vector<NodeId>& one,
                  ? ""
                  : name(one.front()) + " still considers it a member";
     };
-    group.wait_until(violation, 2 * group.detection_time(),
-                     name(id) + " must be declared failed by the other side (5b.3, 5b.5)");
+    group.wait_until(
+        violation, 2 * group.detection_time(),
+        name(id) + " must be declared failed by the other side" + cite("5b.3", "5b.5"));
   }
   world.run_for(group.periods(periods));
   world.heal();
 }
 
-GRADED_TEST(
-    Swim, APartitionHeals, 2,
-    "the two sides of a partition declare each other failed, and reunite when it heals (5b.8)") {
+GRADED_TEST(Swim, APartitionHeals, 2,
+            "the two sides of a partition declare each other failed, and reunite when it heals" +
+                cite("5b.8")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     ConvergedGroup group(world, /*size=*/6);
     const auto& ids = group.ids();
@@ -101,9 +105,10 @@ void split_without_the_seed(World& world, std::size_t size, std::size_t periods)
   group.expect_convergence(group.rejoin_time(), "5b.8");
 }
 
-GRADED_TEST(Swim, APartitionHealsWithoutTheSeed, 1,
-            "the two sides of a partition reunite even if their only seed was down in the meantime "
-            "(5b.8)") {
+GRADED_TEST(
+    Swim, APartitionHealsWithoutTheSeed, 1,
+    "the two sides of a partition reunite even if their only seed was down in the meantime" +
+        cite("5b.8")) {
   simulate({.options = limited}, split_without_the_seed, /*size*/ 3U,
            /*periods=*/std::size_t{grading::large_count});
   for (const std::size_t size : {3U, 7U}) {
@@ -113,7 +118,7 @@ GRADED_TEST(Swim, APartitionHealsWithoutTheSeed, 1,
 }
 
 GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
-            "two groups merge when a new member has a seed in each of them (5b.7)") {
+            "two groups merge when a new member has a seed in each of them" + cite("5b.7")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Group group(world, /*size=*/4);
     constexpr NodeId absent_seed = 1'000;
@@ -123,8 +128,8 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
 
     EXPECT_FALSE(group.status(second, group.ids()[0]))
         << name(second)
-        << " knows a member of a separate group, which it can't have discovered through its seeds "
-           "(5b.7)";
+        << " knows a member of a separate group, which it can't have discovered through its seeds"
+        << cite("5b.7");
 
     group.add({absent_seed, group.ids()[0], second});
     group.expect_convergence(group.rejoin_time(), "5b.7");
@@ -132,9 +137,9 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
   expect_probing();
 }
 
-GRADED_TEST(
-    Swim, RandomFaults, 2,
-    "all members find each other again after crashes, pauses, partitions and message loss (5b.8)") {
+GRADED_TEST(Swim, RandomFaults, 2,
+            "all members find each other again after crashes, pauses, partitions and message loss" +
+                cite("5b.8")) {
   simulate_with_nemesis(/*runs=*/60, /*lifeguard=*/false);
   expect_probing();
 }

@@ -11,12 +11,13 @@ namespace {
 using grading::simulate_untraced;
 
 GRADED_TEST(Swim, JoinThroughASeed, 4,
-            "members that know only one seed discover all the others, and the group stays stable "
-            "(5b.5, 5b.7)") {
+            "members that know only one seed discover all the others, and the group stays stable" +
+                cite("5b.5", "5b.7")) {
   for (const std::size_t size : {1U, 2U, 3U, 5U, 10U, 20U}) {
     simulate({.options = limited}, [=](World& world) {
       ConvergedGroup group(world, size);
-      group.expect_no_change(group.periods(30), "all members are up and respond in time (5b.2)");
+      group.expect_no_change(group.periods(30),
+                             "all members are up and respond in time" + cite("5b.2"));
 
       group.add();
       group.expect_convergence(group.dissemination_time(), "5b.5");
@@ -24,7 +25,7 @@ GRADED_TEST(Swim, JoinThroughASeed, 4,
       for (const NodeId id : group.ids()) {
         for (const SwimOutput& output : world.outputs<SwimOutput>(id)) {
           EXPECT_FALSE(std::get<Changed>(output).node == id)
-              << name(id) << " must not emit Changed about itself (5b.10)";
+              << name(id) << " must not emit Changed about itself" << cite("5b.10");
         }
       }
     });
@@ -43,9 +44,10 @@ void crash_one(World& world, std::size_t size, const SwimConfig& config) {
   group.expect_convergence(1ms, "5b.10");  // 1 ms for outputs that wait for the disk
 }
 
-GRADED_TEST(Swim, CrashesAreDetected, 4,
-            "a crashed member is suspected for `suspicion_periods` periods and then declared "
-            "failed (5b.3)") {
+GRADED_TEST(
+    Swim, CrashesAreDetected, 4,
+    "a crashed member is suspected for `suspicion_periods` periods and then declared failed" +
+        cite("5b.3")) {
   const SwimConfig short_periods = {
       .protocol_period = 400ms, .ping_timeout = 80ms, .suspicion_periods = 15};
   for (const SwimConfig& config : {SwimConfig(), short_periods}) {
@@ -58,9 +60,9 @@ GRADED_TEST(Swim, CrashesAreDetected, 4,
 
 /// We cut the link between `accuser` and `victim`, and crash both as soon as `witness` learns of
 /// the suspicion.
-GRADED_TEST(
-    Swim, TheAccuserCrashes, 1,
-    "a suspect is declared failed even if the member that first suspected it has crashed (5b.3)") {
+GRADED_TEST(Swim, TheAccuserCrashes, 1,
+            "a suspect is declared failed even if the member that first suspected it has crashed" +
+                cite("5b.3")) {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     ConvergedGroup group(world, /*size=*/3, {.relays = 0});
     const NodeId witness = group.ids()[0];
@@ -80,9 +82,9 @@ GRADED_TEST(
 }
 
 /// The victim refutes a suspicion and then crashes before that suspicion would have timed out.
-GRADED_TEST(
-    Swim, ACrashAfterARefutation, 1,
-    "a new suspicion lasts its full time, even if it follows soon after a refuted one (5b.3)") {
+GRADED_TEST(Swim, ACrashAfterARefutation, 1,
+            "a new suspicion lasts its full time, even if it follows soon after a refuted one" +
+                cite("5b.3")) {
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, /*size=*/2, {.suspicion_periods = 40});
     const NodeId victim = group.ids().back();
@@ -102,11 +104,13 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Swim, Dissemination, 4,
-            "50 members learn about a new member, and about a crash, within a few periods (5b.5)") {
+            "50 members learn about a new member, and about a crash, within a few periods" +
+                cite("5b.5")) {
   simulate_untraced(limited, [](World& world) {
     ConvergedGroup group(world, /*size=*/50);
     // After 100 periods, every member has started a round that includes all peers.
-    group.expect_no_change(group.periods(100), "all members are up and respond in time (5b.2)");
+    group.expect_no_change(group.periods(100),
+                           "all members are up and respond in time" + cite("5b.2"));
 
     const NodeId victim = group.ids()[20];
     world.crash(victim);
@@ -119,7 +123,7 @@ GRADED_TEST(Swim, Dissemination, 4,
 }
 
 GRADED_TEST(Swim, GracefulLeave, 2,
-            "the others learn that a member has left, and never declare it failed (5b.9)") {
+            "the others learn that a member has left, and never declare it failed" + cite("5b.9")) {
   for (const std::size_t size : {2U, 5U, 10U}) {
     for (const std::size_t index : {1U, 0U}) {  // the first member is the only seed
       simulate({.options = limited}, [=](World& world) {
@@ -133,7 +137,7 @@ GRADED_TEST(Swim, GracefulLeave, 2,
         world.run_for(group.detection_time());
         if (const auto failed = group.first_report({leaver, Status::failed})) {
           grading::fail(name(leaver) + " has left, but " + name(failed->by) +
-                        " reports that it has failed (5b.9, safety)");
+                        " reports that it has failed" + cite("5b.9").as(FailureKind::safety));
         }
 
         // 2. It can rejoin.

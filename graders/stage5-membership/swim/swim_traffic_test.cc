@@ -15,20 +15,22 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
     messages += 1;
     bytes += static_cast<double>(message.bytes.size());
   });
-  group.expect_no_change(group.periods(periods), "all members are up and respond in time (5b.2)");
+  group.expect_no_change(group.periods(periods),
+                         "all members are up and respond in time" + cite("5b.2"));
 
   const auto member_periods = static_cast<double>(periods * size);
   EXPECT_GE(messages / member_periods, 1)
-      << "a member must probe another one in each period (5b.1)";
+      << "a member must probe another one in each period" << cite("5b.1");
   EXPECT_LE(messages / member_periods, double{max_messages_per_period})
-      << "each of " << size << " members may send at most 6 messages in a period (5b.6)";
+      << "each of " << size << " members may send at most 6 messages in a period" << cite("5b.6");
   EXPECT_LE(bytes / member_periods, double{max_bytes_per_period})
-      << "each of " << size << " members may send at most 600 bytes in a period (5b.6)";
+      << "each of " << size << " members may send at most 600 bytes in a period" << cite("5b.6");
 }
 
-GRADED_TEST(Swim, ConstantLoad, 4,
-            "in a quiet group of any size, a member sends at most 6 messages and 600 bytes per "
-            "period (5b.6)") {
+GRADED_TEST(
+    Swim, ConstantLoad, 4,
+    "in a quiet group of any size, a member sends at most 6 messages and 600 bytes per period" +
+        cite("5b.6")) {
   simulate({.options = limited},
            [](World& world) { measure_the_load(world, /*size=*/5, {.relays = 10}); });
   simulate({.options = with_latency(2s)}, [](World& world) {

@@ -70,11 +70,11 @@ class Churn {
 
     if (has_duplicates_ || members_.size() < group_.ids().size()) return;
     EXPECT_LE(messages, max_messages_per_period * periods * members_.size())
-        << "a member may send at most 6 messages per period (5b.6)";
+        << "a member may send at most 6 messages per period" << cite("5b.6");
     constexpr std::size_t large_group = 20;  // a smaller one can afford to send its whole list
     if (members_.size() < large_group) return;
     EXPECT_LE(bytes, max_bytes_per_period * periods * members_.size())
-        << "a member may send at most 600 bytes per period (5b.6)";
+        << "a member may send at most 600 bytes per period" << cite("5b.6");
   }
 
  private:
@@ -99,7 +99,7 @@ class Churn {
     converge("5b.9");
     world_.crash(leaver);
     EXPECT_TRUE(group_.first_report({leaver, Status::left}, begin).has_value())
-        << name(leaver) << " has left, but no member reports that (5b.9)";
+        << name(leaver) << " has left, but no member reports that" << cite("5b.9");
   }
 
   /// The leaver's messages are so slow that its peers may declare it failed in the meantime.
@@ -117,8 +117,8 @@ class Churn {
     };
     EXPECT_FALSE(std::ranges::all_of(members_, has_missed_it))
         << name(leaver)
-        << " has left and its messages have arrived, but all its peers still consider it failed "
-           "(5b.4, 5b.9)";
+        << " has left and its messages have arrived, but all its peers still consider it failed"
+        << cite("5b.4", "5b.9");
 
     world_.crash(leaver);
     world_.heal();
@@ -215,10 +215,11 @@ class Churn {
 
     if (!world_.run_until(has_wrong_report, group_.periods(periods))) return;
     const Group::Report& report = group_.reports()[seen];
-    grading::fail(describe(
-        "{} reports a change of {}, although {}", name(report.by), name(report.change.node),
-        world_.is_up(report.change.node) ? because + " (5b.2)"
-                                         : Description("all members knew that it is gone (5b.4)")));
+    grading::fail(describe("{} reports a change of {}, although {}", name(report.by),
+                           name(report.change.node),
+                           world_.is_up(report.change.node)
+                               ? because + cite("5b.2")
+                               : Description("all members knew that it is gone" + cite("5b.4"))));
   }
 
   World& world_;
@@ -271,14 +272,16 @@ void overlap_changes(World& world) {
 
 GRADED_TEST(Swim, RandomChurn, 4,
             "members keep probing every peer and ending every suspicion in time while crashes, "
-            "departures, restarts and broken links overlap (5b.1, 5b.3, 5b.9)") {
+            "departures, restarts and broken links overlap" +
+                cite("5b.1", "5b.3", "5b.9")) {
   simulate({.runs = 50}, overlap_changes);
   expect_probing();
 }
 
 GRADED_TEST(Swim, RandomWorkloads, 1,
-            "all rules hold through any sequence of joins, crashes, departures and network faults "
-            "(5b.1 to 5b.10)") {
+            "all rules hold through any sequence of joins, crashes, departures and network faults" +
+                cite("5b.1", "5b.2", "5b.3", "5b.4", "5b.5", "5b.6", "5b.7", "5b.8", "5b.9",
+                     "5b.10")) {
   simulate({.runs = 45}, [](World& world) {
     Random random(world.seed(), "size");
     Churn churn(world, 2 + log_uniform(random, 7));

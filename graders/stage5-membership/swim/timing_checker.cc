@@ -24,7 +24,7 @@ void TimingChecker::on_report(NodeId id, const Changed& change) {
   last_report_ = world_.now();
   if (change.node == id)
     world_.fail("a member reports changes",
-                name(id) + " must not emit Changed about itself (5b.10)");
+                name(id) + " must not emit Changed about itself" + cite("5b.10"));
 
   auto& deadlines = observed(id).probe_deadlines;
   const bool is_gone = change.status >= Status::failed;
@@ -64,8 +64,9 @@ void TimingChecker::count_relays(const sim::Envelope& sent) {
   constexpr std::size_t max_coincidences = 2;
   if (excess_relays_.size() <= max_coincidences) return;
   world_.fail("few relays are asked",
-              describe("{} asks more than {} relays when a probe gets no ack (5b.2)",
-                       name(sent.from), group_.config().relays));
+              describe("{} asks more than {} relays when a probe gets no ack", name(sent.from),
+                       group_.config().relays) +
+                  cite("5b.2"));
 }
 
 void TimingChecker::check_every_period() {
@@ -83,8 +84,9 @@ void TimingChecker::check_probes(NodeId id) {
     if (world_.now() <= deadline + 10ms) continue;  // 10 ms for the disk
     world_.fail("every member is probed",
                 describe("{} has not probed {} for more than 2 n - 1 periods, where n = {} counts "
-                         "the members that it considers alive or suspected (5b.1)",
-                         name(id), name(peer), deadlines.size() + 1));
+                         "the members that it considers alive or suspected",
+                         name(id), name(peer), deadlines.size() + 1) +
+                    cite("5b.1"));
   }
 }
 
@@ -96,10 +98,10 @@ void TimingChecker::check_suspicions(NodeId id) {
     const auto suspicion = earlier.try_emplace({peer, state.incarnation}, world_.now()).first;
     observed(id).suspected_since.insert(*suspicion);
     if (world_.now() <= suspicion->second + group_.periods(periods + 1)) continue;
-    world_.fail(
-        "a suspicion ends",
-        describe("{} has suspected {} for more than {} periods without declaring it failed (5b.3)",
-                 name(id), name(peer), periods));
+    world_.fail("a suspicion ends",
+                describe("{} has suspected {} for more than {} periods without declaring it failed",
+                         name(id), name(peer), periods) +
+                    cite("5b.3"));
   }
 }
 

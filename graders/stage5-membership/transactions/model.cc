@@ -12,15 +12,17 @@ namespace {
 
 using model_checker::Snapshot;
 
-Description check_agreement(const Snapshot& at) {
+Violation check_agreement(const Snapshot& at) {
   std::optional<std::pair<NodeId, bool>> first;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const bool committed = std::get<Decided>(output).committed;
       if (!first) first = {id, committed};
       if (first->second == committed) continue;
-      return describe("{} {} the transaction, and {} {} it (5e.1)", name(first->first),
-                      committed ? "aborts" : "commits", name(id), committed ? "commits" : "aborts");
+      return describe("{} {} the transaction, and {} {} it", name(first->first),
+                      committed ? "aborts" : "commits", name(id),
+                      committed ? "commits" : "aborts") +
+             cite("5e.1");
     }
   }
   return "";

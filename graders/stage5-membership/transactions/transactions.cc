@@ -107,10 +107,11 @@ std::uint64_t Transactions::begin(const std::string& key, std::vector<Write> wri
 }
 
 /// Records a decision and describes any violation.
-Description Transactions::record_decision(NodeId by, const Decided& decided) {
+Violation Transactions::record_decision(NodeId by, const Decided& decided) {
   const auto& [number, committed] = decided;
   if (!transactions_.contains(number)) {
-    return describe("{} decides transaction {}, which never began (5e.1)", name(by), number);
+    return describe("{} decides transaction {}, which never began", name(by), number) +
+           cite("5e.1");
   }
 
   const auto [found, is_new] = decisions_.try_emplace(number, Decision{committed, {}});
@@ -147,8 +148,8 @@ Description Transactions::check_values() {
   return "";
 }
 
-Description Transactions::check_value(NodeId participant, const std::string& key,
-                                      const std::string& value) {
+Violation Transactions::check_value(NodeId participant, const std::string& key,
+                                    const std::string& value) {
   std::vector<std::string>& shown = value_history_[participant][key];
   if (!shown.empty() && shown.back() == value) return "";
   if (participant != participants_[0] && drawn_values_.contains(value)) return "";
@@ -156,12 +157,14 @@ Description Transactions::check_value(NodeId participant, const std::string& key
   const std::uint64_t number = transaction_of(value);
   const auto info = transactions_.find(number);
   if (info == transactions_.end() || info->second.key != key) {
-    return describe("{} shows {} as the value of {}, which no transaction has written (5e.4)",
-                    name(participant), in_quotes(value), in_quotes(key));
+    return describe("{} shows {} as the value of {}, which no transaction has written",
+                    name(participant), in_quotes(value), in_quotes(key)) +
+           cite("5e.4");
   }
   if (octet::contains(shown, value)) {
-    return describe("{} shows {} as the value of {} again, although {} has replaced it (5e.5)",
-                    name(participant), in_quotes(value), in_quotes(key), in_quotes(shown.back()));
+    return describe("{} shows {} as the value of {} again, although {} has replaced it",
+                    name(participant), in_quotes(value), in_quotes(key), in_quotes(shown.back())) +
+           cite("5e.5");
   }
 
   shown.push_back(value);
@@ -182,8 +185,9 @@ bool Transactions::is_locked(NodeId participant, const std::string& key) const {
 void Transactions::wait_until_locked(const std::string& key, const std::vector<NodeId>& at) {
   for (const NodeId id : at) {
     if (world_.run_until([&] { return is_locked(id, key); }, liveness_bound())) continue;
-    fail(describe("expected {} to vote yes, and to show {} in View::locked; it has not (5e.4)",
-                  name(id), in_quotes(key)));
+    fail(describe("expected {} to vote yes, and to show {} in View::locked; it has not", name(id),
+                  in_quotes(key)) +
+         cite("5e.4"));
   }
 }
 
@@ -230,8 +234,9 @@ bool Transactions::has_decided(NodeId node, std::uint64_t transaction) const {
 
 void Transactions::expect_committed(std::uint64_t transaction, const Description& why) const {
   if (!is_committed(transaction)) {
-    fail(describe("expected transaction {} to commit, because {}; it has aborted (5e.6)",
-                  transaction, why));
+    fail(describe("expected transaction {} to commit, because {}; it has aborted", transaction,
+                  why) +
+         cite("5e.6"));
   }
 
   for (const auto& [id, key, written, expected] : transactions_.at(transaction).writes) {
@@ -239,21 +244,23 @@ void Transactions::expect_committed(std::uint64_t transaction, const Description
     // persisting the outcome and emitting it.
     const bool may_be_silent = world_.incarnation(id) > 1 || value(id, key) != written;
     if (!may_be_silent && !reported_.contains({id, transaction})) {
-      fail(
-          describe("{} has applied the write of transaction {}, but has not emitted Decided (5e.6)",
-                   name(id), transaction));
+      fail(describe("{} has applied the write of transaction {}, but has not emitted Decided",
+                    name(id), transaction) +
+           cite("5e.6"));
     }
     if (value(id, key) == written) continue;
     fail(describe(
-        "transaction {} has committed, so {} must show {} as the value of {}; it shows {} (5e.1)",
-        transaction, name(id), in_quotes(written), in_quotes(key), in_quotes(value(id, key))));
+             "transaction {} has committed, so {} must show {} as the value of {}; it shows {}",
+             transaction, name(id), in_quotes(written), in_quotes(key), in_quotes(value(id, key))) +
+         cite("5e.1"));
   }
 }
 
 void Transactions::expect_aborted(std::uint64_t transaction, const Description& why) const {
   if (!is_committed(transaction)) return;
-  fail(describe("expected transaction {} to abort, because {}; it has committed (5e.3, 5e.1)",
-                transaction, why));
+  fail(
+      describe("expected transaction {} to abort, because {}; it has committed", transaction, why) +
+      cite("5e.3", "5e.1"));
 }
 
 void Transactions::expect_atomic_outcomes() {
@@ -276,7 +283,8 @@ void Transactions::expect_atomic_outcomes() {
                                       value_history_[id][key].size() > info.values_before.at(id));
       if (has_changed && (world_.incarnation(id) > 1 || reported_.contains({id, number}))) continue;
       fail(describe("transaction {} has committed, but {} has not {}", number, name(id),
-                    has_changed ? "told its application (5e.6)" : "kept its value (5e.1, 5e.2)"));
+                    has_changed ? "told its application" + cite("5e.6")
+                                : "kept its value" + cite("5e.1", "5e.2")));
     }
   }
 }
@@ -322,11 +330,12 @@ grading::Nemesis Transactions::nemesis() {
 }
 
 /// A shadow can lack a decision, as long as it still locks the key and will therefore ask again.
-Description Transactions::check_shadow(NodeId participant, const ParticipantView& shadow) const {
+Violation Transactions::check_shadow(NodeId participant, const ParticipantView& shadow) const {
   const auto running = world_.view<ParticipantView>(participant);
   const auto loss = [&](const char* what, const std::string& key) {
-    return describe("if {} crashed now, it would restart without {} {} (5e.2, 5e.4)",
-                    name(participant), what, in_quotes(key));
+    return describe("if {} crashed now, it would restart without {} {}", name(participant), what,
+                    in_quotes(key)) +
+           cite("5e.2", "5e.4");
   };
 
   for (const std::string& key : running.locked) {
@@ -365,8 +374,9 @@ void Transactions::overlap_two_transactions(const std::string& key, Random& rand
   world_.heal();
   wait_until_decided();
   if (!has_overtaken || !is_committed(first)) return;
-  fail(describe("{} votes yes on transaction {}, although transaction {} has locked {} (5e.3)",
-                name(shared), second, first, in_quotes(key)));
+  fail(describe("{} votes yes on transaction {}, although transaction {} has locked {}",
+                name(shared), second, first, in_quotes(key)) +
+       cite("5e.3"));
 }
 
 void Transactions::run_drawn_workload(grading::Nemesis nemesis) {

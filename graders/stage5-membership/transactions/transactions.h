@@ -10,7 +10,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/world/simulate.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::transactions::grader {
@@ -112,10 +112,10 @@ class Transactions {
 
   void overlap_two_transactions(const std::string& key, Random& random);
 
-  Description record_decision(NodeId by, const Decided& decided);
+  Violation record_decision(NodeId by, const Decided& decided);
   Description check_values();
-  Description check_value(NodeId participant, const std::string& key, const std::string& value);
-  Description check_shadow(NodeId participant, const ParticipantView& shadow) const;
+  Violation check_value(NodeId participant, const std::string& key, const std::string& value);
+  Violation check_shadow(NodeId participant, const ParticipantView& shadow) const;
   Description unfinished(const std::vector<NodeId>& cut_off) const;
 
   sim::World& world_;

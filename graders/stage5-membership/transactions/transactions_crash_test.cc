@@ -36,7 +36,8 @@ void crash_after_the_decision(World& world, Duration delay) {
 
 GRADED_TEST(TwoPhase, AYesVoteSurvivesACrash, 3,
             "a participant that has voted yes can still commit after a crash, even one in the "
-            "middle of persisting the decision (5e.2)") {
+            "middle of persisting the decision" +
+                cite("5e.2")) {
   for (const Duration delay : {Duration(0ms), Duration(25ms)}) {
     simulate({.options = limited, .runs = 4}, crash_after_the_decision, delay);
   }
@@ -63,7 +64,8 @@ void expect_both_committed(const Transactions& transactions,
 
 GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 3,
             "a coordinator that has told one participant to commit also tells the others, even "
-            "after a crash (5e.2, 5e.6)") {
+            "after a crash" +
+                cite("5e.2", "5e.6")) {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Transactions transactions(world, /*participants=*/3);
     const NodeId late = transactions.participants()[1];
@@ -85,8 +87,8 @@ GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 3,
 }
 
 GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 3,
-            "a participant learns an old decision, even if the coordinator has restarted since "
-            "(5e.6)") {
+            "a participant learns an old decision, even if the coordinator has restarted since" +
+                cite("5e.6")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Transactions transactions(world, /*participants=*/3);
     const NodeId late = transactions.participants()[1];
@@ -116,7 +118,8 @@ GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 3,
 }
 
 GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 3,
-            "participants that have voted yes do not decide without the coordinator (5e.7)") {
+            "participants that have voted yes do not decide without the coordinator" +
+                cite("5e.7")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Transactions transactions(world, /*participants=*/3);
     transactions.write("a");
@@ -135,7 +138,8 @@ GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 3,
       if (transactions.is_locked(id, "a")) continue;
       fail("expected " + name(id) +
            " to wait for the coordinator with a locked key, because all have voted yes; the key is "
-           "free (5e.4, 5e.7)");
+           "free" +
+           cite("5e.4", "5e.7"));
     }
 
     world.restart(coordinator);
@@ -144,7 +148,8 @@ GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 3,
   });
 }
 
-GRADED_TEST(TwoPhase, Termination, 2, "a transaction ends even if a participant is down (5e.6)") {
+GRADED_TEST(TwoPhase, Termination, 2,
+            "a transaction ends even if a participant is down" + cite("5e.6")) {
   simulate({.options = limited}, [](World& world) {
     Transactions transactions(world, /*participants=*/3);
     for (const NodeId down : transactions.participants()) {
@@ -158,7 +163,7 @@ GRADED_TEST(TwoPhase, Termination, 2, "a transaction ends even if a participant 
 }
 
 GRADED_TEST(TwoPhase, TerminationAfterACoordinatorCrash, 1,
-            "open transactions end in time after the coordinator has restarted (5e.6)") {
+            "open transactions end in time after the coordinator has restarted" + cite("5e.6")) {
   simulate({.options = slowest_network(2ms)}, [](World& world) {
     // Half of the timeout is left for disk writes.
     Transactions transactions(world, /*participants=*/2, /*three_phase=*/false, /*timeout=*/4ms);
@@ -172,9 +177,9 @@ GRADED_TEST(TwoPhase, TerminationAfterACoordinatorCrash, 1,
   });
 }
 
-GRADED_TEST(
-    TwoPhase, AnUnchangedValueIsLocked, 1,
-    "a yes vote survives a crash even if the write repeats the key's current value (5e.2, 5e.4)") {
+GRADED_TEST(TwoPhase, AnUnchangedValueIsLocked, 1,
+            "a yes vote survives a crash even if the write repeats the key's current value" +
+                cite("5e.2", "5e.4")) {
   simulate({.options = limited}, [](World& world) {
     Transactions transactions(world, /*participants=*/2);
     const std::vector<NodeId>& both = transactions.participants();
@@ -188,7 +193,8 @@ GRADED_TEST(
     world.crash(both[0]);
     world.restart(both[0]);
     EXPECT_TRUE(transactions.is_locked(both[0], "a"))
-        << name(both[0]) << " has voted yes, but its key is free after a restart (5e.2, 5e.4)";
+        << name(both[0]) << " has voted yes, but its key is free after a restart"
+        << cite("5e.2", "5e.4");
   });
 }
 

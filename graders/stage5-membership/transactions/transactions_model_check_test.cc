@@ -17,15 +17,15 @@ bool have_all_decided(const Snapshot& at, bool committed) {
 }
 
 GRADED_TEST(TwoPhase, ModelCheck, 3,
-            "no order of events, with a crash after any effect, leads to conflicting decisions "
-            "(5e.1, 5e.2, 5e.7)") {
+            "no order of events, with a crash after any effect, leads to conflicting decisions" +
+                cite("5e.1", "5e.2", "5e.7")) {
   model_checker::Model model = one_transaction({{4, "a", "value 1", {}}, {9, "a", "value 1", {}}});
   model.goal("all nodes commit",
              [](const Snapshot& at) { return have_all_decided(at, /*committed=*/true); });
   const model_checker::Result result = grading::model_check(model, {.max_states = 100'000});
   EXPECT_TRUE(result.reached("all nodes commit") || !result.is_complete())
-      << "a transaction must commit without faults, but no order of events leads to that (5e.6): "
-      << result.summary();
+      << "a transaction must commit without faults, but no order of events leads to that"
+      << cite("5e.6") << ": " << result.summary();
 }
 
 }  // namespace

@@ -32,12 +32,14 @@ void commit_with_faults(World& world, bool draws_workload) {
   const std::uint64_t messages = world.run_for(transactions.liveness_bound()).delivered();
   EXPECT_EQ(world.run_for(transactions.liveness_bound()).delivered(), messages)
       << "the nodes must eventually go quiet, but they are still sending messages long after all "
-         "transactions have ended (5e.6)";
+         "transactions have ended"
+      << cite("5e.6");
 }
 
 GRADED_TEST(TwoPhase, RandomFaults, 3,
             "transactions take effect at all participants or at none, despite crashes, partitions "
-            "and message loss (5e.1 to 5e.6)") {
+            "and message loss" +
+                cite("5e.1", "5e.2", "5e.3", "5e.4", "5e.5", "5e.6")) {
   grading::expect_marks({"a commit outlives its coordinator", "an abort outlives its coordinator"});
   simulate({.options = limited, .runs = 260}, commit_with_faults, /*draws_workload*/ false);
   simulate({.runs = 40}, commit_with_faults, /*draws_workload*/ true);

@@ -11,9 +11,9 @@ namespace {
 
 using grading::fail;
 
-GRADED_TEST(
-    TwoPhase, AllVoteYes, 3,
-    "a transaction commits at all of its participants when they all vote yes (5e.1, 5e.6)") {
+GRADED_TEST(TwoPhase, AllVoteYes, 3,
+            "a transaction commits at all of its participants when they all vote yes" +
+                cite("5e.1", "5e.6")) {
   for (const std::size_t size : {1U, 2U, 5U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Transactions transactions(world, size);
@@ -31,7 +31,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(TwoPhase, ASlowNetwork, 1,
-            "a transaction commits as long as each vote arrives within `timeout` (5e.6)") {
+            "a transaction commits as long as each vote arrives within `timeout`" + cite("5e.6")) {
   for (const Duration timeout : {200ms, 7'000ms}) {
     simulate({.options = slowest_network(timeout)}, [=](World& world) {
       Transactions(world, /*participants=*/3, /*three_phase=*/false, timeout).expect_progress("a");
@@ -41,9 +41,9 @@ GRADED_TEST(TwoPhase, ASlowNetwork, 1,
 
 /// The 80 ms delay is within the timeout, but long enough for the second transaction to finish
 /// first.
-GRADED_TEST(
-    TwoPhase, ARequestIsOvertaken, 1,
-    "a transaction commits even if a later one overtakes its request for a vote (5e.3, 5e.6)") {
+GRADED_TEST(TwoPhase, ARequestIsOvertaken, 1,
+            "a transaction commits even if a later one overtakes its request for a vote" +
+                cite("5e.3", "5e.6")) {
   simulate({.options = limited}, [](World& world) {
     Transactions transactions(world, /*participants=*/1);
     const std::string value = Transactions::value_of(1);
@@ -58,7 +58,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(TwoPhase, OneVotesNo, 3,
-            "a transaction has no effect when one participant votes no (5e.1, 5e.3)") {
+            "a transaction has no effect when one participant votes no" + cite("5e.1", "5e.3")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Transactions transactions(world, /*participants=*/3);
     for (const NodeId no_voter : transactions.participants()) {
@@ -96,7 +96,8 @@ GRADED_TEST(TwoPhase, OneVotesNo, 3,
 }
 
 GRADED_TEST(TwoPhase, NoDirtyReads, 3,
-            "a write that awaits its decision is invisible and keeps its key locked (5e.3, 5e.4)") {
+            "a write that awaits its decision is invisible and keeps its key locked" +
+                cite("5e.3", "5e.4")) {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Transactions transactions(world, /*participants=*/3);
     const std::uint64_t old = transactions.expect_progress("a");
@@ -111,10 +112,11 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
 
     for (const NodeId id : others) {
       EXPECT_TRUE(transactions.is_locked(id, "a") && transactions.is_locked(id, "b"))
-          << name(id) << " must show the keys of both open transactions in View::locked (5e.4)";
+          << name(id) << " must show the keys of both open transactions in View::locked"
+          << cite("5e.4");
       EXPECT_EQ(transactions.value(id, "a"), Transactions::value_of(old))
           << name(id) << " shows the value of transaction " << in_doubt << ", although the vote of "
-          << name(silent) << " is missing (5e.4)";
+          << name(silent) << " is missing" << cite("5e.4");
     }
 
     // 2. A rival for the same key is rejected without disturbing the lock.
@@ -122,7 +124,7 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
     world.run_for(100ms);  // the coordinator still waits for the missing vote
     EXPECT_TRUE(transactions.is_locked(others[0], "a"))
         << name(others[0]) << " must keep the lock of transaction " << in_doubt
-        << ", even after rejecting another one (5e.4)";
+        << ", even after rejecting another one" << cite("5e.4");
 
     transactions.wait_until_decided();
     transactions.expect_aborted(refused, name(others[0]) + " had locked the key");
@@ -133,7 +135,7 @@ GRADED_TEST(TwoPhase, NoDirtyReads, 3,
     for (const NodeId id : others) {
       EXPECT_TRUE(transactions.has_decided(id, in_doubt))
           << name(id) << " has voted yes for transaction " << in_doubt
-          << ", so it must tell its application the outcome (5e.6)";
+          << ", so it must tell its application the outcome" << cite("5e.6");
     }
     transactions.expect_progress("a");
   });
@@ -165,11 +167,12 @@ void repeat_a_refused_request(World& world, bool restarts, int later) {
     world.crash(voter).restart(voter);
   }
   if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
-  fail(name(voter) + " has voted before, but locks the key when the request arrives again (5e.5)");
+  fail(name(voter) + " has voted before, but locks the key when the request arrives again" +
+       cite("5e.5"));
 }
 
 GRADED_TEST(TwoPhase, DuplicatedMessages, 3,
-            "a duplicate of a rejected request does not lock its key (5e.5)") {
+            "a duplicate of a rejected request does not lock its key" + cite("5e.5")) {
   for (const bool restarts : {false, true}) {
     simulate({.options = limited, .runs = 2}, repeat_a_refused_request, restarts, /*later=*/0);
   }

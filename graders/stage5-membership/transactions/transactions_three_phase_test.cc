@@ -38,9 +38,9 @@ void after_every_crash(
   }
 }
 
-GRADED_TEST(
-    ThreePhase, TerminationWithoutTheCoordinator, 2,
-    "whenever the coordinator crashes, the participants reach a decision without it (5e.8)") {
+GRADED_TEST(ThreePhase, TerminationWithoutTheCoordinator, 2,
+            "whenever the coordinator crashes, the participants reach a decision without it" +
+                cite("5e.8")) {
   after_every_crash([](World&, Transactions& transactions, std::uint64_t) {
     transactions.expect_atomic_outcomes();
   });
@@ -59,7 +59,8 @@ void leave_one_participant(World& world, Duration timeout, std::size_t survivor)
 }
 
 GRADED_TEST(ThreePhase, TheLastSurvivorDecides, 1,
-            "a participant reaches a decision even if all other nodes have crashed (5e.8)") {
+            "a participant reaches a decision even if all other nodes have crashed" +
+                cite("5e.8")) {
   for (const Duration timeout : {20ms, 7'000ms}) {
     for (const std::size_t survivor : {0U, 1U}) {
       simulate({.options = slowest_network(timeout)}, leave_one_participant, timeout, survivor);
@@ -97,18 +98,18 @@ void crash_at_random(World& world, bool coordinator_restarts) {
   transactions.expect_atomic_outcomes();
 }
 
-GRADED_TEST(
-    ThreePhase, RandomCrashesWithoutTheCoordinator, 1,
-    "participants that crash and restart at random agree while the coordinator stays down (5e.8)") {
+GRADED_TEST(ThreePhase, RandomCrashesWithoutTheCoordinator, 1,
+            "participants that crash and restart at random agree while the coordinator stays down" +
+                cite("5e.8")) {
   simulate({.options = slow_network(1ms), .runs = 200}, crash_at_random,
            /*coordinator_restarts*/ false);
   simulate({.options = slow_network(90ms), .runs = 30}, crash_at_random,
            /*coordinator_restarts*/ false);
 }
 
-GRADED_TEST(
-    ThreePhase, TheFirstToDecideCrashes, 2,
-    "if a participant crashes right after deciding, the others reach the same decision (5e.8)") {
+GRADED_TEST(ThreePhase, TheFirstToDecideCrashes, 2,
+            "if a participant crashes right after deciding, the others reach the same decision" +
+                cite("5e.8")) {
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t transaction) {
     const std::vector<NodeId>& all = transactions.participants();
     const auto has_decided = [&](NodeId id) { return transactions.has_decided(id, transaction); };
@@ -127,9 +128,9 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(
-    ThreePhase, TheCoordinatorRestarts, 1,
-    "a coordinator that restarts during a transaction never contradicts the participants (5e.8)") {
+GRADED_TEST(ThreePhase, TheCoordinatorRestarts, 1,
+            "a coordinator that restarts during a transaction never contradicts the participants" +
+                cite("5e.8")) {
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t) {
     world.run_for(50ms);
     world.heal();
@@ -139,9 +140,10 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(ThreePhase, AParticipantRestarts, 1,
-            "the others decide without a crashed participant, which learns the decision after its "
-            "restart (5e.8)") {
+GRADED_TEST(
+    ThreePhase, AParticipantRestarts, 1,
+    "the others decide without a crashed participant, which learns the decision after its restart" +
+        cite("5e.8")) {
   for (Duration moment{}; moment < 50ms; moment += 2ms) {
     simulate({.options = limited}, [=](World& world) {
       Transactions transactions(world, /*participants=*/3, /*three_phase=*/true);
@@ -182,9 +184,10 @@ void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t dow
   transactions.expect_atomic_outcomes();
 }
 
-GRADED_TEST(ThreePhase, TheOnlyPrecommittedParticipantRestarts, 1,
-            "a participant that was precommitted before its crash adopts the decision of the "
-            "others (5e.8)") {
+GRADED_TEST(
+    ThreePhase, TheOnlyPrecommittedParticipantRestarts, 1,
+    "a participant that was precommitted before its crash adopts the decision of the others" +
+        cite("5e.8")) {
   for (const std::size_t which : {0U, 1U, 2U}) {
     for (const std::size_t down : {0U, 1U}) {
       simulate({.options = limited}, restart_the_only_one_ahead, which, down);
@@ -207,9 +210,9 @@ void restart_after_the_commit(World& world, std::size_t survivor) {
   transactions.expect_committed(transaction, "all participants have voted yes");
 }
 
-GRADED_TEST(
-    ThreePhase, ParticipantsRestartAfterTheCommit, 1,
-    "restarted participants never abort a transaction that the coordinator has committed (5e.8)") {
+GRADED_TEST(ThreePhase, ParticipantsRestartAfterTheCommit, 1,
+            "restarted participants never abort a transaction that the coordinator has committed" +
+                cite("5e.8")) {
   for (const std::size_t survivor : {0U, 1U, 2U}) {
     simulate({.options = limited}, restart_after_the_commit, survivor);
   }
@@ -231,9 +234,9 @@ void restart_with_two(World& world, Duration earlier, Duration down) {
   transactions.expect_atomic_outcomes();
 }
 
-GRADED_TEST(
-    ThreePhase, TwoOpenTransactions, 1,
-    "the end of one transaction does not make a node forget that another is precommitted (5e.8)") {
+GRADED_TEST(ThreePhase, TwoOpenTransactions, 1,
+            "the end of one transaction does not make a node forget that another is precommitted" +
+                cite("5e.8")) {
   for (Duration earlier{}; earlier < 280ms; earlier += 35ms) {
     for (const Duration down : {50ms, 5'000ms}) {
       simulate({.options = slowest_network(90ms)}, restart_with_two, earlier, down);
@@ -242,7 +245,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
-            "nodes that crash and restart at random all follow the same decision (5e.8)") {
+            "nodes that crash and restart at random all follow the same decision" + cite("5e.8")) {
   grading::expect_marks({"a commit outlives its coordinator", "an abort outlives its coordinator"});
   for (const sim::WorldOptions& options : {limited, slow_network(1ms)})
     simulate({.options = options, .runs = 50}, crash_at_random, /*coordinator_restarts*/ true);

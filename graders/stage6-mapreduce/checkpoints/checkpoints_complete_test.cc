@@ -18,22 +18,23 @@ const std::set<std::string> tasks = {"source 1", "source 2", "counter", "sink"};
 void expect_latest(const AnyCheckpointCoordinator& checkpoints, std::uint64_t latest,
                    const std::string& why) {
   if (checkpoints.latest() == latest) return;
-  grading::fail(fmt::format("{}, so latest() must be {}, but it is {} (6f.5)", why, latest,
-                            checkpoints.latest()));
+  grading::fail(
+      fmt::format("{}, so latest() must be {}, but it is {}", why, latest, checkpoints.latest()) +
+      cite("6f.5"));
 }
 
 /// Starts a checkpoint and checks that the number is greater than `last`.
 std::uint64_t begin_after(AnyCheckpointCoordinator& checkpoints, std::uint64_t last) {
   const std::uint64_t checkpoint = checkpoints.begin();
   if (checkpoint > last) return checkpoint;
-  grading::fail(
-      fmt::format("a new checkpoint must have a greater number than {}, but it has {} "
-                  "(6f.5)",
-                  last, checkpoint));
+  grading::fail(fmt::format("a new checkpoint must have a greater number than {}, but it has {}",
+                            last, checkpoint) +
+                cite("6f.5"));
 }
 
 GRADED_TEST(Checkpoints, EveryTaskConfirms, 1,
-            "a checkpoint is complete when every task has confirmed that checkpoint (6f.5)") {
+            "a checkpoint is complete when every task has confirmed that checkpoint" +
+                cite("6f.5")) {
   const auto checkpoints = make_checkpoint_coordinator(tasks);
   expect_latest(*checkpoints, 0, "no checkpoint has begun");
 
@@ -98,9 +99,10 @@ void confirm_at_random(std::size_t task_count, grading::Random& random) {
   }
 }
 
-GRADED_TEST(Checkpoints, LateConfirmations, 1,
-            "late confirmations do not complete a checkpoint that is outdated or was canceled by a "
-            "crash (6f.5)") {
+GRADED_TEST(
+    Checkpoints, LateConfirmations, 1,
+    "late confirmations do not complete a checkpoint that is outdated or was canceled by a crash" +
+        cite("6f.5")) {
   grading::Random random(grading::seed(), "confirmations");
   for (std::size_t i = 0; i < 59; ++i) confirm_at_random(/*task_count=*/1 + i % 4, random);
   confirm_at_random(/*task_count=*/70, random);  // too many for a 64-bit mask

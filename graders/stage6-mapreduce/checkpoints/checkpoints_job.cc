@@ -69,9 +69,10 @@ void Job::finish() {
 
   while (latest_ < last_triggered_ && !confirmations_.empty()) deliver_confirmation();
   if (latest_ < last_triggered_) {
-    grading::fail(fmt::format(
-        "all confirmations have arrived, so latest() must be {}, but it is {} (6f.4, 6f.5)",
-        last_triggered_, latest_));
+    grading::fail(
+        fmt::format("all confirmations have arrived, so latest() must be {}, but it is {}",
+                    last_triggered_, latest_) +
+        cite("6f.4", "6f.5"));
   }
 
   external_.write(sink_->completed(latest_));
@@ -137,16 +138,17 @@ void Job::check_latest() {
   const std::uint64_t latest = checkpoints_->latest();
   if (latest == latest_) return;
   if (!pending_.contains(latest)) {
-    grading::fail(fmt::format(
-        "latest() goes from {0} to {1}, but checkpoint {1} is not in flight: it is old, "
-        "was canceled by a crash, or was never started (6f.5)",
-        latest_, latest));
+    grading::fail(fmt::format("latest() goes from {0} to {1}, but checkpoint {1} is not in flight: "
+                              "it is old, was canceled by a crash, or was never started",
+                              latest_, latest) +
+                  cite("6f.5"));
   }
 
   for (const Worker& worker : workers_) {
     if (snapshots_.contains({latest, worker.name})) continue;
-    grading::fail(fmt::format("latest() is {}, but {} has not saved its state for it (6f.5)",
-                              latest, worker.name));
+    grading::fail(
+        fmt::format("latest() is {}, but {} has not saved its state for it", latest, worker.name) +
+        cite("6f.5"));
   }
 
   latest_ = latest;
@@ -248,8 +250,9 @@ void Job::perform(Worker& worker, const SendBarrier& step) {
 
 void Job::perform(Worker& worker, const Confirm& step) {
   if (!snapshots_.contains({step.checkpoint, worker.name})) {
-    grading::fail(fmt::format("{} must save its state before it confirms checkpoint {} (6f.1)",
-                              worker.name, step.checkpoint));
+    grading::fail(fmt::format("{} must save its state before it confirms checkpoint {}",
+                              worker.name, step.checkpoint) +
+                  cite("6f.1"));
   }
   confirmations_.emplace_back(worker.name, step.checkpoint);
 }
@@ -259,9 +262,9 @@ void Job::expect_drained() const {
     for (std::size_t input = 0; input < worker.inputs; ++input) {
       if (worker.channels[input].empty()) continue;
       grading::fail(
-          fmt::format("the job must make progress, but it is stuck: {} does not read "
-                      "its input {} (6f.4)",
-                      worker.name, input));
+          fmt::format("the job must make progress, but it is stuck: {} does not read its input {}",
+                      worker.name, input) +
+          cite("6f.4"));
     }
   }
 }
@@ -274,19 +277,20 @@ void Job::expect_each_letter_once() const {
     for (const char letter : worker.log) {
       const std::string line = fmt::format("{} {}", letter, ++letters[letter]);
       if (lines[line] == 1) continue;
-      grading::fail(fmt::format(
-          "the line \"{}\" must be in the external system once, but it appears {} times "
-          "(6f.1 to 6f.6)",
-          line, lines[line]));
+      grading::fail(
+          fmt::format(
+              "the line \"{}\" must be in the external system once, but it appears {} times", line,
+              lines[line]) +
+          cite("6f.1", "6f.2", "6f.3", "6f.4", "6f.5", "6f.6"));
     }
   }
 
   std::size_t records = 0;
   for (const Worker& worker : workers_) records += worker.log.size();
   if (external_.lines().size() == records) return;
-  grading::fail(
-      fmt::format("the logs have {} records, but the external system has {} lines (6f.1 to 6f.6)",
-                  records, external_.lines().size()));
+  grading::fail(fmt::format("the logs have {} records, but the external system has {} lines",
+                            records, external_.lines().size()) +
+                cite("6f.1", "6f.2", "6f.3", "6f.4", "6f.5", "6f.6"));
 }
 
 }  // namespace octet::streams::grader

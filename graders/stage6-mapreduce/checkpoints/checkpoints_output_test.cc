@@ -23,15 +23,16 @@ void expect_lines(const ExternalSystem& external, std::vector<std::string> expec
   std::vector<std::string> wrong;
   std::ranges::set_symmetric_difference(lines, expected, std::back_inserter(wrong));
   if (wrong.empty()) return;
-  grading::fail(
-      fmt::format("{}, the external system must have {} with the text \"{}\", but has {} (6f.6)",
-                  when, count_of(std::ranges::count(expected, wrong[0]), "line"), wrong[0],
-                  std::ranges::count(lines, wrong[0])));
+  grading::fail(fmt::format("{}, the external system must have {} with the text \"{}\", but has {}",
+                            when, count_of(std::ranges::count(expected, wrong[0]), "line"),
+                            wrong[0], std::ranges::count(lines, wrong[0])) +
+                cite("6f.6"));
 }
 
-GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
-            "the sink writes a line as soon as a checkpoint that includes it is complete, and no "
-            "earlier (6f.6)") {
+GRADED_TEST(
+    Checkpoints, OutputWaitsForTheCheckpoint, 1,
+    "the sink writes a line as soon as a checkpoint that includes it is complete, and no earlier" +
+        cite("6f.6")) {
   const auto sink = make_sink();
   ExternalSystem external;
 
@@ -58,7 +59,8 @@ GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
 }
 
 GRADED_TEST(Checkpoints, EqualLinesAreKept, 1,
-            "the sink writes every line, even if it is empty or equal to an earlier one (6f.6)") {
+            "the sink writes every line, even if it is empty or equal to an earlier one" +
+                cite("6f.6")) {
   const auto sink = make_sink();
   ExternalSystem external;
   sink->write("a");
@@ -71,9 +73,9 @@ GRADED_TEST(Checkpoints, EqualLinesAreKept, 1,
                "when checkpoint 2, with equal lines and an empty one, is complete");
 }
 
-GRADED_TEST(
-    Checkpoints, ManyPendingCheckpoints, 1,
-    "a line is written even if more than a thousand checkpoints in a row never complete (6f.6)") {
+GRADED_TEST(Checkpoints, ManyPendingCheckpoints, 1,
+            "a line is written even if more than a thousand checkpoints in a row never complete" +
+                cite("6f.6")) {
   const auto sink = make_sink();
   ExternalSystem external;
   sink->write("a");
@@ -126,9 +128,9 @@ void crash_each_time(CrashPoint point, const std::string& when) {
   }
 }
 
-GRADED_TEST(
-    Checkpoints, CrashesAroundCompletion, 1,
-    "each line reaches the external system once, even if the sink crashes while writing (6f.6)") {
+GRADED_TEST(Checkpoints, CrashesAroundCompletion, 1,
+            "each line reaches the external system once, even if the sink crashes while writing" +
+                cite("6f.6")) {
   crash_each_time(CrashPoint::before_completion, "before it knows that the checkpoint is complete");
   crash_each_time(CrashPoint::before_writing, "before its lines are written");
   crash_each_time(CrashPoint::after_writing, "after its lines are written");

@@ -13,7 +13,8 @@ namespace octet::streams::grader {
 namespace {
 
 GRADED_TEST(Checkpoints, ConsistentCut, 3,
-            "a checkpoint includes exactly the items that precede its barrier (6f.1 to 6f.3)") {
+            "a checkpoint includes exactly the items that precede its barrier" +
+                cite("6f.1", "6f.2", "6f.3")) {
   Random random(grading::seed(), "items");
   for (const std::size_t inputs : {2U, 1U, 5U, 70U}) {
     TaskFixture trial(inputs);
@@ -35,7 +36,8 @@ GRADED_TEST(Checkpoints, ConsistentCut, 3,
 }
 
 GRADED_TEST(Checkpoints, BarriersOverlap, 1,
-            "one input can deliver several barriers before another delivers its first (6f.1)") {
+            "one input can deliver several barriers before another delivers its first" +
+                cite("6f.1")) {
   TaskFixture trial(/*inputs=*/3);
   for (const std::size_t input : {1U, 0U, 2U}) {
     for (const std::uint64_t checkpoint : {3ULL, 4ULL, 5ULL, 6ULL, 5'000'000'000ULL}) {
@@ -48,7 +50,8 @@ GRADED_TEST(Checkpoints, BarriersOverlap, 1,
 }
 
 GRADED_TEST(Checkpoints, AFastInput, 1,
-            "a task keeps reading its slow inputs, no matter how much a fast one sends (6f.4)") {
+            "a task keeps reading its slow inputs, no matter how much a fast one sends" +
+                cite("6f.4")) {
   TaskFixture trial(/*inputs=*/2);
   for (const std::uint64_t checkpoint : {1U, 2U}) {
     trial.send_barrier(/*input=*/0, checkpoint);

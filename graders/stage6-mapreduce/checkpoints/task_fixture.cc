@@ -53,10 +53,10 @@ void TaskFixture::run() {
 
   for (std::size_t input = 0; input < channels_.size(); ++input) {
     if (channels_[input].empty() || barriers_[input] > std::ranges::min(barriers_)) continue;
-    fail(
-        fmt::format("input {} has not delivered more barriers than any other input, so the task "
-                    "must read it, but reads() returns false (6f.4)",
-                    input));
+    fail(fmt::format("input {} has not delivered more barriers than any other input, so the task "
+                     "must read it, but reads() returns false",
+                     input) +
+         cite("6f.4"));
   }
 }
 
@@ -64,37 +64,39 @@ void TaskFixture::run_to_completion() {
   run();
   for (std::size_t input = 0; input < channels_.size(); ++input) {
     if (processed_[input] != sent_[input]) {
-      fail(fmt::format("the task must process all items, but {} is missing (6f.3)",
-                       item_of(input, processed_[input] + 1)));
+      fail(fmt::format("the task must process all items, but {} is missing",
+                       item_of(input, processed_[input] + 1)) +
+           cite("6f.3"));
     }
   }
 }
 
 void TaskFixture::check(std::uint64_t number, Checkpoint& checkpoint) const {
   if (!checkpoint.state || !checkpoint.emitted || !checkpoint.is_confirmed) {
-    fail(
-        fmt::format("barrier {0} has arrived on all inputs, so the task must save its state, send "
-                    "the barrier, and confirm checkpoint {0} (6f.4)",
-                    number));
+    fail(fmt::format("barrier {0} has arrived on all inputs, so the task must save its state, send "
+                     "the barrier, and confirm checkpoint {0}",
+                     number) +
+         cite("6f.4"));
   }
 
   for (std::size_t input = 0; input < channels_.size(); ++input) {
     std::size_t saved = checkpoint.state->at(input);
     if (checkpoint.emitted->at(input) != saved) {
-      fail(fmt::format(
-          "the saved state covers {}, so the task must process exactly those items before sending "
-          "barrier {}, but it processed {} (6f.2)",
-          items_up_to(input, saved), number, items_up_to(input, checkpoint.emitted->at(input))));
+      fail(fmt::format("the saved state covers {}, so the task must process exactly those items "
+                       "before sending barrier {}, but it processed {}",
+                       items_up_to(input, saved), number,
+                       items_up_to(input, checkpoint.emitted->at(input))) +
+           cite("6f.2"));
     }
 
     for (const std::string& item : checkpoint.items[input]) {
       if (item == item_of(input, saved + 1)) ++saved;
     }
     if (saved == checkpoint.before_barrier[input]) continue;
-    fail(fmt::format(
-        "checkpoint {} must have {}, which came before its barrier, but it has {} "
-        "(6f.1)",
-        number, items_up_to(input, checkpoint.before_barrier[input]), items_up_to(input, saved)));
+    fail(fmt::format("checkpoint {} must have {}, which came before its barrier, but it has {}",
+                     number, items_up_to(input, checkpoint.before_barrier[input]),
+                     items_up_to(input, saved)) +
+         cite("6f.1"));
   }
 }
 
@@ -132,9 +134,10 @@ void TaskFixture::perform(const Process& step) {
   const std::string next = item_of(step.input, processed_.at(step.input) + 1);
   if (step.item != next) {
     fail(
-        fmt::format("the task must process each item once and in order, so {} is next, but it "
-                    "processes {} (6f.3)",
-                    next, step.item));
+        fmt::format(
+            "the task must process each item once and in order, so {} is next, but it processes {}",
+            next, step.item) +
+        cite("6f.3"));
   }
   ++processed_[step.input];
 }
@@ -149,8 +152,8 @@ void TaskFixture::perform(const SaveItem& step) {
 
 void TaskFixture::perform(const SendBarrier& step) {
   if (checkpoints_[step.checkpoint].emitted) {
-    fail(fmt::format("the task must send barrier {} once, but does it again (6f.4)",
-                     step.checkpoint));
+    fail(fmt::format("the task must send barrier {} once, but does it again", step.checkpoint) +
+         cite("6f.4"));
   }
   checkpoints_[step.checkpoint].emitted = processed_;
 }
@@ -162,8 +165,8 @@ void TaskFixture::perform(const Confirm& step) {
 /// Returns the checkpoint for a save step, failing if the task has already confirmed it.
 TaskFixture::Checkpoint& TaskFixture::pending_checkpoint(std::uint64_t number) {
   if (checkpoints_[number].is_confirmed) {
-    fail(fmt::format("the task must save everything before it confirms checkpoint {} (6f.1)",
-                     number));
+    fail(fmt::format("the task must save everything before it confirms checkpoint {}", number) +
+         cite("6f.1"));
   }
   return checkpoints_[number];
 }

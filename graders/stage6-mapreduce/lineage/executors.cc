@@ -85,19 +85,19 @@ void Executors::expect_collected() {
   const auto all = partitions_of(dataset);
   const auto missing = std::ranges::find_if_not(
       all, [this](const Partition& partition) { return exists(partition); });
-  fail(fmt::format("dataset {} must be collected within {}, but {} (6c.2)", dataset,
+  fail(fmt::format("dataset {} must be collected within {}, but {}", dataset,
                    codec::duration_text(within),
                    missing == all.end() ? "the driver does not report it"
-                                        : to_string(*missing) + " is not there"));
+                                        : to_string(*missing) + " is not there") +
+       cite("6c.2"));
 }
 
 void Executors::expect_all_used() const {
   for (const auto& [partition, copy] : copies_) {
     if (copy.is_used) continue;
-    fail(
-        fmt::format("the driver has computed {} in attempt {}, but no collected dataset needed it "
-                    "(6c.1, 6c.4)",
-                    to_string(partition), copy.attempt));
+    fail(fmt::format("the driver has computed {} in attempt {}, but no collected dataset needed it",
+                     to_string(partition), copy.attempt) +
+         cite("6c.1", "6c.4"));
   }
 }
 
@@ -138,22 +138,23 @@ void Executors::on_compute(const Compute& request) {
   world_.at(begins, [=, this] { read_inputs(request.attempt, time); });
 }
 
-std::string Executors::check_compute(const Compute& request) const {
+Violation Executors::check_compute(const Compute& request) const {
   const std::string what = to_string(request.what);
   const auto dataset = datasets_.find(request.what.dataset);
   if (dataset == datasets_.end() || request.what.number >= dataset->second.partitions) {
-    return fmt::format("the driver computes {}, which does not exist (6c.1)", what);
+    return fmt::format("the driver computes {}, which does not exist", what) + cite("6c.1");
   }
 
   if (attempts_.contains(request.attempt)) {
-    return fmt::format("two attempts have the number {} (6c.2)", request.attempt);
+    return fmt::format("two attempts have the number {}", request.attempt) + cite("6c.2");
   }
 
   const auto executor = executors_.find(request.executor);
   if (executor == executors_.end() ||
       executor->second.incarnation == executor->second.reported_lost) {
-    return fmt::format("the driver computes {} at executor {}, which is not up (6c.3)", what,
-                       request.executor);
+    return fmt::format("the driver computes {} at executor {}, which is not up", what,
+                       request.executor) +
+           cite("6c.3");
   }
 
   for (const Partition& input : inputs_of(request.what)) {
@@ -165,8 +166,8 @@ std::string Executors::check_compute(const Compute& request) const {
   if (allows_waste_) return "";
   const auto needs_it = [&](DatasetId id) { return dependencies_.at(id).contains(request.what); };
   if (std::ranges::none_of(requested_, needs_it)) {
-    return fmt::format("the driver computes {}, which no requested dataset needs (6c.1, 6c.4)",
-                       what);
+    return fmt::format("the driver computes {}, which no requested dataset needs", what) +
+           cite("6c.1", "6c.4");
   }
 
   const auto latest = latest_attempts_.find(request.what);
@@ -174,8 +175,9 @@ std::string Executors::check_compute(const Compute& request) const {
   const Attempt& before = attempts_.at(latest->second);
   if (before.has_fetch_failed || (!is_alive(before) && !before.is_durable)) return "";
   return fmt::format(
-      "the driver computes {} again, although attempt {} has neither failed nor been lost (6c.4)",
-      what, latest->second);
+             "the driver computes {} again, although attempt {} has neither failed nor been lost",
+             what, latest->second) +
+         cite("6c.4");
 }
 
 std::vector<Partition> Executors::partitions_of(DatasetId dataset) const {
@@ -227,12 +229,13 @@ bool Executors::can_use(const Partition& partition) const {
          (copy != copies_.end() && !is_loss_reported(attempts_.at(copy->second.attempt)));
 }
 
-std::string Executors::why_unavailable(const Partition& partition) const {
-  if (copies_.contains(partition)) return "was lost with its executor (6c.2, 6c.6)";
+Violation Executors::why_unavailable(const Partition& partition) const {
+  if (copies_.contains(partition)) return "was lost with its executor" + cite("6c.2", "6c.6");
   const auto latest = latest_attempts_.find(partition);
   const bool was_computed =
       latest != latest_attempts_.end() && attempts_.at(latest->second).is_delivered;
-  return was_computed ? "was reported as missing (6c.2, 6c.5)" : "is not available (6c.2)";
+  return was_computed ? "was reported as missing" + cite("6c.2", "6c.5")
+                      : "is not available" + cite("6c.2");
 }
 
 void Executors::read_inputs(std::uint64_t number, Duration time) {
@@ -295,10 +298,10 @@ void Executors::on_collected(DatasetId dataset) {
   requested_.erase(dataset);
 }
 
-std::string Executors::check_collected(DatasetId dataset) {
+Violation Executors::check_collected(DatasetId dataset) {
   if (!requested_.contains(dataset)) {
-    return fmt::format("the driver reports dataset {}, which has not been requested (6c.2)",
-                       dataset);
+    return fmt::format("the driver reports dataset {}, which has not been requested", dataset) +
+           cite("6c.2");
   }
 
   Versions versions;
@@ -311,8 +314,9 @@ std::string Executors::check_collected(DatasetId dataset) {
     for (const auto& [source, attempt_ids] : copies_.at(partition).versions) {
       versions[source].insert(attempt_ids.begin(), attempt_ids.end());
       if (versions[source].size() == 1) continue;
-      return fmt::format("dataset {} was computed from two versions of {} (6c.7)", dataset,
-                         to_string(source));
+      return fmt::format("dataset {} was computed from two versions of {}", dataset,
+                         to_string(source)) +
+             cite("6c.7");
     }
   }
   return "";

@@ -100,15 +100,15 @@ class Executors {
   void on_collected(DatasetId dataset);
 
   // These two describe the rule that the driver's output violates, or return "".
-  std::string check_compute(const Compute& request) const;
-  std::string check_collected(DatasetId dataset);
+  Violation check_compute(const Compute& request) const;
+  Violation check_collected(DatasetId dataset);
 
   bool is_alive(const Attempt& attempt) const;
   bool is_loss_reported(const Attempt& attempt) const;
   bool exists(const Partition& partition) const;
   bool is_known(const Partition& partition) const;
   bool can_use(const Partition& partition) const;
-  std::string why_unavailable(const Partition& partition) const;
+  Violation why_unavailable(const Partition& partition) const;
   std::vector<Partition> inputs_of(const Partition& partition) const;
   std::vector<Partition> partitions_of(DatasetId dataset) const;
 

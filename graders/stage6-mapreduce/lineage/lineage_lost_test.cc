@@ -23,9 +23,9 @@ DatasetId declare_word_count(Executors& executors, std::uint32_t partitions, boo
   return executors.declare({.partitions = partitions, .parents = {{counts}}});
 }
 
-GRADED_TEST(
-    Lineage, OnlyWhatIsLostRunsAgain, 9,
-    "after a loss, the driver recomputes exactly the lost partitions that are needed (6c.4)") {
+GRADED_TEST(Lineage, OnlyWhatIsLostRunsAgain, 9,
+            "after a loss, the driver recomputes exactly the lost partitions that are needed" +
+                cite("6c.4")) {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Executors executors(world, /*count=*/4);
     constexpr std::uint32_t partitions = 8;
@@ -42,13 +42,13 @@ GRADED_TEST(
     }
 
     EXPECT_GT(executors.attempts(), datasets_in_word_count * partitions)
-        << "lost partitions must be computed again (6c.4)";
+        << "lost partitions must be computed again" << cite("6c.4");
     executors.expect_all_used();
   });
 }
 
 GRADED_TEST(Lineage, CheckpointsSurvive, 4,
-            "neither a checkpointed dataset nor its ancestors are recomputed (6c.4)") {
+            "neither a checkpointed dataset nor its ancestors are recomputed" + cite("6c.4")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Executors executors(world, /*count=*/3);
     constexpr std::uint32_t partitions = 6;
@@ -63,12 +63,14 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 4,
     executors.expect_collected();
 
     EXPECT_EQ(executors.attempts(), datasets_in_word_count * partitions + partitions)
-        << "only the 6 partitions after the checkpoint must be computed a second time (6c.4)";
+        << "only the 6 partitions after the checkpoint must be computed a second time"
+        << cite("6c.4");
   });
 }
 
 GRADED_TEST(Lineage, ACheckpointNeedsNoExecutor, 1,
-            "a checkpointed dataset can be collected while no executor is up (6c.2, 6c.4)") {
+            "a checkpointed dataset can be collected while no executor is up" +
+                cite("6c.2", "6c.4")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Executors executors(world, /*count=*/1);
     const DatasetId saved = executors.declare({.is_checkpointed = true});
@@ -82,7 +84,7 @@ GRADED_TEST(Lineage, ACheckpointNeedsNoExecutor, 1,
 }
 
 /// Losses are reported after 1 second but results after 2, which allows Lost to overtake Computed.
-GRADED_TEST(Lineage, LateResults, 2, "results from a lost executor are ignored (6c.6)") {
+GRADED_TEST(Lineage, LateResults, 2, "results from a lost executor are ignored" + cite("6c.6")) {
   for (Duration moment = 500ms; moment < 15s; moment += 500ms) {
     simulate({.options = limited}, [=](World& world) {
       Executors executors(world, /*count=*/3);
@@ -173,19 +175,21 @@ void run_random_program(World& world, Focus focus) {
 }
 
 GRADED_TEST(Lineage, RandomGraphs, 2,
-            "graphs of any shape are computed while executors come and go (6c.2, 6c.5, 6c.6)") {
+            "graphs of any shape are computed while executors come and go" +
+                cite("6c.2", "6c.5", "6c.6")) {
   grading::expect_marks({"a result arrives after Lost", "Missing arrives when the input is back"});
   simulate({.options = limited, .runs = 600}, run_random_program, Focus::results);
 }
 
 GRADED_TEST(Lineage, NothingIsWasted, 4,
-            "despite late and stale reports, the driver computes only what is missing and needed "
-            "(6c.1, 6c.4, 6c.6)") {
+            "despite late and stale reports, the driver computes only what is missing and needed" +
+                cite("6c.1", "6c.4", "6c.6")) {
   simulate({.options = limited, .runs = 300}, run_random_program, Focus::cost);
 }
 
 GRADED_TEST(Lineage, NondeterministicData, 1,
-            "a collected dataset is never computed from two versions of one partition (6c.7)") {
+            "a collected dataset is never computed from two versions of one partition" +
+                cite("6c.7")) {
   simulate({.options = limited, .runs = 500}, run_random_program, Focus::nondeterminism);
 }
 

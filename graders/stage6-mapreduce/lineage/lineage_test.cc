@@ -24,7 +24,8 @@ void collect_small_graph(Executors& executors) {
   executors.expect_collected();
 }
 
-GRADED_TEST(Lineage, ParentsFirst, 1, "each partition is computed after its inputs (6c.2)") {
+GRADED_TEST(Lineage, ParentsFirst, 1,
+            "each partition is computed after its inputs" + cite("6c.2")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Executors executors(world, /*count=*/4);
     executors.allow_waste();
@@ -32,9 +33,9 @@ GRADED_TEST(Lineage, ParentsFirst, 1, "each partition is computed after its inpu
   });
 }
 
-GRADED_TEST(
-    Lineage, AllExecutorsWork, 1,
-    "the driver spreads partitions across all executors, including one that joins later (6c.3)") {
+GRADED_TEST(Lineage, AllExecutorsWork, 1,
+            "the driver spreads partitions across all executors, including one that joins later" +
+                cite("6c.3")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Executors executors(world, /*count=*/4);
     executors.allow_waste();
@@ -43,21 +44,23 @@ GRADED_TEST(
     for (const ExecutorId id : executors.ids()) {
       EXPECT_LE(executors.attempts_at(id), executors.attempts() / 2)
           << "at most half of the partitions may be computed at executor " << id
-          << ", because there are four executors (6c.3)";
-      EXPECT_GT(executors.attempts_at(id), 0U) << "executor " << id << " must take part (6c.3)";
+          << ", because there are four executors" << cite("6c.3");
+      EXPECT_GT(executors.attempts_at(id), 0U)
+          << "executor " << id << " must take part" << cite("6c.3");
     }
 
     executors.join(0);
     executors.collect(executors.declare({.partitions = 100}));
     executors.expect_collected();
     EXPECT_GT(executors.attempts_at(0), 0U)
-        << "executor 0 has joined later, and must get some of 100 new partitions (6c.3)";
+        << "executor 0 has joined later, and must get some of 100 new partitions" << cite("6c.3");
   });
 }
 
 GRADED_TEST(Lineage, LazyEvaluation, 1,
             "the driver computes nothing until a dataset is collected, and then only what that "
-            "dataset needs (6c.1)") {
+            "dataset needs" +
+                cite("6c.1")) {
   simulate({.options = limited}, [](World& world) {
     Executors executors(world, /*count=*/3);
     const DatasetId file = executors.declare({.partitions = 6});
@@ -65,22 +68,23 @@ GRADED_TEST(Lineage, LazyEvaluation, 1,
     executors.declare({.partitions = 6, .parents = {{.parent = part, .is_wide = true}}});
     world.run_for(20s);
     EXPECT_EQ(executors.attempts(), 0U)
-        << "partitions were computed, although no dataset was collected (6c.1)";
+        << "partitions were computed, although no dataset was collected" << cite("6c.1");
 
     for (int i = 0; i < 3; ++i) {
       executors.collect(part);
       executors.expect_collected();
     }
-    EXPECT_EQ(executors.attempts(), 4U) << "the driver must compute exactly the two requested "
-                                           "partitions and their two inputs (6c.4)";
+    EXPECT_EQ(executors.attempts(), 4U)
+        << "the driver must compute exactly the two requested partitions and their two inputs"
+        << cite("6c.4");
   });
 }
 
 /// Stacks 40 diamonds, each of which doubles the number of paths from the last dataset to the
 /// first.
-GRADED_TEST(
-    Lineage, Diamonds, 1,
-    "a partition that several others depend on is computed once, even in a long lineage (6c.4)") {
+GRADED_TEST(Lineage, Diamonds, 1,
+            "a partition that several others depend on is computed once, even in a long lineage" +
+                cite("6c.4")) {
   simulate({.options = limited}, [](World& world) {
     Executors executors(world, /*count=*/3);
     DatasetId last = executors.declare({.partitions = 2});
@@ -95,7 +99,7 @@ GRADED_TEST(
     executors.collect(last);
     executors.expect_collected();
     EXPECT_EQ(executors.attempts(), partitions)
-        << "the driver must compute each partition once (6c.4)";
+        << "the driver must compute each partition once" << cite("6c.4");
   });
 }
 

@@ -11,7 +11,7 @@
 #include <csignal>
 #include <system_error>
 
-#include "graders/harness/fail_as.h"
+#include "graders/harness/graded_test.h"
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
@@ -56,9 +56,11 @@ void set_limits(const AttemptLimits& limits) {
   // The limit only prevents growth, so we also check how much memory the solution already holds.
   const std::size_t used = grading::bytes_of(solution, "status", "VmData");
   if (used <= before + limits.memory) return;
-  grading::fail(fmt::format(
-      "a task must stay within {} MB, but the solution already uses {} MB when it starts (6a.5)",
-      limits.memory >> 20, used >> 20));
+  grading::fail(
+      fmt::format(
+          "a task must stay within {} MB, but the solution already uses {} MB when it starts",
+          limits.memory >> 20, used >> 20) +
+      cite("6a.5"));
 }
 
 /// Runs the task and returns an exit status, after writing any exception to `errors`.
@@ -133,9 +135,8 @@ void Attempt::wait() {
   if (!has_ended_) return;
 
   if (WIFSIGNALED(status)) {
-    grading::fail_as(grading::FailureKind::crash,
-                     "a task must return or throw, but it was killed by " +
-                         grading::signal_name(WTERMSIG(status)) + " (6a.8)");
+    grading::fail_as(FailureKind::crash, "a task must return or throw, but it was killed by " +
+                                             grading::signal_name(WTERMSIG(status)) + cite("6a.8"));
   }
 
   if (WEXITSTATUS(status) == exit_returned) return;

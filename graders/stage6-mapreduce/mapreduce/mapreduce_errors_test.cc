@@ -23,21 +23,23 @@ void expect_error(const std::string& what, const std::string& path,
   if (attempt.error().find(path) != std::string::npos) return;
 
   // Ignoring the error violates safety, since the output is wrong. A vague message does not.
-  const std::string error = attempt.error().empty() ? "it returns (6a.8, safety)"
-                                                    : "it says: " + attempt.error() + " (6a.8)";
+  const std::string error = attempt.error().empty()
+                                ? "it returns" + cite("6a.8").as(FailureKind::safety)
+                                : "it says: " + attempt.error() + cite("6a.8");
   fail(fmt::format("{} must throw an exception that names {}, but {}", what, path, error));
 }
 
 /// Checks that a failed reduce task left the output folder empty.
 void expect_empty(const fs::path& output_folder) {
   for (const auto& entry : fs::directory_iterator(output_folder)) {
-    fail(fmt::format("a reduce task that fails must leave no file, but it leaves {} (6a.6, 6a.8)",
-                     entry.path().filename().string()));
+    fail(fmt::format("a reduce task that fails must leave no file, but it leaves {}",
+                     entry.path().filename().string()) +
+         cite("6a.6", "6a.8"));
   }
 }
 
 GRADED_TEST(MapReduce, MissingFiles, 1,
-            "a function that cannot open a file throws an exception that names it (6a.8)") {
+            "a function that cannot open a file throws an exception that names it" + cite("6a.8")) {
   const grading::SharedFolder folder;
   const std::string missing = folder.path() / "missing";
   expect_error("make_splits() of a missing file", missing,
@@ -60,7 +62,8 @@ GRADED_TEST(MapReduce, MissingFiles, 1,
 
 GRADED_TEST(MapReduce, AnInputTooLargeToMap, 1,
             "if mmap() fails, a map task either manages without it or throws an exception that "
-            "names the file (6a.8)") {
+            "names the file" +
+                cite("6a.8")) {
   JobRun run{.job = "checksums"};
   add_key(run, "key", {{"value", 1}});
   expect_correct_outputs(run);
@@ -77,8 +80,8 @@ GRADED_TEST(MapReduce, AnInputTooLargeToMap, 1,
                     {.addresses = 200 << 20});
 
   if (!map.error().empty() && map.error().find(folder.path()) == std::string::npos)
-    fail("the map task must succeed or throw an exception that names the file (6a.8): " +
-         map.error());
+    fail("the map task must succeed or throw an exception that names the file" + cite("6a.8") +
+         ": " + map.error());
 }
 
 /// Returns a job with half a megabyte of keys.
@@ -96,9 +99,9 @@ JobRun incompressible_run() {
 
 constexpr AttemptLimits full_disk{.file_size = 100'000};
 
-GRADED_TEST(
-    MapReduce, AFullDisk, 1,
-    "a reduce task that runs out of disk space throws an exception and leaves no output (6a.8)") {
+GRADED_TEST(MapReduce, AFullDisk, 1,
+            "a reduce task that runs out of disk space throws an exception and leaves no output" +
+                cite("6a.8")) {
   const JobRun run = incompressible_run();
   const grading::SharedFolder folder;
   const auto files = run_maps(run, folder.path()).front();
@@ -119,7 +122,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(MapReduce, AFullDiskInAMapTask, 1,
-            "a map task throws an exception if any write fails (6a.8)") {
+            "a map task throws an exception if any write fails" + cite("6a.8")) {
   const JobRun run = incompressible_run();
   const grading::SharedFolder folder;
   run_maps(run, folder.path());
@@ -135,7 +138,7 @@ GRADED_TEST(MapReduce, AFullDiskInAMapTask, 1,
 }
 
 GRADED_TEST(MapReduce, AFailureKeepsEarlierOutput, 1,
-            "a reduce task that fails leaves an earlier attempt's output intact (6a.8)") {
+            "a reduce task that fails leaves an earlier attempt's output intact" + cite("6a.8")) {
   const JobRun run = incompressible_run();
   const grading::SharedFolder folder;
   const auto files = run_maps(run, folder.path()).front();
@@ -147,7 +150,7 @@ GRADED_TEST(MapReduce, AFailureKeepsEarlierOutput, 1,
       "a second attempt runs on a full disk while the first attempt's output already exists");
   const Attempt later([&] { run_reduce(run.job, files, whole); }, full_disk);
   if (!fs::exists(whole))
-    fail("an attempt that fails must not remove the output of an earlier one (6a.8)");
+    fail("an attempt that fails must not remove the output of an earlier one" + cite("6a.8"));
   expect_output(run, 0, whole);
 }
 

@@ -32,8 +32,8 @@ void expect_bounded_memory(JobRun run) {
       task = "a reduce task";
       run_reduce(run.job, files.front(), output);
     } catch (const std::bad_alloc&) {
-      fail(fmt::format("{} must stay within {} MB, but it needs more (6a.5, 6a.1)", task,
-                       memory_limit >> 20));
+      fail(fmt::format("{} must stay within {} MB, but it needs more", task, memory_limit >> 20) +
+           cite("6a.5", "6a.1"));
     }
   };
 
@@ -48,7 +48,8 @@ ValueCounts kilobytes(std::size_t bytes) {
 }
 
 GRADED_TEST(MapReduce, MorePairsThanMemory, 6,
-            "a map task handles more pairs than fit in memory, for one partition or many (6a.5)") {
+            "a map task handles more pairs than fit in memory, for one partition or many" +
+                cite("6a.5")) {
   JobRun run{.job = "checksums", .partitions = 16};
   constexpr std::size_t keys = 500;
   for (std::size_t i = 0; i < keys; ++i) {
@@ -65,7 +66,7 @@ GRADED_TEST(MapReduce, MorePairsThanMemory, 6,
 }
 
 GRADED_TEST(MapReduce, MoreOutputThanMemory, 4,
-            "a reduce task handles input and output that do not fit in memory (6a.5)") {
+            "a reduce task handles input and output that do not fit in memory" + cite("6a.5")) {
   JobRun run{.job = "keys", .split_bytes = memory_limit / 8};
 
   // With 1 kB per key, the keys exceed the memory limit by a quarter.
@@ -78,7 +79,7 @@ GRADED_TEST(MapReduce, MoreOutputThanMemory, 4,
 }
 
 GRADED_TEST(MapReduce, OneKeyHasMostValues, 4,
-            "a single key can have more values than fit in memory (6a.5)") {
+            "a single key can have more values than fit in memory" + cite("6a.5")) {
   JobRun run{.job = "checksums"};
   add_key(run, "first", {{"value", 3}});
   add_key(run, "frequent", {{std::string(100, 'x'), memory_limit / 80}});  // 125% of the limit
@@ -92,15 +93,16 @@ GRADED_TEST(MapReduce, OneKeyHasMostValues, 4,
                          .output = std::vector(times, "frequent\t" + value)});
 }
 
-GRADED_TEST(
-    MapReduce, ManyOversizedPairs, 1,
-    "when each pair exceeds `max_memory`, a map task holds only one pair at a time (6a.5)") {
+GRADED_TEST(MapReduce, ManyOversizedPairs, 1,
+            "when each pair exceeds `max_memory`, a map task holds only one pair at a time" +
+                cite("6a.5")) {
   JobRun run{.job = "checksums", .max_memory = 400'000};
   add_key(run, "key", {{std::string(500'000, 'x'), 80}});
   const grading::SharedFolder folder;
   const Attempt attempt([&] { run_maps(run, folder.path()); }, {.memory = memory_limit});
   if (attempt.error().empty()) return;
-  fail("a map task must handle 80 pairs of 500 kB in 32 MB (6a.5), but: " + attempt.error());
+  fail("a map task must handle 80 pairs of 500 kB in 32 MB" + cite("6a.5") +
+       ", but: " + attempt.error());
 }
 
 }  // namespace

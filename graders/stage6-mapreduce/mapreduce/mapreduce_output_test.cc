@@ -52,7 +52,8 @@ class PausableTask {
   void execute(const std::string& job = "stops") const { run_reduce(job, files_, output()); }
 
   void expect_no_output(const std::string& when) const {
-    if (fs::exists(output())) fail(fmt::format("{}, the output must not exist yet (6a.6)", when));
+    if (fs::exists(output()))
+      fail(fmt::format("{}, the output must not exist yet", when) + cite("6a.6"));
   }
 
   void expect_whole_output(const std::string& when) const {
@@ -61,14 +62,16 @@ class PausableTask {
     if (!writes_.was_modified(output().filename())) return;
     fail(
         "an attempt writes into the file that is already the output, so readers can see partial "
-        "output (6a.6)");
+        "output" +
+        cite("6a.6"));
   }
 
   void expect_no_other_file() const {
     for (const auto& entry : fs::directory_iterator(output_folder_)) {
       if (entry.path() == output()) continue;
-      fail(fmt::format("all attempts have ended, but one has left {} beside the output (6a.6)",
-                       entry.path().filename().string()));
+      fail(fmt::format("all attempts have ended, but one has left {} beside the output",
+                       entry.path().filename().string()) +
+           cite("6a.6"));
     }
   }
 
@@ -98,13 +101,14 @@ class PausableTask {
 
 void expect_success(const std::string& who, const Attempt& attempt) {
   if (!attempt.has_ended())
-    fail(fmt::format("{} must end without waiting for other attempts (6a.6)", who));
+    fail(fmt::format("{} must end without waiting for other attempts", who) + cite("6a.6"));
   if (attempt.error().empty()) return;
-  fail(fmt::format("{} must succeed, whatever others do, but: {} (6a.6)", who, attempt.error()));
+  fail(fmt::format("{} must succeed, whatever others do, but: {}", who, attempt.error()) +
+       cite("6a.6"));
 }
 
 GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 6,
-            "a reduce task's output does not appear until it is complete (6a.6)") {
+            "a reduce task's output does not appear until it is complete" + cite("6a.6")) {
   const PausableTask task;
   {
     Attempt first([&] { task.execute(); });
@@ -123,7 +127,8 @@ GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 6,
 }
 
 GRADED_TEST(MapReduce, AnExceptionLeavesNoFiles, 1,
-            "if `reduce` throws, the task leaves no files behind and can be retried (6a.6)") {
+            "if `reduce` throws, the task leaves no files behind and can be retried" +
+                cite("6a.6")) {
   const PausableTask task;
   const Attempt failing([&] { task.execute("throws"); });
   task.expect_no_output("when `reduce` has thrown an exception");
@@ -134,7 +139,8 @@ GRADED_TEST(MapReduce, AnExceptionLeavesNoFiles, 1,
 }
 
 GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 4,
-            "concurrent attempts at a reduce task do not interfere with each other (6a.6)") {
+            "concurrent attempts at a reduce task do not interfere with each other" +
+                cite("6a.6")) {
   const PausableTask task;
   Attempt first([&] { task.execute(); });
   first.resume();
@@ -162,7 +168,8 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 4,
 }
 
 GRADED_TEST(MapReduce, TwoAttemptsInOneProcess, 1,
-            "two threads can run the same reduce task without interfering with each other (6a.6)") {
+            "two threads can run the same reduce task without interfering with each other" +
+                cite("6a.6")) {
   const PausableTask task;
   log_step("while an attempt waits, another thread of its process executes the same task");
   const Attempt both([&] { task.execute("overtaken"); });

@@ -19,9 +19,9 @@
 namespace octet::mapreduce::grader {
 namespace {
 
-GRADED_TEST(
-    MapReduce, OneTaskOfEachKind, 2,
-    "`reduce` receives each key once, in ascending order and with all its values (6a.3, 6a.4)") {
+GRADED_TEST(MapReduce, OneTaskOfEachKind, 2,
+            "`reduce` receives each key once, in ascending order and with all its values" +
+                cite("6a.3", "6a.4")) {
   expect_correct_outputs(
       {.job = "checksums",
        .input = "pear green 1\n"
@@ -71,7 +71,8 @@ JobRun random_run(const std::string& job, grading::Random& random) {
 }
 
 GRADED_TEST(MapReduce, AnyNumberOfTasks, 2,
-            "the output is independent of the splits, the partitions and the memory limit (6a.3)") {
+            "the output is independent of the splits, the partitions and the memory limit" +
+                cite("6a.3")) {
   grading::Random random(grading::seed(), "jobs");
   for (int i = 0; i < 60; ++i) {
     JobRun run = random_run("checksums", random);
@@ -82,16 +83,17 @@ GRADED_TEST(MapReduce, AnyNumberOfTasks, 2,
   }
 }
 
-GRADED_TEST(MapReduce, NoInput, 1, "a reduce task without input writes an empty file (6a.3)") {
+GRADED_TEST(MapReduce, NoInput, 1,
+            "a reduce task without input writes an empty file" + cite("6a.3")) {
   expect_correct_outputs({.job = "checksums", .input = "", .partitions = 2});
   expect_correct_outputs({.job = "checksums", .input = "\n\n\n", .partitions = 2});
   expect_correct_outputs({.job = "checksums", .input = "key value 0\n", .partitions = 2});
 }
 
 /// See api/jobs.h for the characters that stand for special bytes.
-GRADED_TEST(
-    MapReduce, AnyBytes, 1,
-    "keys and values can contain any bytes, and keys are compared byte by byte (6a.3, 6a.4)") {
+GRADED_TEST(MapReduce, AnyBytes, 1,
+            "keys and values can contain any bytes, and keys are compared byte by byte" +
+                cite("6a.3", "6a.4")) {
   const std::string sum = checksum(
       {{"", 1}, {"\n", 1}, {std::string(1, '\0'), 1}, {"\t", 1}, {"a\tb\nc", 1}, {"\xff", 1}});
   JobRun run{.job = "checksums", .split_bytes = 300};
@@ -114,7 +116,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(MapReduce, LongKeysAndValues, 1,
-            "a key or a value can be very long, even longer than `max_memory` (6a.3)") {
+            "a key or a value can be very long, even longer than `max_memory`" + cite("6a.3")) {
   JobRun run{.job = "checksums", .max_memory = 100'000};
 
   add_key(run, "bytes", {{std::string("a\0b\rc", 5), 2}});  // raw bytes in the input file
@@ -125,7 +127,7 @@ GRADED_TEST(MapReduce, LongKeysAndValues, 1,
 
 /// The job reads one value of each odd-length key and leaves all other values unread.
 GRADED_TEST(MapReduce, UnreadValues, 1,
-            "`reduce` receives each key once, even if it leaves values unread (6a.3)") {
+            "`reduce` receives each key once, even if it leaves values unread" + cite("6a.3")) {
   JobRun run{.job = "keys"};
   for (std::size_t length = 1; length <= 50; ++length) {
     const std::string key(length, 'k');
@@ -150,9 +152,10 @@ std::uintmax_t shuffled_bytes(const std::string& job) {
   return bytes;
 }
 
-GRADED_TEST(MapReduce, Combiners, 2,
-            "the values that a combiner receives belong to one key and are replaced by what it "
-            "emits (6a.7)") {
+GRADED_TEST(
+    MapReduce, Combiners, 2,
+    "the values that a combiner receives belong to one key and are replaced by what it emits" +
+        cite("6a.7")) {
   grading::Random random(grading::seed(), "combiners");
   for (int i = 0; i < 40; ++i) {
     JobRun run = random_run("greatest", random);
@@ -166,7 +169,7 @@ GRADED_TEST(MapReduce, Combiners, 2,
 }
 
 GRADED_TEST(MapReduce, CombinersAndEmptyStrings, 1,
-            "empty keys and empty values survive the combiner (6a.3, 6a.7)") {
+            "empty keys and empty values survive the combiner" + cite("6a.3", "6a.7")) {
   expect_correct_outputs({.job = "greatest",
                           .input = " a 1\n b 1\nkey  2\n",
                           .output = {"\tb", "\ta", "key\t", "key\t"}});

@@ -26,7 +26,7 @@ std::string partitions_of(const std::vector<std::string>& keys, std::size_t part
 }
 
 GRADED_TEST(Partitions, EqualInEveryProcess, 1,
-            "every process assigns a key to the same partition (6a.2)") {
+            "every process assigns a key to the same partition" + cite("6a.2")) {
   std::vector<std::string> keys = sample_keys();
   if (grading::is_other_process()) {
     partitions_of({keys.rbegin(), keys.rend()}, 13);  // expose any dependence on earlier calls
@@ -37,8 +37,9 @@ GRADED_TEST(Partitions, EqualInEveryProcess, 1,
   const std::string here = partitions_of(keys, 7);
   const std::string there = grading::output_of_other_process();
   if (there.ends_with('\n' + here)) return;  // ignore the solution's own output
-  fail(fmt::format("two processes put the same {} keys into different partitions: {} and {} (6a.2)",
-                   keys.size(), quoted(here), quoted(there)));
+  fail(fmt::format("two processes put the same {} keys into different partitions: {} and {}",
+                   keys.size(), quoted(here), quoted(there)) +
+       cite("6a.2"));
 }
 
 void expect_even_load(const std::string& prefix, const std::string& suffix,
@@ -50,10 +51,9 @@ void expect_even_load(const std::string& prefix, const std::string& suffix,
   for (std::size_t i = first; i < first + keys; ++i) {
     const std::size_t partition = partition_of(prefix + std::to_string(i) + suffix, partitions);
     if (partition >= partitions) {
-      fail(
-          fmt::format("partition_of() returned {}, but the result must be less than {} "
-                      "(6a.2, safety)",
-                      partition, partitions));
+      fail(fmt::format("partition_of() returned {}, but the result must be less than {}", partition,
+                       partitions) +
+           cite("6a.2").as(FailureKind::safety));
     }
     ++loads[partition];
   }
@@ -62,13 +62,14 @@ void expect_even_load(const std::string& prefix, const std::string& suffix,
     // With random partitions, a load of twice the mean occurs less than once in 10^30 cases.
     if (loads[i] * partitions <= 2 * keys) continue;
     fail(fmt::format(
-        "partition {} of {} gets {} of {} keys like {}, which is more than twice its share (6a.2)",
-        i, partitions, loads[i], keys, quoted(prefix + "17" + suffix)));
+             "partition {} of {} gets {} of {} keys like {}, which is more than twice its share", i,
+             partitions, loads[i], keys, quoted(prefix + "17" + suffix)) +
+         cite("6a.2"));
   }
 }
 
 GRADED_TEST(Partitions, KeysAreSpread, 5,
-            "given many keys, no partition receives more than twice its share (6a.2)") {
+            "given many keys, no partition receives more than twice its share" + cite("6a.2")) {
   for (const std::size_t partitions : {1U, 2U, 3U, 8U, 30U, 64U}) {
     expect_even_load("", "", partitions);
     expect_even_load("https://example.org/page/", "", partitions);

@@ -35,40 +35,43 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
 
   std::uint64_t end = 0;
   for (const Split& split : splits) {
-    if (split.file != file) fail("a split must name the file that was split (6a.1)");
+    if (split.file != file) fail("a split must name the file that was split" + cite("6a.1"));
     if (split.begin != end || split.end < split.begin || split.end > text.size()) {
-      fail(fmt::format("{}: a split must begin at {}, but there is one from {} to {} (6a.1)", input,
-                       end, split.begin, split.end));
+      fail(fmt::format("{}: a split must begin at {}, but there is one from {} to {}", input, end,
+                       split.begin, split.end) +
+           cite("6a.1"));
     }
 
     end = split.end;
     if (end > 0 && end < text.size() && text[end - 1] != '\n') {
-      fail(fmt::format("{}: the split from {} to {} ends in the middle of a line (6a.1)", input,
-                       split.begin, end));
+      fail(fmt::format("{}: the split from {} to {} ends in the middle of a line", input,
+                       split.begin, end) +
+           cite("6a.1"));
     }
 
     const std::size_t longest = longest_line(text);
     if (split.end - split.begin > split_bytes + longest) {
-      fail(fmt::format(
-          "{}: the split from {} to {} exceeds the split size by more than one line (6a.1)", input,
-          split.begin, end));
+      fail(fmt::format("{}: the split from {} to {} exceeds the split size by more than one line",
+                       input, split.begin, end) +
+           cite("6a.1"));
     }
   }
 
   if (end != text.size()) {
-    fail(fmt::format("{}: the last split must end at {}, not at {} (6a.1)", input, text.size(),
-                     end));
+    fail(fmt::format("{}: the last split must end at {}, not at {}", input, text.size(), end) +
+         cite("6a.1"));
   }
 
   // 6a.1 asks for splits of about `split_bytes`. We accept an average of half that size.
   const std::size_t max_splits = 2 * text.size() / split_bytes + 1;
   if (splits.size() > max_splits) {
-    fail(
-        fmt::format("{}: there are {} splits, which is far too many (6a.1)", input, splits.size()));
+    fail(fmt::format("{}: there are {} splits, which is far too many", input, splits.size()) +
+         cite("6a.1"));
   }
 }
 
-GRADED_TEST(Splits, HaveWholeLines, 6, "each line of a file is in exactly one split (6a.1)") {
+GRADED_TEST(Splits, HaveWholeLines, 6,
+            "each line of a file is in exactly one split" + cite("6a.1")) {
   grading::Random random(grading::seed(), "splits");
   for (int run = 0; run < 50; ++run) {
     std::string text;
@@ -81,9 +84,9 @@ GRADED_TEST(Splits, HaveWholeLines, 6, "each line of a file is in exactly one sp
   }
 }
 
-GRADED_TEST(
-    Splits, UnusualFiles, 1,
-    "a file can be empty, contain lines longer than a split, or end without a line feed (6a.1)") {
+GRADED_TEST(Splits, UnusualFiles, 1,
+            "a file can be empty, contain lines longer than a split, or end without a line feed" +
+                cite("6a.1")) {
   const std::string longer(100'000, 'x');
   for (const std::string& text :
        {std::string(), std::string("\n"), std::string("x"), std::string("\n\n\n"),

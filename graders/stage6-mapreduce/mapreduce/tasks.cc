@@ -33,10 +33,9 @@ std::size_t cached_partition_of(const std::string& key, std::size_t partitions) 
   const auto [cached, is_new] = cache.try_emplace(std::pair(key, partitions));
   if (is_new) cached->second = partition_of(key, partitions);
   if (cached->second < partitions) return cached->second;
-  fail(
-      fmt::format("partition_of() returned {}, but the result must be less than {} "
-                  "(6a.2, safety)",
-                  cached->second, partitions));
+  fail(fmt::format("partition_of() returned {}, but the result must be less than {}",
+                   cached->second, partitions) +
+       cite("6a.2").as(FailureKind::safety));
 }
 
 Lines lines_of_partition(const JobRun& run, std::size_t partition) {
@@ -99,9 +98,9 @@ std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path
     const auto files = run_map(run.job, split, {task_folder, run.partitions, run.max_memory});
 
     if (files.size() != run.partitions) {
-      fail(fmt::format(
-          "a map task must return a file for each of {} partitions, but returns {} (6a.3)",
-          run.partitions, files.size()));
+      fail(fmt::format("a map task must return a file for each of {} partitions, but returns {}",
+                       run.partitions, files.size()) +
+           cite("6a.3"));
     }
     for (std::size_t i = 0; i < files.size(); ++i) partitions[i].push_back(files[i]);
   }
@@ -110,12 +109,13 @@ std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path
 
 void expect_output(const JobRun& run, std::size_t partition, const fs::path& file) {
   const auto text = grading::read_shared_file(file);
-  if (!text) fail("a reduce task has returned, but its output does not exist (6a.6)");
+  if (!text) fail("a reduce task has returned, but its output does not exist" + cite("6a.6"));
 
   if (!text->empty() && !text->ends_with('\n')) {
     fail(fmt::format(
-        "each line must end with a line feed, but the output of partition {} ends with {:?} (6a.4)",
-        partition, text->back()));
+             "each line must end with a line feed, but the output of partition {} ends with {:?}",
+             partition, text->back()) +
+         cite("6a.4"));
   }
 
   std::istringstream output(*text);
@@ -125,8 +125,9 @@ void expect_output(const JobRun& run, std::size_t partition, const fs::path& fil
   if (actual_line == actual.end() && expected_line == expected.end()) return;
 
   const auto index = static_cast<std::size_t>(actual_line - actual.begin());
-  fail(fmt::format("line {} of partition {} must be {}, but is {} (6a.3, 6a.4)", index + 1,
-                   partition, line_at(expected, index), line_at(actual, index)));
+  fail(fmt::format("line {} of partition {} must be {}, but is {}", index + 1, partition,
+                   line_at(expected, index), line_at(actual, index)) +
+       cite("6a.3", "6a.4"));
 }
 
 void expect_correct_outputs(const JobRun& run) {

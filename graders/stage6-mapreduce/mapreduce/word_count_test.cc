@@ -41,9 +41,9 @@ std::vector<std::string> combine_some(const std::string& word,
   for (const auto& [key, value] : call_combine(job, word, chosen)) {
     others.push_back(value);
     if (key == word) continue;
-    fail(fmt::format(
-        "the combiner was called for the key {}, but emitted a different key, {} (6a.7)",
-        quoted(word), quoted(key)));
+    fail(fmt::format("the combiner was called for the key {}, but emitted a different key, {}",
+                     quoted(word), quoted(key)) +
+         cite("6a.7"));
   }
   return others;
 }
@@ -52,15 +52,17 @@ void expect_count(const std::string& word, std::uint64_t count,
                   const std::vector<std::string>& values) {
   const Pairs results = values.empty() ? Pairs() : call_reduce(job, word, values);
   if (results == Pairs{{word, std::to_string(count)}}) return;
-  fail(fmt::format("{} occurs {} times, but the job says {} (6a.9)", quoted(word), count,
-                   results.empty() ? "nothing" : quoted(results.front().second)));
+  fail(fmt::format("{} occurs {} times, but the job says {}", quoted(word), count,
+                   results.empty() ? "nothing" : quoted(results.front().second)) +
+       cite("6a.9"));
 }
 
 void expect_only(const Counts& counts, const Pairs& pairs) {
   for (const auto& [word, value] : pairs) {
     if (counts.contains(word)) continue;
-    fail(fmt::format("the map function emitted {}, which is not a word of the input (6a.9)",
-                     quoted(word)));
+    fail(
+        fmt::format("the map function emitted {}, which is not a word of the input", quoted(word)) +
+        cite("6a.9"));
   }
 }
 
@@ -71,7 +73,8 @@ void expect_counts(const std::string& text, const Counts& counts) {
 }
 
 GRADED_TEST(WordCount, FindsWords, 2,
-            "a word consists of bytes above 32, and all other bytes separate words (6a.9)") {
+            "a word consists of bytes above 32, and all other bytes separate words" +
+                cite("6a.9")) {
   expect_counts("to be, or not\tto be?\r\n\n  Na\xc3\xafve \xe2\x82\xac 5 zero\0byte\x1f\x7f \n"s,
                 {{"to", 2},
                  {"be,", 1},
@@ -120,9 +123,9 @@ GRADED_TEST(WordCount, FindsWords, 2,
   expect_counts(many, many_counts);
 }
 
-GRADED_TEST(
-    WordCount, CombinesAnyNumberOfTimes, 1,
-    "the counts do not depend on how often the combiner runs, even on its own output (6a.7)") {
+GRADED_TEST(WordCount, CombinesAnyNumberOfTimes, 1,
+            "the counts do not depend on how often the combiner runs, even on its own output" +
+                cite("6a.7")) {
   grading::Random random(grading::seed(), "words");
 
   Counts counts;
@@ -151,7 +154,7 @@ GRADED_TEST(
   }
 }
 
-GRADED_TEST(WordCount, LargeCounts, 1, "a word can occur a trillion times (6a.9)") {
+GRADED_TEST(WordCount, LargeCounts, 1, "a word can occur a trillion times" + cite("6a.9")) {
   std::vector<std::string> values = values_of("word", call_map(job, "word\n"));
   std::uint64_t count = 1;
   for (; count < 1'000'000'000'000; count *= 2) {
@@ -163,7 +166,7 @@ GRADED_TEST(WordCount, LargeCounts, 1, "a word can occur a trillion times (6a.9)
 }
 
 GRADED_TEST(WordCount, ManyDistinctWords, 1,
-            "the counts are correct for a text with half a million distinct words (6a.9)") {
+            "the counts are correct for a text with half a million distinct words" + cite("6a.9")) {
   std::string text;
   for (int i = 0; i < 540'000; ++i) text.append(std::to_string(i % 530'000)).push_back('\n');
   const Pairs pairs = call_map(job, text);

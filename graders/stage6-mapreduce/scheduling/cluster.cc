@@ -124,37 +124,42 @@ void Cluster::execute(NodeId worker, const Execute& what) {
   world_.at(world_.now() + time, [=, this] { finish(worker, attempt); });
 }
 
-Description Cluster::check_execute(NodeId worker, const Execute& what) const {
+Violation Cluster::check_execute(NodeId worker, const Execute& what) const {
   const Task& task = what.task;
   if (task.number >= (task.phase == Phase::map ? splits_.size() : load_.reduces)) {
-    return describe("{} begins {}, which the job does not have (6b.1)", to_string(worker),
-                    to_string(task));
+    return describe("{} begins {}, which the job does not have", to_string(worker),
+                    to_string(task)) +
+           cite("6b.1");
   }
 
   if (const Running* other = running(worker)) {
-    return describe("{} begins {}, although it still executes {} (6b.3)", to_string(worker),
-                    to_string(task), to_string(other->what.task));
+    return describe("{} begins {}, although it still executes {}", to_string(worker),
+                    to_string(task), to_string(other->what.task)) +
+           cite("6b.3");
   }
 
   if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) {
-    return describe("{} begins {}, although it has been released (6b.8, safety)", to_string(worker),
-                    to_string(task));
+    return describe("{} begins {}, although it has been released", to_string(worker),
+                    to_string(task)) +
+           cite("6b.8").as(FailureKind::safety);
   }
   return task.phase == Phase::reduce ? check_sources(what) : "";
 }
 
-Description Cluster::check_sources(const Execute& what) const {
+Violation Cluster::check_sources(const Execute& what) const {
   const std::size_t size = what.sources.size();
   if (size != load_.maps) {
-    return describe("{} needs the outputs of {} map tasks, but `sources` names {} (6b.1)",
-                    to_string(what.task), load_.maps, size);
+    return describe("{} needs the outputs of {} map tasks, but `sources` names {}",
+                    to_string(what.task), load_.maps, size) +
+           cite("6b.1");
   }
 
   for (std::uint32_t map = 0; map < size; ++map) {
     if (outputs_.contains({what.sources[map], map})) continue;
     return describe(
-        "{} is told to fetch the output of map task {} from {}, which has never executed it (6b.1)",
-        to_string(what.task), map, to_string(what.sources[map]));
+               "{} is told to fetch the output of map task {} from {}, which has never executed it",
+               to_string(what.task), map, to_string(what.sources[map])) +
+           cite("6b.1");
   }
   return "";
 }
@@ -185,9 +190,10 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
     if (!may_fetch_fail_) {
       world_.fail(
           "reduce tasks get outputs that exist",
-          describe("{} must get the new output of map task {}, but `sources` names {}, "
-                   "which crashed long ago (6b.9)",
-                   to_string(current->what.task), map, to_string(current->what.sources[map])));
+          describe("{} must get the new output of map task {}, but `sources` names {}, which "
+                   "crashed long ago",
+                   to_string(current->what.task), map, to_string(current->what.sources[map])) +
+              cite("6b.9"));
     }
 
     grading::mark("a reduce task misses an output");
@@ -242,38 +248,41 @@ void Cluster::release(NodeId worker) {
   released_[worker] = world_.incarnation(worker);
   if (running(worker) != nullptr) grading::mark("a worker is released during a task");
   if (outcome_) return;
-  world_.fail("workers stay until the end",
-              describe("{} says that the job is over, but {} (6b.8, safety)", to_string(worker),
-                       find_obstacle().what));
+  world_.fail("workers stay until the end", describe("{} says that the job is over, but {}",
+                                                     to_string(worker), find_obstacle().what) +
+                                                cite("6b.8").as(FailureKind::safety));
 }
 
 void Cluster::on_job_end(const CoordinatorOutput& output) {
   Description problem = std::visit([this](const auto& any) { return check_outcome(any); }, output);
-  if (outcome_) problem = "the coordinator reports the end of the job twice (6b.2, 6b.7)";
+  if (outcome_) problem = "the coordinator reports the end of the job twice" + cite("6b.2", "6b.7");
   if (!problem.empty()) world_.fail("the coordinator reports the truth", problem);
   outcome_ = output;
 }
 
-Description Cluster::check_outcome(const JobDone& done) const {
+Violation Cluster::check_outcome(const JobDone& done) const {
   std::uint64_t records = 0;
   for (const Task& task : tasks_of(load_)) records += records_of(task);
 
   if (reduced_.size() < load_.reduces) {
-    return "the coordinator reports that the job is done, but " + find_obstacle().what + " (6b.2)";
+    return "the coordinator reports that the job is done, but " + find_obstacle().what +
+           cite("6b.2");
   }
   if (done.records == records) return "";
-  return fmt::format(
-      "counting each task once, the tasks have read {} records, but JobDone says {} (6b.2)",
-      records, done.records);
+  return fmt::format("counting each task once, the tasks have read {} records, but JobDone says {}",
+                     records, done.records) +
+         cite("6b.2");
 }
 
-Description Cluster::check_outcome(const JobFailed& failed) const {
+Violation Cluster::check_outcome(const JobFailed& failed) const {
   grading::mark("a job fails");
   if (failures(failed.task) >= config_.max_failures) return "";
   return describe(
-      "the coordinator reports that {} has failed, but the user's function has failed {} in "
-      "that task, and `max_failures` is {} (6b.7, safety)",
-      to_string(failed.task), count_of(failures(failed.task), "time"), config_.max_failures);
+             "the coordinator reports that {} has failed, but the user's function has failed {} in "
+             "that task, and `max_failures` is {}",
+             to_string(failed.task), count_of(failures(failed.task), "time"),
+             config_.max_failures) +
+         cite("6b.7").as(FailureKind::safety);
 }
 
 void Cluster::wait_for_maps() {
@@ -341,10 +350,9 @@ void Cluster::expect_failed(const Task& task) {
 
   const auto* failed = outcome_ ? std::get_if<JobFailed>(&*outcome_) : nullptr;
   if (failed != nullptr && failed->task == task) return;
-  fail(
-      describe("the job must fail within {}, because the user's function fails {} times in {} "
-               "(6b.7)",
-               codec::duration_text(within), config_.max_failures, to_string(task)));
+  fail(describe("the job must fail within {}, because the user's function fails {} times in {}",
+                codec::duration_text(within), config_.max_failures, to_string(task)) +
+       cite("6b.7"));
 }
 
 void Cluster::expect_released() {
@@ -354,8 +362,9 @@ void Cluster::expect_released() {
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;
     if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) continue;
-    fail(describe("the job has been over for {}, but {} still waits for work (6b.8)",
-                  codec::duration_text(within), to_string(worker)));
+    fail(describe("the job has been over for {}, but {} still waits for work",
+                  codec::duration_text(within), to_string(worker)) +
+         cite("6b.8"));
   }
 }
 

@@ -11,7 +11,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::mapreduce::grader {
@@ -135,8 +135,8 @@ class Cluster {
   std::set<NodeId> default_holders() const;
 
   void execute(NodeId worker, const Execute& what);
-  Description check_execute(NodeId worker, const Execute& what) const;
-  Description check_sources(const Execute& what) const;
+  Violation check_execute(NodeId worker, const Execute& what) const;
+  Violation check_sources(const Execute& what) const;
   void fetch(NodeId worker, std::uint64_t attempt);
   void finish(NodeId worker, std::uint64_t attempt);
   void answer(NodeId worker, const WorkerInput& input);
@@ -144,8 +144,8 @@ class Cluster {
   const Running* running(NodeId worker) const;
 
   // What the coordinator reports.
-  Description check_outcome(const JobDone& done) const;
-  Description check_outcome(const JobFailed& failed) const;
+  Violation check_outcome(const JobDone& done) const;
+  Violation check_outcome(const JobFailed& failed) const;
   void on_job_end(const CoordinatorOutput& output);
 
   Duration time_without_faults() const;

@@ -32,7 +32,7 @@ bool has_begun(const JobShape& job, const model_checker::Snapshot& at, NodeId wo
   });
 }
 
-Description wrong_source(const JobShape& job, const model_checker::Snapshot& at) {
+Violation wrong_source(const JobShape& job, const model_checker::Snapshot& at) {
   for (const NodeId worker : job.workers) {
     for (const WorkerOutput& output : at.outputs<WorkerOutput>(worker)) {
       const auto* const what = std::get_if<Execute>(&output);
@@ -42,27 +42,30 @@ Description wrong_source(const JobShape& job, const model_checker::Snapshot& at)
         if (map < what->sources.size() && has_begun(job, at, what->sources[map], {Phase::map, map}))
           continue;
         return describe(
-            "worker {} begins a reduce task, but its sources name no worker that has executed "
-            "map task {} (6b.1)",
-            worker, map);
+                   "worker {} begins a reduce task, but its sources name no worker that has "
+                   "executed map task {}",
+                   worker, map) +
+               cite("6b.1");
       }
     }
   }
   return "";
 }
 
-Description wrong_end(const JobShape& job, const model_checker::Snapshot& at) {
+Violation wrong_end(const JobShape& job, const model_checker::Snapshot& at) {
   const auto& outputs = at.outputs<CoordinatorOutput>(model_coordinator);
   if (outputs.empty()) return "";
-  if (outputs.size() > 1) return "the coordinator reports the end of the job twice (6b.2)";
+  if (outputs.size() > 1) return "the coordinator reports the end of the job twice" + cite("6b.2");
   const auto* const done = std::get_if<JobDone>(&outputs.front());
   if (done == nullptr)
-    return "the coordinator reports JobFailed, but no task has failed (6b.7, safety)";
+    return "the coordinator reports JobFailed, but no task has failed" +
+           cite("6b.7").as(FailureKind::safety);
 
   const std::uint32_t tasks = job.map_tasks + job.reduce_tasks;
   if (done->records == tasks * records_of_each_task) return "";
-  return describe("the coordinator reports {} records, but the {} tasks have read {} each (6b.2)",
-                  done->records, tasks, records_of_each_task);
+  return describe("the coordinator reports {} records, but the {} tasks have read {} each",
+                  done->records, tasks, records_of_each_task) +
+         cite("6b.2");
 }
 
 /// The inputs of the map tasks are dealt out among the workers.

@@ -17,7 +17,7 @@ void crash(World& world, NodeId worker, const std::optional<Duration>& downtime)
 }
 
 GRADED_TEST(Scheduling, AWorkerCrashes, 3,
-            "whenever a worker crashes, other workers rerun its tasks (6b.5)") {
+            "whenever a worker crashes, other workers rerun its tasks" + cite("6b.5")) {
   for (const auto& downtime : downtimes) {
     for (Duration moment = 1s; moment < 33s; moment += 4s) {
       simulate({.options = limited}, [&](World& world) {
@@ -31,9 +31,10 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 3,
   }
 }
 
-GRADED_TEST(Scheduling, OutputsAreLost, 2,
-            "map tasks whose output was lost in a crash are rerun, and reduce tasks fetch the new "
-            "output (6b.5)") {
+GRADED_TEST(
+    Scheduling, OutputsAreLost, 2,
+    "map tasks whose output was lost in a crash are rerun, and reduce tasks fetch the new output" +
+        cite("6b.5")) {
   // The map phase takes about 80 s, so a crash at 75 s loses nearly 20 outputs. To meet our time
   // limit, the coordinator has to rerun only the lost map tasks, and run them in parallel.
   for (const std::uint32_t reduces : {10U, 1U}) {
@@ -49,7 +50,8 @@ GRADED_TEST(Scheduling, OutputsAreLost, 2,
 }
 
 GRADED_TEST(Scheduling, AWorkerIsStuck, 1,
-            "if a worker is up but never finishes its task, another worker runs a backup (6b.6)") {
+            "if a worker is up but never finishes its task, another worker runs a backup" +
+                cite("6b.6")) {
   for (const Phase phase : {Phase::map, Phase::reduce}) {
     for (const std::uint32_t count : {1U, 2U}) {
       simulate({.options = limited, .runs = 2}, [=](World& world) {
@@ -86,7 +88,8 @@ void hang_in_small_job(World& world, Phase phase, std::uint32_t count) {
 }
 
 GRADED_TEST(Scheduling, StuckInASmallJob, 1,
-            "a stuck task gets a backup even if no other task of its phase has finished (6b.6)") {
+            "a stuck task gets a backup even if no other task of its phase has finished" +
+                cite("6b.6")) {
   for (const Phase phase : {Phase::map, Phase::reduce}) {
     for (const std::uint32_t count : {1U, 2U}) {
       simulate({.options = limited, .runs = 4}, hang_in_small_job, phase, count);
@@ -110,7 +113,7 @@ void hang_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool
 }
 
 GRADED_TEST(Scheduling, StuckInARetry, 1,
-            "a task also gets a backup if it is stuck while being rerun (6b.6)") {
+            "a task also gets a backup if it is stuck while being rerun" + cite("6b.6")) {
   for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
     simulate({.options = limited},
              [=](World& world) { hang_in_attempt(world, task, /*attempt=*/2, /*is_lost=*/true); });
@@ -121,8 +124,8 @@ GRADED_TEST(Scheduling, StuckInARetry, 1,
 
 /// Results from the slow worker can arrive after a backup has completed the task.
 GRADED_TEST(Scheduling, Stragglers, 1,
-            "a slow worker does not delay the job, and its late results count only once (6b.2, "
-            "6b.6)") {
+            "a slow worker does not delay the job, and its late results count only once" +
+                cite("6b.2", "6b.6")) {
   for (const std::int64_t factor : {4, 10, 100}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});

@@ -8,7 +8,8 @@ namespace {
 /// We duplicate every message to catch coordinators that count one failure twice.
 GRADED_TEST(Scheduling, AFunctionFails, 1,
             "a job fails once the user's function has failed `max_failures` times in one task, and "
-            "no earlier (6b.7)") {
+            "no earlier" +
+                cite("6b.7")) {
   for (const Task& task : {Task{Phase::map, 3}, Task{Phase::reduce, 1}}) {
     for (const bool always : {false, true}) {
       simulate({.options = limited}, [=](World& world) {
@@ -34,9 +35,9 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
   }
 }
 
-GRADED_TEST(
-    Scheduling, AnyFailureLimit, 1,
-    "the job fails at the configured `max_failures`, even while backups are running (6b.7)") {
+GRADED_TEST(Scheduling, AnyFailureLimit, 1,
+            "the job fails at the configured `max_failures`, even while backups are running" +
+                cite("6b.7")) {
   for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
     for (const auto& [workers, limit] : {std::pair(1U, 1U), {1U, 7U}, {4U, 3U}}) {
       const Workload load{.workers = workers, .maps = 1, .reduces = 1, .max_failures = limit};
@@ -52,9 +53,9 @@ GRADED_TEST(
 
 /// The function fails once per worker, and we allow 4 s for reporting the failure before crashing
 /// and replacing that worker.
-GRADED_TEST(
-    Scheduling, FailuresCountAcrossCrashes, 1,
-    "a task's failures still count after the workers that reported them have crashed (6b.7)") {
+GRADED_TEST(Scheduling, FailuresCountAcrossCrashes, 1,
+            "a task's failures still count after the workers that reported them have crashed" +
+                cite("6b.7")) {
   simulate({.options = limited}, [](World& world) {
     const Task task{Phase::map, 0};
     Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .task_time = 10s});
@@ -74,7 +75,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Scheduling, AllAreReleased, 1,
-            "every worker is released after the job is over, and never before (6b.8)") {
+            "every worker is released after the job is over, and never before" + cite("6b.8")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, {.workers = 5, .maps = 5, .reduces = 5});
     cluster.start_job();

@@ -11,7 +11,7 @@ namespace {
 using grading::one_of;
 
 GRADED_TEST(Scheduling, StaleMessages, 1,
-            "a duplicate message has no effect, even if it arrives much later (6b.9)") {
+            "a duplicate message has no effect, even if it arrives much later" + cite("6b.9")) {
   sim::WorldOptions slow = limited;  // high latency lets duplicates arrive between two tasks
   slow.network = {.min_latency = 50ms, .max_latency = 100ms};
   for (const Duration later : {Duration(0ms), Duration(300ms), Duration(6s)}) {
@@ -29,7 +29,7 @@ GRADED_TEST(Scheduling, StaleMessages, 1,
 /// The worker finishes a map task within 6 s and crashes. Its messages, or duplicates of them,
 /// arrive 60 s later during the reduce phase, long after the task has been rerun.
 GRADED_TEST(Scheduling, LateReports, 1,
-            "a late report from a crashed worker does not replace a newer output (6b.9)") {
+            "a late report from a crashed worker does not replace a newer output" + cite("6b.9")) {
   for (const bool is_duplicate : {false, true}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 40});
@@ -107,9 +107,9 @@ void run_random_job(World& world) {
   cluster.expect_released();
 }
 
-GRADED_TEST(
-    Scheduling, RandomFaults, 4,
-    "a job finishes despite crashes, pauses, network partitions and message loss (6b.1 to 6b.9)") {
+GRADED_TEST(Scheduling, RandomFaults, 4,
+            "a job finishes despite crashes, pauses, network partitions and message loss" +
+                cite("6b.1", "6b.2", "6b.3", "6b.4", "6b.5", "6b.6", "6b.7", "6b.8", "6b.9")) {
   grading::expect_marks({"a reduce task misses an output", "a job fails",
                          "an attempt ends after another one has executed its task",
                          "a worker is released during a task"});

@@ -11,7 +11,7 @@ namespace {
 /// A worker loses about 17 outputs in a restart that is too quick for the timeout. We count the
 /// attempts while half of those tasks are still waiting, when there is no reason for backups.
 GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
-            "a map task that is being rerun isn't restarted by further reports (6b.10)") {
+            "a map task that is being rerun isn't restarted by further reports" + cite("6b.10")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = 10});
     cluster.start_job();
@@ -27,10 +27,10 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
     constexpr std::size_t max_reruns = 2;  // as 6b.10 allows
     for (const std::uint32_t map : lost) {
       if (reruns(map) <= max_reruns) continue;
-      fail(
-          describe("the output of map task {} was lost once, but the task was rerun {} times while "
-                   "other map tasks were waiting (6b.10)",
-                   map, reruns(map)));
+      fail(describe("the output of map task {} was lost once, but the task was rerun {} times "
+                    "while other map tasks were waiting",
+                    map, reruns(map)) +
+           cite("6b.10"));
     }
     cluster.expect_done(/*faults=*/1);
   });
@@ -38,7 +38,8 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
 
 /// Two reduce attempts report a crashed worker only after its map tasks have been rerun elsewhere.
 GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
-            "a report about an output that has since been replaced reruns no map task (6b.10)") {
+            "a report about an output that has since been replaced reruns no map task" +
+                cite("6b.10")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, {.workers = 7, .maps = 14, .reduces = 120, .worker_timeout = 4s});
     cluster.start_job();
@@ -56,10 +57,10 @@ GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
     world.run_until([&] { return has_recovered && cluster.map_attempts() != before; }, 10s);
     for (std::size_t map = 0; has_recovered && map < before.size(); ++map) {
       if (cluster.map_attempts()[map] == before[map]) continue;
-      fail(
-          describe("map task {} already has a new output, but it was rerun after a reduce task "
-                   "failed to fetch the old one (6b.10)",
-                   map));
+      fail(describe("map task {} already has a new output, but it was rerun after a reduce task "
+                    "failed to fetch the old one",
+                    map) +
+           cite("6b.10"));
     }
     cluster.expect_done(/*faults=*/1);
   });

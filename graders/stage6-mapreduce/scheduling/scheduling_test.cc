@@ -12,7 +12,7 @@ namespace octet::mapreduce::grader {
 namespace {
 
 GRADED_TEST(Scheduling, SmallJobs, 3,
-            "a job runs its map tasks before its reduce tasks (6b.1, 6b.2)") {
+            "a job runs its map tasks before its reduce tasks" + cite("6b.1", "6b.2")) {
   const std::vector<Workload> loads = {
       {.workers = 1, .maps = 1, .reduces = 1}, {.workers = 1, .maps = 5, .reduces = 3},
       {.workers = 3, .maps = 2, .reduces = 5}, {.workers = 5, .maps = 1, .reduces = 1},
@@ -29,7 +29,7 @@ GRADED_TEST(Scheduling, SmallJobs, 3,
 }
 
 GRADED_TEST(Scheduling, AllWorkersWork, 2,
-            "all workers run tasks in parallel during both phases (6b.3)") {
+            "all workers run tasks in parallel during both phases" + cite("6b.3")) {
   const std::vector<Workload> loads = {
       {.workers = 2, .maps = 12, .reduces = 8},
       {.workers = 2, .maps = 12, .reduces = 8, .task_time = 400ms},
@@ -51,7 +51,7 @@ GRADED_TEST(Scheduling, AllWorkersWork, 2,
 }
 
 GRADED_TEST(Scheduling, FewTasksRunTwice, 1,
-            "when all workers are equally fast, few tasks run more than once (6b.6)") {
+            "when all workers are equally fast, few tasks run more than once" + cite("6b.6")) {
   std::size_t most_attempts = 0;
   for (const Duration task_time : {Duration(4s), Duration(400ms), Duration(25s)}) {
     simulate({.options = limited}, [&](World& world) {
@@ -60,7 +60,7 @@ GRADED_TEST(Scheduling, FewTasksRunTwice, 1,
       cluster.expect_done();
       EXPECT_LE(cluster.attempts(), max_attempts_for(cluster.tasks()))
           << "the job made too many attempts to execute " << cluster.tasks()
-          << " tasks, without any fault (6b.6)";
+          << " tasks, without any fault" << cite("6b.6");
       most_attempts = std::max(most_attempts, cluster.attempts());
     });
   }
@@ -68,7 +68,7 @@ GRADED_TEST(Scheduling, FewTasksRunTwice, 1,
 }
 
 GRADED_TEST(Scheduling, DataLocality, 1,
-            "most map tasks run on a worker that has their input (6b.4)") {
+            "most map tasks run on a worker that has their input" + cite("6b.4")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     const std::uint32_t maps = 60;
     Cluster cluster(world, {.workers = 6, .maps = maps, .reduces = 1});
@@ -88,7 +88,8 @@ GRADED_TEST(Scheduling, DataLocality, 1,
     // Toward the end of the phase, a free worker often has none of the remaining inputs (6b.4).
     const std::uint32_t min_local = maps * 2 / 3;
     EXPECT_GE(cluster.local_attempts(), min_local)
-        << "too few of the " << maps << " map tasks ran on a worker that has their input (6b.4)";
+        << "too few of the " << maps << " map tasks ran on a worker that has their input"
+        << cite("6b.4");
   });
 }
 
@@ -117,20 +118,21 @@ void restart_local_workers(World& world, bool after_all_maps) {
   const std::uint32_t min_local = after_all_maps ? maps * 2 / 3 : maps / 2;
   EXPECT_GE(cluster.local_attempts(), min_local)
       << "after the crashes, too few of the " << maps
-      << " map tasks ran on the worker that has their input (6b.4)";
+      << " map tasks ran on the worker that has their input" << cite("6b.4");
 }
 
-GRADED_TEST(Scheduling, LocalityAfterCrashes, 1,
-            "map tasks that are rerun after a crash still prefer the workers that have their input "
-            "(6b.4)") {
+GRADED_TEST(
+    Scheduling, LocalityAfterCrashes, 1,
+    "map tasks that are rerun after a crash still prefer the workers that have their input" +
+        cite("6b.4")) {
   for (const bool after_all_maps : {false, true}) {
     simulate({.options = limited}, restart_local_workers, after_all_maps);
   }
 }
 
-GRADED_TEST(
-    Scheduling, NoLocalWorker, 1,
-    "a map task does not wait long if the workers that have its input are busy or down (6b.4)") {
+GRADED_TEST(Scheduling, NoLocalWorker, 1,
+            "a map task does not wait long if the workers that have its input are busy or down" +
+                cite("6b.4")) {
   const std::uint32_t maps = 24;
   const Workload load{.workers = 6, .maps = maps, .reduces = 1};
 

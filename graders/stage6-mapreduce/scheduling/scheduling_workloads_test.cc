@@ -57,7 +57,7 @@ void run_without_faults(Cluster& cluster, const Workload& load, Random& random) 
   constexpr std::size_t extra_per_worker = 6;  // 6b.6 leaves room for backups as each phase ends
   EXPECT_LE(cluster.attempts(), max_attempts_for(cluster.tasks()) + extra_per_worker * load.workers)
       << "the job made too many attempts to execute " << cluster.tasks()
-      << " tasks, without any fault (6b.6)";
+      << " tasks, without any fault" << cite("6b.6");
 
   // Locality (6b.4) shows only if the inputs are spread over all workers, and each has several.
   constexpr std::size_t min_maps_per_worker = 6;
@@ -65,7 +65,8 @@ void run_without_faults(Cluster& cluster, const Workload& load, Random& random) 
     return;
   const std::uint32_t min_local = load.maps / 2;
   EXPECT_GE(cluster.local_attempts(), min_local)
-      << "too few of the " << load.maps << " map tasks ran on a worker that has their input (6b.4)";
+      << "too few of the " << load.maps << " map tasks ran on a worker that has their input"
+      << cite("6b.4");
 }
 
 /// Makes up to two tasks fail, but not often enough to fail the job. Returns the number of faults.
@@ -181,8 +182,8 @@ void run_long_job(World& world) {
 }
 
 GRADED_TEST(Scheduling, RandomWorkloads, 1,
-            "jobs of any size end in time, whichever tasks fail, get stuck or lose their worker "
-            "(6b.1 to 6b.9)") {
+            "jobs of any size end in time, whichever tasks fail, get stuck or lose their worker" +
+                cite("6b.1", "6b.2", "6b.3", "6b.4", "6b.5", "6b.6", "6b.7", "6b.8", "6b.9")) {
   simulate({.runs = 200}, run_drawn_job);
 
   sim::WorldOptions slow = limited;

@@ -32,10 +32,10 @@ Description CommittedLog::record(NodeId leader, const Batch& batch) {
   return "";
 }
 
-std::string CommittedLog::check_overlap(const Batch& batch) const {
+Violation CommittedLog::check_overlap(const Batch& batch) const {
   const auto found = offsets_.find(batch.records);
   if (found != offsets_.end()) {
-    return fmt::format("it was at offset {} before (6d.2)", found->second);
+    return fmt::format("it was at offset {} before", found->second) + cite("6d.2");
   }
 
   const auto next = batches_.lower_bound(batch.offset);
@@ -44,16 +44,17 @@ std::string CommittedLog::check_overlap(const Batch& batch) const {
   const bool overlaps_previous =
       before != batches_.end() && before->first + before->second.count > batch.offset;
   if (!overlaps_next && !overlaps_previous) return "";
-  return fmt::format("{} was there before, and was committed (6d.2)",
-                     name((overlaps_next ? next : before)->second));
+  return fmt::format("{} was there before, and was committed",
+                     name((overlaps_next ? next : before)->second)) +
+         cite("6d.2");
 }
 
-std::string CommittedLog::check_producer(const Batch& batch) const {
+Violation CommittedLog::check_producer(const Batch& batch) const {
   const auto producer = producers_.find(batch.producer);
   if (producer == producers_.end()) return "";
   for (const auto& [sequence, offset] : producer->second) {
     if ((sequence < batch.sequence) == (offset < batch.offset)) continue;
-    return fmt::format("{} is at offset {} (6d.8)", name(batches_.at(offset)), offset);
+    return fmt::format("{} is at offset {}", name(batches_.at(offset)), offset) + cite("6d.8");
   }
   return "";
 }

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage6-mapreduce/api/topics.h"
 
 namespace octet::topics::grader {
@@ -19,8 +19,8 @@ class CommittedLog {
   const std::map<Offset, Batch>& batches() const { return batches_; }
 
  private:
-  std::string check_overlap(const Batch& batch) const;
-  std::string check_producer(const Batch& batch) const;
+  Violation check_overlap(const Batch& batch) const;
+  Violation check_producer(const Batch& batch) const;
 
   std::map<Offset, Batch> batches_;
   std::map<std::string, Offset> offsets_;  // by content, which is unique within a test

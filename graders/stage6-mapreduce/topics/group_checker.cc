@@ -85,10 +85,10 @@ void GroupChecker::track(const Leave& leave, const std::vector<Event>&) {
 void GroupChecker::track(const Heartbeat& heartbeat, const std::vector<Event>& events) {
   if (contains(events, Event(Rejoin{heartbeat.member}))) return;
   if (!is_active(heartbeat.member, heartbeat.generation)) {
-    fail(
-        fmt::format("member {} has lost its partitions of generation {}, so the group must respond "
-                    "to its heartbeat with Rejoin (6d.11)",
-                    heartbeat.member, heartbeat.generation));
+    fail(fmt::format("member {} has lost its partitions of generation {}, so the group must "
+                     "respond to its heartbeat with Rejoin",
+                     heartbeat.member, heartbeat.generation) +
+         cite("6d.11"));
   }
   members_.at(heartbeat.member).last_heartbeat = now_;
 }
@@ -99,11 +99,11 @@ void GroupChecker::track(const Commit& commit, const std::vector<Event>& events)
   const Committed accepted{commit.member, commit.partition, commit.position};
   const Event expected = is_owner ? Event(accepted) : Event(Rejoin{commit.member});
   if (!contains(events, expected) || (!is_owner && contains(events, Event(accepted)))) {
-    fail(
-        describe("member {} {} partition {} in generation {}, so the group must respond to its "
-                 "commit with {} (6d.12)",
-                 commit.member, is_owner ? "owns" : "does not own", commit.partition,
-                 commit.generation, shown(expected)));
+    fail(describe("member {} {} partition {} in generation {}, so the group must respond to its "
+                  "commit with {}",
+                  commit.member, is_owner ? "owns" : "does not own", commit.partition,
+                  commit.generation, shown(expected)) +
+         cite("6d.12"));
   }
   if (is_owner) positions_[commit.partition] = commit.position;
 }
@@ -112,16 +112,17 @@ void GroupChecker::check(const Assigned& assigned) {
   const std::string& name = assigned.member;
   const auto member = members_.find(name);
   if (member == members_.end() || !member->second.is_member) {
-    fail(fmt::format("{} gets partitions, but is not a member (6d.10)", name));
+    fail(fmt::format("{} gets partitions, but is not a member", name) + cite("6d.10"));
   }
   if (!owners_.empty() && assigned.generation < owners_.rbegin()->first) {
-    fail(fmt::format("{} gets partitions with generation {} after generation {} (6d.10)", name,
-                     assigned.generation, owners_.rbegin()->first));
+    fail(fmt::format("{} gets partitions with generation {} after generation {}", name,
+                     assigned.generation, owners_.rbegin()->first) +
+         cite("6d.10"));
   }
   if (member->second.was_removed && assigned.generation <= generation_of(name)) {
-    fail(
-        fmt::format("{} was evicted, so it must get a new generation, but it gets {} again (6d.10)",
-                    name, assigned.generation));
+    fail(fmt::format("{} was evicted, so it must get a new generation, but it gets {} again", name,
+                     assigned.generation) +
+         cite("6d.10"));
   }
 
   for (const auto& [partition, position] : assigned.partitions) {
@@ -129,17 +130,16 @@ void GroupChecker::check(const Assigned& assigned) {
     const auto committed = positions_.find(partition);
     const Offset expected = committed == positions_.end() ? 0 : committed->second;
     if (position == expected) continue;
-    fail(fmt::format(
-        "{} gets partition {} with position {}, but its committed position is {} (6d.12)", name,
-        partition, position, expected));
+    fail(fmt::format("{} gets partition {} with position {}, but its committed position is {}",
+                     name, partition, position, expected) +
+         cite("6d.12"));
   }
 
   for (const std::uint32_t partition : partitions_of(name)) {
     if (!is_active(name) || assigned.partitions.contains(partition)) continue;
-    fail(
-        fmt::format("{} loses partition {}, but has not rejoined since it was assigned "
-                    "(6d.10, safety)",
-                    name, partition));
+    fail(fmt::format("{} loses partition {}, but has not rejoined since it was assigned", name,
+                     partition) +
+         cite("6d.10").as(FailureKind::safety));
   }
 
   for (const auto& [partition, position] : assigned.partitions) {
@@ -151,24 +151,27 @@ void GroupChecker::check(const Assigned& assigned) {
 /// Checks that no other member owns the partition now or has owned it in this generation.
 void GroupChecker::check_owner(const Assigned& assigned, std::uint32_t partition) const {
   if (partition >= config_.partitions) {
-    fail(fmt::format("{} gets partition {}, but the topic has only {} (6d.10)", assigned.member,
-                     partition, config_.partitions));
+    fail(fmt::format("{} gets partition {}, but the topic has only {}", assigned.member, partition,
+                     config_.partitions) +
+         cite("6d.10"));
   }
   for (const auto& [name, member] : members_) {
     if (name == assigned.member || !is_active(name) ||
         !member.last.partitions.contains(partition)) {
       continue;
     }
-    fail(fmt::format("{} gets partition {}, but {} has not given it up yet (6d.10, safety)",
-                     assigned.member, partition, name));
+    fail(fmt::format("{} gets partition {}, but {} has not given it up yet", assigned.member,
+                     partition, name) +
+         cite("6d.10").as(FailureKind::safety));
   }
 
   const auto generation = owners_.find(assigned.generation);
   if (generation == owners_.end()) return;
   const auto owner = generation->second.find(partition);
   if (owner == generation->second.end() || owner->second == assigned.member) return;
-  fail(fmt::format("{} and {} get partition {} in the same generation (6d.10)", owner->second,
-                   assigned.member, partition));
+  fail(fmt::format("{} and {} get partition {} in the same generation", owner->second,
+                   assigned.member, partition) +
+       cite("6d.10"));
 }
 
 void GroupChecker::keep_alive(const std::set<std::string>& members, int seconds) {
@@ -202,21 +205,23 @@ void GroupChecker::expect_balanced(const std::set<std::string>& members) {
   }
 
   if (owned.size() < config_.partitions) {
-    fail(
-        fmt::format("{} members are alive, but only {} of {} partitions have an owner after {} "
-                    "rounds of heartbeats (6d.10)",
-                    members.size(), owned.size(), config_.partitions, liveness_timeout));
+    fail(fmt::format("{} members are alive, but only {} of {} partitions have an owner after {} "
+                     "rounds of heartbeats",
+                     members.size(), owned.size(), config_.partitions, liveness_timeout) +
+         cite("6d.10"));
   }
   if (max_owned > min_owned + 1) {
     fail(fmt::format(
-        "the partitions must be divided evenly, but one member has {} and another has {} (6d.10)",
-        max_owned, min_owned));
+             "the partitions must be divided evenly, but one member has {} and another has {}",
+             max_owned, min_owned) +
+         cite("6d.10"));
   }
 
   const std::size_t generations = generation_count();
   keep_alive(members, liveness_timeout);
   if (generation_count() == generations) return;
-  fail("the partitions are reassigned, although the members are the same and alive (6d.10)");
+  fail("the partitions are reassigned, although the members are the same and alive" +
+       cite("6d.10"));
 }
 
 void GroupChecker::heartbeat(const std::string& member) {
@@ -240,10 +245,9 @@ void GroupChecker::expect_deterministic_replay() const {
   const auto replica = make_group(config_);
   for (const auto& [command, events] : log_) {
     if (replica->apply(command) == events) continue;
-    fail(
-        describe("two groups respond to {} differently, although they have executed the same log "
-                 "(6d.10)",
-                 shown(command.what)));
+    fail(describe("two groups respond to {} differently, although they have executed the same log",
+                  shown(command.what)) +
+         cite("6d.10"));
   }
 }
 

@@ -16,7 +16,8 @@ namespace {
 using namespace std::chrono_literals;
 
 GRADED_TEST(Groups, EveryPartitionHasAnOwner, 2,
-            "the partitions are divided evenly among the members as they join and leave (6d.10)") {
+            "the partitions are divided evenly among the members as they join and leave" +
+                cite("6d.10")) {
   for (const std::uint32_t partitions : {1, 5, 12, grading::large_count}) {
     GroupChecker group(partitions);
     std::set<std::string> members;
@@ -35,13 +36,13 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 2,
     group.run(Leave{"eli"});  // a duplicate
     group.expect_balanced(members);
     EXPECT_EQ(group.generation_count(), generations)
-        << "the members have stayed the same, so they must keep their partitions (6d.10)";
+        << "the members have stayed the same, so they must keep their partitions" << cite("6d.10");
   }
 }
 
-GRADED_TEST(
-    Groups, HandoversDoNotOverlap, 1,
-    "a member is assigned a partition only after the previous owner has given it up (6d.10)") {
+GRADED_TEST(Groups, HandoversDoNotOverlap, 1,
+            "a member is assigned a partition only after the previous owner has given it up" +
+                cite("6d.10")) {
   GroupChecker group(/*partitions=*/4);
   group.expect_balanced({"ann", "bob"});
   group.run(Join{"cem"});
@@ -55,9 +56,10 @@ GRADED_TEST(
   group.expect_balanced({"ann", "bob", "cem"});
 }
 
-GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
-            "a member that stays silent or fails to rejoin loses its partitions after "
-            "`session_timeout` (6d.11)") {
+GRADED_TEST(
+    Groups, SilentMembersLoseTheirPartitions, 1,
+    "a member that stays silent or fails to rejoin loses its partitions after `session_timeout`" +
+        cite("6d.11")) {
   GroupChecker group(/*partitions=*/5);
   group.expect_balanced({"ann", "bob", "cem"});
 
@@ -96,9 +98,9 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
   group.commit("eli", /*partition=*/0, /*position=*/4);
 }
 
-GRADED_TEST(
-    Groups, OldGenerationsCannotCommit, 1,
-    "only a partition's owner can commit the position at which the next owner starts (6d.12)") {
+GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
+            "only a partition's owner can commit the position at which the next owner starts" +
+                cite("6d.12")) {
   GroupChecker group(/*partitions=*/2);
   group.expect_balanced({"ann", "bob"});
   const std::uint32_t partition = *group.partitions_of("ann").begin();
@@ -161,8 +163,8 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
 }
 
 GRADED_TEST(Groups, RandomMembers, 2,
-            "no partition ever has two owners, and replaying the log produces the same events "
-            "(6d.10 to 6d.12)") {
+            "no partition ever has two owners, and replaying the log produces the same events" +
+                cite("6d.10", "6d.11", "6d.12")) {
   grading::expect_marks({"a group has many generations"});
   for (std::uint64_t run = 0; run < 30; ++run) {
     grading::Random random(grading::seed() + run, "members");

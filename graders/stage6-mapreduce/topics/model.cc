@@ -23,29 +23,29 @@ bool lacks_offset(const model_checker::Snapshot& at, NodeId id, Offset offset) {
   return at.is_up(id) && at.view<ReplicaView>(id)->end <= offset;
 }
 
-Description lost_record(const model_checker::Snapshot& at) {
+Violation lost_record(const model_checker::Snapshot& at) {
   for (const Appended& appended : acknowledgements_in(at)) {
     const auto lacks_it = [&](NodeId id) { return lacks_offset(at, id, appended.offset); };
     if (!std::ranges::all_of(at.nodes(), lacks_it)) continue;
-    return describe(
-        "the record at offset {} was acknowledged, but no replica has it anymore (6d.2)",
-        appended.offset);
+    return describe("the record at offset {} was acknowledged, but no replica has it anymore",
+                    appended.offset) +
+           cite("6d.2");
   }
   return "";
 }
 
-Description missing_record(const model_checker::Snapshot& at) {
+Violation missing_record(const model_checker::Snapshot& at) {
   std::map<Offset, std::uint64_t> calls;
   for (const auto& [call, offset] : acknowledgements_in(at)) {
     if (calls.emplace(offset, call).first->second != call) {
-      return describe("two records are acknowledged with offset {} (6d.2)", offset);
+      return describe("two records are acknowledged with offset {}", offset) + cite("6d.2");
     }
     for (const NodeId id : at.nodes()) {
       if (!lacks_offset(at, id, offset)) continue;
       return describe(
-          "the record at offset {} was acknowledged, but replica {} is in sync and lacks it (6d.4, "
-          "6d.5)",
-          offset, id);
+                 "the record at offset {} was acknowledged, but replica {} is in sync and lacks it",
+                 offset, id) +
+             cite("6d.4", "6d.5");
     }
   }
   return "";

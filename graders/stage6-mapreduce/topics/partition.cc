@@ -72,19 +72,19 @@ void Partition::wait_for_alter_isr(NodeId id, bool is_included) {
                        liveness_timeout())) {
     return;
   }
-  fail(
-      describe("expected leader {} to ask for an in-sync set {} replica {} within {}; the last set "
-               "that it has asked for is {} (6d.6)",
-               leader_and_isr_.leader, is_included ? "with" : "without", id,
-               codec::duration_text(liveness_timeout()), to_string(requested_isr())));
+  fail(describe("expected leader {} to ask for an in-sync set {} replica {} within {}; the last "
+                "set that it has asked for is {}",
+                leader_and_isr_.leader, is_included ? "with" : "without", id,
+                codec::duration_text(liveness_timeout()), to_string(requested_isr())) +
+       cite("6d.6"));
 }
 
 void Partition::wait_for_in_sync(const std::set<NodeId>& ids, const std::string& note) {
   if (world_.run_until([&] { return leader_and_isr_.in_sync == ids; }, liveness_timeout())) return;
-  fail(
-      describe("expected leader {} to ask for the in-sync set {} within {}; the set is {}{} (6d.6)",
-               leader_and_isr_.leader, to_string(ids), codec::duration_text(liveness_timeout()),
-               to_string(leader_and_isr_.in_sync), note));
+  fail(describe("expected leader {} to ask for the in-sync set {} within {}; the set is {}{}",
+                leader_and_isr_.leader, to_string(ids), codec::duration_text(liveness_timeout()),
+                to_string(leader_and_isr_.in_sync), note) +
+       cite("6d.6"));
 }
 
 void Partition::on_output(NodeId id, const AlterIsr& request) {
@@ -94,9 +94,10 @@ void Partition::on_output(NodeId id, const AlterIsr& request) {
   if (!is_valid) {
     world_.fail("requests for an in-sync set make sense",
                 describe("replica {} asks for the in-sync set {}, although the leader is {} and "
-                         "the replicas are {} (6d.6)",
+                         "the replicas are {}",
                          id, to_string(request.in_sync), leader_and_isr_.leader.value,
-                         to_string(leader_and_isr_.replicas)));
+                         to_string(leader_and_isr_.replicas)) +
+                    cite("6d.6"));
   }
 
   if (requested_sets_.back() != request.in_sync) requested_sets_.push_back(request.in_sync);
@@ -136,17 +137,18 @@ bool Partition::is_acknowledged(std::uint64_t call) const {
 
 void Partition::wait_for_answer(std::uint64_t call) {
   if (world_.run_until([&] { return answer(call).has_value(); }, liveness_timeout())) return;
-  fail(describe("expected replica {} to respond to {} within {}; it has not (6d.7)",
-                calls_.at(call).at, codec::to_json(calls_.at(call).what),
-                codec::duration_text(liveness_timeout())));
+  fail(describe("expected replica {} to respond to {} within {}; it has not", calls_.at(call).at,
+                codec::to_json(calls_.at(call).what), codec::duration_text(liveness_timeout())) +
+       cite("6d.7"));
 }
 
 Offset Partition::wait_for_acknowledgement(std::uint64_t call) {
   wait_for_answer(call);
   if (is_acknowledged(call)) return std::get<Appended>(*answer(call)).offset;
-  fail(describe("expected leader {} to append {}; it rejects the request: {} (6d.5, 6d.8)",
-                calls_.at(call).at, name(std::get<Append>(calls_.at(call).what).batch),
-                to_string(std::get<Refused>(*answer(call)).reason)));
+  fail(describe("expected leader {} to append {}; it rejects the request: {}", calls_.at(call).at,
+                name(std::get<Append>(calls_.at(call).what).batch),
+                to_string(std::get<Refused>(*answer(call)).reason)) +
+       cite("6d.5", "6d.8"));
 }
 
 Offset Partition::append_committed(const Batch& batch) {
@@ -168,8 +170,9 @@ Records Partition::read_now(Offset offset, std::size_t max_bytes) {
   wait_for_answer(call);
   const Answer response = *answer(call);
   if (const auto* const records = std::get_if<Records>(&response)) return *records;
-  fail(describe("expected leader {} to read from offset {}; it rejects the request: {} (6d.3)",
-                leader_and_isr_.leader, offset, to_string(std::get<Refused>(response).reason)));
+  fail(describe("expected leader {} to read from offset {}; it rejects the request: {}",
+                leader_and_isr_.leader, offset, to_string(std::get<Refused>(response).reason)) +
+       cite("6d.3"));
 }
 
 void Partition::expect_log(Offset start) {
@@ -190,20 +193,19 @@ void Partition::expect_log(Offset start) {
   if (!log.empty() && log.begin()->first < start) read_now(log.begin()->first);
   for (const auto& [offset, batch] : committed_.batches()) {
     if (offset < start || log.contains(offset)) continue;
-    fail(
-        describe("expected {} at offset {} of leader {}, because clients rely on it; it is gone "
-                 "(6d.2, 6d.5)",
-                 name(batch), offset, leader_and_isr_.leader));
+    fail(describe("expected {} at offset {} of leader {}, because clients rely on it; it is gone",
+                  name(batch), offset, leader_and_isr_.leader) +
+         cite("6d.2", "6d.5"));
   }
 }
 
 void Partition::expect_high_watermark(Offset high_watermark) {
   const Offset reported = high_watermarks_[leader_and_isr_.leader];
   if (reported == high_watermark) return;
-  fail(
-      describe("expected leader {} to report with HighWatermarkAdvanced that its high watermark "
-               "has risen to {}; the last one reported was {} (6d.4)",
-               leader_and_isr_.leader, high_watermark, reported));
+  fail(describe("expected leader {} to report with HighWatermarkAdvanced that its high watermark "
+                "has risen to {}; the last one reported was {}",
+                leader_and_isr_.leader, high_watermark, reported) +
+       cite("6d.4"));
 }
 
 void Partition::on_output(NodeId id, const Output& output) {
@@ -220,9 +222,9 @@ void Partition::on_response(NodeId id, const Answer& answer) {
   const auto number = std::visit([](const auto& response) { return response.call; }, answer);
   const auto found = calls_.find(number);
   if (found == calls_.end() || found->second.at != id || found->second.answer) {
-    world_.fail(
-        "each call has one answer",
-        describe("replica {} responds to call {}, which is not pending there (6d.7)", id, number));
+    world_.fail("each call has one answer",
+                describe("replica {} responds to call {}, which is not pending there", id, number) +
+                    cite("6d.7"));
     return;
   }
 
@@ -237,8 +239,9 @@ void Partition::on_response(NodeId id, const Answer& answer) {
 Description Partition::check_response(const Call& call, const Answer& answer) {
   if (std::holds_alternative<Refused>(answer)) return "";
   if (call.known.epoch > 0 && call.known.leader != call.at) {
-    return describe("replica {} must reject {}, because it knew that {} leads; it does not (6d.5)",
-                    call.at, codec::to_json(call.what), call.known.leader);
+    return describe("replica {} must reject {}, because it knew that {} leads; it does not",
+                    call.at, codec::to_json(call.what), call.known.leader) +
+           cite("6d.5");
   }
 
   if (const auto* const appended = std::get_if<Appended>(&answer)) {
@@ -251,16 +254,17 @@ Description Partition::check_response(const Call& call, const Answer& answer) {
   return check_records(call.at, std::get<Read>(call.what), std::get<Records>(answer));
 }
 
-Description Partition::check_records(NodeId leader, const Read& read, const Records& records) {
+Violation Partition::check_records(NodeId leader, const Read& read, const Records& records) {
   Offset next = read.offset;
   std::size_t bytes = 0;
   for (const Batch& batch : records.batches) {
     const bool fits = batch.offset <= next && next < batch.offset + batch.count;
     if (!fits || (next != read.offset && batch.offset != next)) {
       return fmt::format(
-          "a consumer reads from offset {}, and gets {} at offset {} instead of the "
-          "batch with offset {} (6d.3)",
-          read.offset, name(batch), batch.offset, next);
+                 "a consumer reads from offset {}, and gets {} at offset {} instead of the batch "
+                 "with offset {}",
+                 read.offset, name(batch), batch.offset, next) +
+             cite("6d.3");
     }
     const Description problem = committed_.record(leader, batch);
     if (!problem.empty()) return problem;
@@ -269,30 +273,30 @@ Description Partition::check_records(NodeId leader, const Read& read, const Reco
   }
 
   if (bytes > read.max_bytes && records.batches.size() > 1) {
-    return fmt::format("a consumer asks for at most {} bytes, and gets {} (6d.3)", read.max_bytes,
-                       bytes);
+    return fmt::format("a consumer asks for at most {} bytes, and gets {}", read.max_bytes, bytes) +
+           cite("6d.3");
   }
 
   const auto more = committed_.batches().find(next);
   if (more != committed_.batches().end() && next + more->second.count <= records.high_watermark &&
       bytes + more->second.records.size() <= read.max_bytes) {
     return fmt::format(
-        "a consumer asks for {} bytes, which leaves room for {} as well, but it gets only {} bytes "
-        "(6d.3)",
-        read.max_bytes, name(more->second), bytes);
+               "a consumer asks for {} bytes, which leaves room for {} as well, but it gets only "
+               "{} bytes",
+               read.max_bytes, name(more->second), bytes) +
+           cite("6d.3");
   }
 
   if (next > records.high_watermark && next != read.offset) {
-    return fmt::format(
-        "a consumer gets records up to offset {}, but the high watermark is {} "
-        "(6d.3)",
-        next, records.high_watermark);
+    return fmt::format("a consumer gets records up to offset {}, but the high watermark is {}",
+                       next, records.high_watermark) +
+           cite("6d.3");
   }
   if (records.batches.empty() && read.offset < records.high_watermark) {
     return fmt::format(
-        "a consumer gets nothing from offset {} on, although the high watermark is {} "
-        "(6d.3)",
-        read.offset, records.high_watermark);
+               "a consumer gets nothing from offset {} on, although the high watermark is {}",
+               read.offset, records.high_watermark) +
+           cite("6d.3");
   }
   return "";
 }

@@ -11,7 +11,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/committed_log.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::topics::grader {
@@ -118,7 +118,7 @@ class Partition {
   void on_output(NodeId id, const AlterIsr& request);
   void on_response(NodeId id, const Answer& answer);
   Description check_response(const Call& call, const Answer& answer);
-  Description check_records(NodeId leader, const Read& read, const Records& records);
+  Violation check_records(NodeId leader, const Read& read, const Records& records);
 
   sim::World& world_;
   ReplicaConfig config_;

@@ -32,7 +32,8 @@ void diverge_logs(World& world, Partition& partition) {
 }
 
 GRADED_TEST(Replicas, ReplicasDiverge, 2,
-            "the logs converge after several leaders have appended records in isolation (6d.5)") {
+            "the logs converge after several leaders have appended records in isolation" +
+                cite("6d.5")) {
   for (const std::size_t begin : {0U, 1U, 2U}) {
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, /*replicas=*/3);
@@ -46,7 +47,8 @@ GRADED_TEST(Replicas, ReplicasDiverge, 2,
 }
 
 GRADED_TEST(Replicas, ARestartBeforeAFailover, 2,
-            "committed records survive when a follower restarts and then becomes leader (6d.5)") {
+            "committed records survive when a follower restarts and then becomes leader" +
+                cite("6d.5")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -62,7 +64,7 @@ GRADED_TEST(Replicas, ARestartBeforeAFailover, 2,
 }
 
 GRADED_TEST(Replicas, ATruncationSurvivesARestart, 1,
-            "records that a follower has removed don't reappear when it restarts (6d.5)") {
+            "records that a follower has removed don't reappear when it restarts" + cite("6d.5")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/3);
     diverge_logs(world, partition);
@@ -73,7 +75,8 @@ GRADED_TEST(Replicas, ATruncationSurvivesARestart, 1,
     world.restart(first);
     partition.elect(first);
     const Offset next = partition.append_committed(partition.batch());
-    EXPECT_EQ(next, last + 1) << "a truncated log must have the same end after a restart (6d.5)";
+    EXPECT_EQ(next, last + 1) << "a truncated log must have the same end after a restart"
+                              << cite("6d.5");
     partition.expect_log();
   });
 }

@@ -12,9 +12,9 @@ void expect_pending(const Partition& partition, std::uint64_t call, const std::s
   fail("the leader acknowledges a record as committed, but " + why);
 }
 
-GRADED_TEST(
-    Replicas, AcknowledgedRecordsSurvive, 2,
-    "a record acknowledged with `Acks::all` is on the disk of every in-sync replica (6d.4)") {
+GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 2,
+            "a record acknowledged with `Acks::all` is on the disk of every in-sync replica" +
+                cite("6d.4")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, /*replicas=*/3);
     partition.pause_controller();
@@ -35,7 +35,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Replicas, LeaderAcksAreDurable, 1,
-            "a record acknowledged with `Acks::leader` is on the leader's disk (6d.4)") {
+            "a record acknowledged with `Acks::leader` is on the leader's disk" + cite("6d.4")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/1);
     world.slow_disk(first, 50ms);
@@ -48,13 +48,14 @@ GRADED_TEST(Replicas, LeaderAcksAreDurable, 1,
       }
       partition.restart({first});
       if (partition.append_committed(partition.batch()) == end) continue;
-      fail("the leader has lost records in a crash, although it had acknowledged them (6d.4)");
+      fail("the leader has lost records in a crash, although it had acknowledged them" +
+           cite("6d.4"));
     }
   });
 }
 
 GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
-            "consumers do not see a record that an in-sync follower lacks (6d.4)") {
+            "consumers do not see a record that an in-sync follower lacks" + cite("6d.4")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, /*replicas=*/3);
     partition.elect(first);
@@ -71,9 +72,9 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
       const bool sees_last = !partition.read_now(end + 1).batches.empty();
       if (!sees_next && !sees_last) continue;
       fail("a consumer sees a record that in-sync replica " + std::to_string(third.value) +
-           " does not have (6d.4)");
+           " does not have" + cite("6d.4"));
     }
-    expect_pending(partition, uncommitted, "an in-sync replica does not have it (6d.4)");
+    expect_pending(partition, uncommitted, "an in-sync replica does not have it" + cite("6d.4"));
     partition.expect_high_watermark(end);
 
     world.crash(first);
@@ -84,7 +85,8 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 2,
 }
 
 GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
-            "a lagging follower counts as in sync until the controller has removed it (6d.6)") {
+            "a lagging follower counts as in sync until the controller has removed it" +
+                cite("6d.6")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -97,7 +99,8 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
 
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
-                   "the controller may still appoint a follower that lacks it (6d.6, safety)");
+                   "the controller may still appoint a follower that lacks it" +
+                       cite("6d.6").as(FailureKind::safety));
 
     partition.resume_controller();
     partition.wait_for_in_sync({first});
@@ -106,9 +109,9 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
   });
 }
 
-GRADED_TEST(
-    Replicas, FetchingIsNotCatchingUp, 1,
-    "a follower that keeps fetching but receives nothing is removed from the in-sync set (6d.6)") {
+GRADED_TEST(Replicas, FetchingIsNotCatchingUp, 1,
+            "a follower that keeps fetching but receives nothing is removed from the in-sync set" +
+                cite("6d.6")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -120,7 +123,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
-            "a follower counts as in sync as soon as the leader asks to add it (6d.6)") {
+            "a follower counts as in sync as soon as the leader asks to add it" + cite("6d.6")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -140,7 +143,8 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
     expect_pending(partition, call,
-                   "the controller may have added the follower that lacks it (6d.6, safety)");
+                   "the controller may have added the follower that lacks it" +
+                       cite("6d.6").as(FailureKind::safety));
 
     // 4. The controller did accept the request, and fails over to the follower.
     world.crash(first);
@@ -151,7 +155,8 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
 
 GRADED_TEST(Replicas, AnUnansweredRequestStillCounts, 1,
             "a follower that the leader has asked to add still counts when the leader wants yet "
-            "another in-sync set (6d.6)") {
+            "another in-sync set" +
+                cite("6d.6")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/3);
     partition.elect(first);
@@ -172,13 +177,14 @@ GRADED_TEST(Replicas, AnUnansweredRequestStillCounts, 1,
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
-    expect_pending(partition, call, "the controller may have accepted the first request (6d.6)");
+    expect_pending(partition, call,
+                   "the controller may have accepted the first request" + cite("6d.6"));
   });
 }
 
-GRADED_TEST(
-    Replicas, ANewMemberHasEverything, 1,
-    "a new leader adds a follower only when it has every record that might be committed (6d.6)") {
+GRADED_TEST(Replicas, ANewMemberHasEverything, 1,
+            "a new leader adds a follower only when it has every record that might be committed" +
+                cite("6d.6")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, /*replicas=*/3, {.max_bytes = 1});
     partition.elect(first);
@@ -204,7 +210,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Replicas, MessagesHaveALimit, 1,
-            "a message carries at most `max_bytes` of records (6d.5)") {
+            "a message carries at most `max_bytes` of records" + cite("6d.5")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/2, {.max_bytes = 50'000});
     world.isolate(second);
@@ -212,7 +218,7 @@ GRADED_TEST(Replicas, MessagesHaveALimit, 1,
       // This leaves ample room for headers, but none for a second batch.
       constexpr std::size_t max_message_bytes = 75'000;
       EXPECT_LE(message.bytes.size(), max_message_bytes)
-          << "a message is too large for a max_bytes of 50,000 (6d.5)";
+          << "a message is too large for a max_bytes of 50,000" << cite("6d.5");
     });
 
     partition.elect(first, {first});
@@ -226,11 +232,11 @@ GRADED_TEST(Replicas, MessagesHaveALimit, 1,
 void expect_never_removed(const Partition& partition, NodeId id, const std::string& why) {
   const auto lacks = [id](const std::set<NodeId>& in_sync) { return !in_sync.contains(id); };
   if (std::ranges::none_of(partition.in_sync_sets(), lacks)) return;
-  fail("the leader asks to remove replica " + std::to_string(id.value) + ", " + why + " (6d.6)");
+  fail("the leader asks to remove replica " + std::to_string(id.value) + ", " + why + cite("6d.6"));
 }
 
 GRADED_TEST(Replicas, FollowersKeepUpUnderLoad, 1,
-            "a healthy follower stays in sync, or catches up, under a steady load (6d.6)") {
+            "a healthy follower stays in sync, or catches up, under a steady load" + cite("6d.6")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/3, {.max_lag = 500ms});
     partition.elect(first);
@@ -252,9 +258,9 @@ GRADED_TEST(Replicas, FollowersKeepUpUnderLoad, 1,
   });
 }
 
-GRADED_TEST(
-    Replicas, AShortOutageIsTolerated, 1,
-    "a follower that is unreachable for less than `max_lag` stays in the in-sync set (6d.6)") {
+GRADED_TEST(Replicas, AShortOutageIsTolerated, 1,
+            "a follower that is unreachable for less than `max_lag` stays in the in-sync set" +
+                cite("6d.6")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -270,7 +276,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Replicas, TooFewReplicas, 1,
-            "no record is committed while fewer than `min_in_sync` replicas are in sync (6d.4)") {
+            "no record is committed while fewer than `min_in_sync` replicas are in sync" +
+                cite("6d.4")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, /*replicas=*/3, {.min_in_sync = 2});
     partition.elect(first);
@@ -284,10 +291,10 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     for (const std::uint64_t sequence : {0U, 1U}) {  // a retry, and a new batch
       partition.expect_refusal(
           partition.append(sequenced_batch(/*producer=*/9, sequence), Acks::all),
-          Reason::not_enough_replicas, "only the leader is in sync (6d.4)");
+          Reason::not_enough_replicas, "only the leader is in sync" + cite("6d.4"));
     }
     EXPECT_EQ(partition.read_now(/*offset=*/0).high_watermark, end)
-        << "the high watermark must stay at the end of the committed records (6d.4)";
+        << "the high watermark must stay at the end of the committed records" << cite("6d.4");
 
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     partition.pause_controller();
@@ -295,9 +302,11 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     // The controller ignores requests for a larger set.
     world.run_for(partition.liveness_timeout());
 
-    expect_pending(partition, early, "only one replica is in sync, and min_in_sync is 2 (6d.4)");
+    expect_pending(partition, early,
+                   "only one replica is in sync, and min_in_sync is 2" + cite("6d.4"));
     if (!partition.read_now(end).batches.empty()) {
-      fail("a consumer sees a new record with one replica in sync, but min_in_sync is 2 (6d.4)");
+      fail("a consumer sees a new record with one replica in sync, but min_in_sync is 2" +
+           cite("6d.4"));
     }
 
     partition.resume_controller();
@@ -308,7 +317,8 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
 }
 
 GRADED_TEST(Replicas, AFollowerFailsWhileCatchingUp, 1,
-            "a follower that falls silent just before it would be added blocks no append (6d.7)") {
+            "a follower that falls silent just before it would be added blocks no append" +
+                cite("6d.7")) {
   for (int messages = 1; messages <= 6; ++messages) {
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, /*replicas=*/2, {.max_bytes = 1});
@@ -328,7 +338,8 @@ GRADED_TEST(Replicas, AFollowerFailsWhileCatchingUp, 1,
 }
 
 GRADED_TEST(Replicas, ALeaderMissesAnEpoch, 1,
-            "followers do not count as lagging for the time in which another replica led (6d.6)") {
+            "followers do not count as lagging for the time in which another replica led" +
+                cite("6d.6")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -345,9 +356,10 @@ GRADED_TEST(Replicas, ALeaderMissesAnEpoch, 1,
   });
 }
 
-GRADED_TEST(Replicas, TrimmingCommitsNothing, 1,
-            "when `Trim` deletes a deposed leader's uncommitted batch, that batch is not "
-            "acknowledged (6d.4)") {
+GRADED_TEST(
+    Replicas, TrimmingCommitsNothing, 1,
+    "when `Trim` deletes a deposed leader's uncommitted batch, that batch is not acknowledged" +
+        cite("6d.4")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -366,7 +378,7 @@ GRADED_TEST(Replicas, TrimmingCommitsNothing, 1,
     world.run_for(1s);
     world.input(first, Input(delayed));
     world.run_for(1s);
-    expect_pending(partition, lost, "no other replica has it (6d.4)");
+    expect_pending(partition, lost, "no other replica has it" + cite("6d.4"));
   });
 }
 

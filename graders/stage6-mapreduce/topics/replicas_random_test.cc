@@ -219,7 +219,7 @@ class Swarm {
       const Offset offset = partition_.wait_for_acknowledgement(call);
       if (offset + batch.count <= trimmed_[{leader(), world_.incarnation(leader())}]) {
         partition_.expect_refusal(partition_.read(offset), Reason::out_of_range,
-                                  "this record is deleted (6d.9)");
+                                  "this record is deleted" + cite("6d.9"));
       }
 
       if (offset + batch.count <= deleted_) continue;
@@ -234,7 +234,7 @@ class Swarm {
     }
     partition_.expect_refusal(
         partition_.append(sequenced_batch(id, producer.next_sequence + 1), Acks::all),
-        Reason::out_of_order, "a record of this producer is missing (6d.8)");
+        Reason::out_of_order, "a record of this producer is missing" + cite("6d.8"));
   }
 
   World& world_;
@@ -256,8 +256,8 @@ class Swarm {
 };
 
 GRADED_TEST(Replicas, RandomFaults, 2,
-            "the log keeps its guarantees despite crashes, network partitions and message loss "
-            "(6d.2 to 6d.9)") {
+            "the log keeps its guarantees despite crashes, network partitions and message loss" +
+                cite("6d.2", "6d.3", "6d.4", "6d.5", "6d.6", "6d.7", "6d.8", "6d.9")) {
   grading::expect_marks({"a new member leads before the old leader knows that it was added",
                          "a deposed leader appends", "the log grows without some replicas",
                          "all records of a producer are deleted"});

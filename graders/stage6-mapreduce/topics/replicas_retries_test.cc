@@ -41,12 +41,14 @@ void expect_deduplicated(Partition& partition, const std::vector<BatchAtOffset>&
   for (const auto& [batch, offset] : stored) {
     for (const Acks acks : {Acks::all, Acks::leader}) {
       EXPECT_EQ(partition.wait_for_acknowledgement(partition.append(batch, acks)), offset)
-          << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
+          << "a retry of " << name(batch) << " must get the offset of the first attempt"
+          << cite("6d.8");
     }
   }
   for (const std::uint64_t sequence : {9U, 9U, 20U}) {
     partition.expect_refusal(partition.append(sequenced_batch(/*producer=*/9, sequence), Acks::all),
-                             Reason::out_of_order, "record 8 of producer 9 is missing (6d.8)");
+                             Reason::out_of_order,
+                             "record 8 of producer 9 is missing" + cite("6d.8"));
   }
 }
 
@@ -55,7 +57,7 @@ void retry_at_each_leader(World& world, int more_producers) {
   partition.elect(first);
   partition.expect_refusal(
       partition.append(sequenced_batch(/*producer=*/9, /*sequence=*/1), Acks::all),
-      Reason::out_of_order, "record 0 of producer 9 is missing (6d.8)");
+      Reason::out_of_order, "record 0 of producer 9 is missing" + cite("6d.8"));
   std::vector<BatchAtOffset> stored = append_sequenced(partition);
   append_at_once(partition, more_producers, stored);
 
@@ -80,9 +82,9 @@ void retry_at_each_leader(World& world, int more_producers) {
   partition.expect_log();
 }
 
-GRADED_TEST(
-    Replicas, RetriesAndGaps, 2,
-    "every leader recognizes retries and rejects a batch if earlier records are missing (6d.8)") {
+GRADED_TEST(Replicas, RetriesAndGaps, 2,
+            "every leader recognizes retries and rejects a batch if earlier records are missing" +
+                cite("6d.8")) {
   simulate({.options = limited, .runs = 2}, retry_at_each_leader, /*more_producers*/ 0);
   simulate({.options = limited}, retry_at_each_leader, grading::large_count);
 }

@@ -8,12 +8,12 @@ namespace {
 void expect_no_records(Partition& partition, Offset offset, const std::string& why) {
   if (partition.read_now(offset).batches.empty()) return;
   fail("expected no records from offset " + std::to_string(offset) + " on, because " + why +
-       " (6d.3)");
+       cite("6d.3"));
 }
 
 GRADED_TEST(Replicas, OffsetsAndReads, 2,
-            "records have consecutive offsets, and consumers can start reading at any of them "
-            "(6d.2, 6d.3)") {
+            "records have consecutive offsets, and consumers can start reading at any of them" +
+                cite("6d.2", "6d.3")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/1);
     partition.elect(first);
@@ -23,7 +23,7 @@ GRADED_TEST(Replicas, OffsetsAndReads, 2,
     for (const std::uint32_t count : {1U, 3U, 1U, 100U, 2U, 1U}) {
       if (count == 100) partition.restart({first});
       const Offset offset = partition.append_committed(partition.batch(count));
-      EXPECT_EQ(offset, end) << "records must have consecutive offsets (6d.2)";
+      EXPECT_EQ(offset, end) << "records must have consecutive offsets" << cite("6d.2");
       end += count;
     }
 
@@ -33,14 +33,15 @@ GRADED_TEST(Replicas, OffsetsAndReads, 2,
 
     expect_no_records(partition, end, "the consumer has read everything");
     partition.expect_refusal(partition.read(end + 1), Reason::out_of_range,
-                             "the log ends at offset " + std::to_string(end) + " (6d.3)");
+                             "the log ends at offset " + std::to_string(end) + cite("6d.3"));
     partition.expect_log();
   });
 }
 
 GRADED_TEST(Replicas, LeaderAcksBecomeReadable, 1,
             "records appended with `Acks::leader` are committed and can be read, although no "
-            "producer waits for that (6d.3, 6d.4)") {
+            "producer waits for that" +
+                cite("6d.3", "6d.4")) {
   for (const std::size_t replicas : {1U, 3U}) {
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, replicas);
@@ -56,10 +57,10 @@ GRADED_TEST(Replicas, LeaderAcksBecomeReadable, 1,
 }
 
 GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
-            "a replica that is not the leader rejects appends and reads (6d.5)") {
+            "a replica that is not the leader rejects appends and reads" + cite("6d.5")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/3);
-    const std::string too_early = "the controller has appointed no leader yet (6d.5)";
+    const std::string too_early = "the controller has appointed no leader yet" + cite("6d.5");
     partition.expect_refusal(partition.append(partition.batch(), Acks::leader, first),
                              Reason::not_leader, too_early);
     partition.expect_refusal(partition.read(/*offset=*/0, /*max_bytes=*/100, first),
@@ -70,7 +71,7 @@ GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
       partition.append_committed(partition.batch());
       for (const NodeId id : partition.replicas()) {
         if (id == leader) continue;
-        const std::string why = "replica " + std::to_string(leader.value) + " leads (6d.5)";
+        const std::string why = "replica " + std::to_string(leader.value) + " leads" + cite("6d.5");
         const auto append = partition.append(partition.batch(), Acks::leader, id);
         partition.expect_refusal(append, Reason::not_leader, why);
         partition.expect_refusal(partition.read(/*offset=*/0, /*max_bytes=*/100, id),
@@ -86,7 +87,7 @@ void trim(World& world, const std::vector<NodeId>& ids, Offset offset) {
 }
 
 GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
-            "deleting old records does not change the offsets of the others (6d.9)") {
+            "deleting old records does not change the offsets of the others" + cite("6d.9")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/3);
     partition.elect(first);
@@ -100,7 +101,7 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     // 2. Delete the first two batches.
     trim(world, {first, second}, /*offset=*/5);  // within a batch
     partition.expect_refusal(partition.read(/*offset=*/3), Reason::out_of_range,
-                             "this record is deleted (6d.9)");
+                             "this record is deleted" + cite("6d.9"));
     partition.expect_log(/*start=*/4);
 
     // 3. Delete everything, and restart all replicas.
@@ -110,9 +111,9 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     partition.restart(partition.replicas());
     expect_no_records(partition, end, "all records are deleted");
     partition.expect_refusal(partition.read(/*offset=*/3), Reason::out_of_range,
-                             "this record is deleted, even after a restart (6d.9)");
+                             "this record is deleted, even after a restart" + cite("6d.9"));
     const Offset next = partition.append_committed(partition.batch());
-    EXPECT_EQ(next, end) << "no record may get the offset of a deleted one (6d.9)";
+    EXPECT_EQ(next, end) << "no record may get the offset of a deleted one" << cite("6d.9");
 
     // 4. `third` catches up and takes over, without ever having seen the deleted records.
     world.heal();
@@ -125,7 +126,8 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
 
 /// Within one epoch, the leader deletes records that a follower is still trying to fetch.
 GRADED_TEST(Replicas, AFollowerSkipsDeletedRecords, 1,
-            "a follower catches up even if the leader has deleted records that it lacks (6d.9)") {
+            "a follower catches up even if the leader has deleted records that it lacks" +
+                cite("6d.9")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -152,15 +154,15 @@ GRADED_TEST(Replicas, AFollowerSkipsDeletedRecords, 1,
     world.crash(first);
     partition.elect(second, {second}, {second});
     partition.expect_refusal(partition.read(/*offset=*/2), Reason::out_of_range,
-                             "this record was deleted before the follower got it (6d.9)");
+                             "this record was deleted before the follower got it" + cite("6d.9"));
     partition.append_committed(sequenced_batch(/*producer=*/7, /*sequence=*/2));
     partition.expect_log(/*start=*/3);
   });
 }
 
-GRADED_TEST(
-    Replicas, TheViewDescribesTheLog, 1,
-    "the leader's view shows the start, the end and the high watermark of its log (6d.14)") {
+GRADED_TEST(Replicas, TheViewDescribesTheLog, 1,
+            "the leader's view shows the start, the end and the high watermark of its log" +
+                cite("6d.14")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/2);
     partition.elect(first);
@@ -177,9 +179,10 @@ GRADED_TEST(
 
     // The batches cover [0, 2), [2, 5) and [5, 9). The first is deleted, and the last uncommitted.
     const auto view = world.view<ReplicaView>(first);
-    EXPECT_EQ(view.start, 2U) << "view() must show where the leader's log starts (6d.14)";
-    EXPECT_EQ(view.end, 9U) << "view() must show where the leader's log ends (6d.14)";
-    EXPECT_EQ(view.high_watermark, 5U) << "view() must show the leader's high watermark (6d.14)";
+    EXPECT_EQ(view.start, 2U) << "view() must show where the leader's log starts" << cite("6d.14");
+    EXPECT_EQ(view.end, 9U) << "view() must show where the leader's log ends" << cite("6d.14");
+    EXPECT_EQ(view.high_watermark, 5U)
+        << "view() must show the leader's high watermark" << cite("6d.14");
   });
 }
 

@@ -51,7 +51,7 @@ std::string partitions_of_keys() {
 }
 
 GRADED_TEST(Topics, EqualKeysShareAPartition, 1,
-            "all producers send records with the same key to the same partition (6d.1)") {
+            "all producers send records with the same key to the same partition" + cite("6d.1")) {
   // The line feed separates our text from anything that the solution prints.
   const std::string here = '\n' + partitions_of_keys();
   if (grading::is_other_process()) {
@@ -60,18 +60,20 @@ GRADED_TEST(Topics, EqualKeysShareAPartition, 1,
   }
 
   if (!grading::output_of_other_process().ends_with(here)) {
-    fail("two processes choose different partitions for the same key (6d.1, safety)");
+    fail("two processes choose different partitions for the same key" +
+         cite("6d.1").as(FailureKind::safety));
   }
 
   const std::vector<std::uint32_t> partitions = partitions_of(sample_keys("user "), 7);
   EXPECT_LT(std::ranges::min(partitions), std::ranges::max(partitions))
-      << "the keys must not all go to the same partition (6d.1)";
+      << "the keys must not all go to the same partition" << cite("6d.1");
 }
 
 GRADED_TEST(Topics, KeysAreSpread, 1,
-            "keys with any bytes are spread evenly across the partitions (6d.1)") {
-  EXPECT_LT(partition_of(std::string("\0\xff", 2), 3), 3U) << "keys can be any bytes (6d.1)";
-  EXPECT_LT(partition_of("", 3), 3U) << "a key can be empty (6d.1)";
+            "keys with any bytes are spread evenly across the partitions" + cite("6d.1")) {
+  EXPECT_LT(partition_of(std::string("\0\xff", 2), 3), 3U)
+      << "keys can be any bytes" << cite("6d.1");
+  EXPECT_LT(partition_of("", 3), 3U) << "a key can be empty" << cite("6d.1");
   for (const std::string& prefix : {"\0user"s, ""s, "https://example.org/accounts/users/"s}) {
     for (const std::uint32_t count : {3U, 8U, 10U}) {
       std::map<std::uint32_t, std::size_t> sizes;
@@ -82,10 +84,10 @@ GRADED_TEST(Topics, KeysAreSpread, 1,
         // fails less than once in 10^20 runs.
         const std::size_t quarter = keys.size() / count / 4;
         if (3 * quarter < sizes[partition] && sizes[partition] < 5 * quarter) continue;
-        fail(
-            describe("{} keys such as {} must spread over {} partitions, but partition {} gets "
-                     "{} of them (6d.1)",
-                     keys.size(), quote(keys.front()), count, partition, sizes[partition]));
+        fail(describe("{} keys such as {} must spread over {} partitions, but partition {} gets {} "
+                      "of them",
+                      keys.size(), quote(keys.front()), count, partition, sizes[partition]) +
+             cite("6d.1"));
       }
     }
   }
@@ -115,12 +117,14 @@ class ConsumerFixture {
     std::vector<Offset> started;
     while (const std::optional<Offset> offset = tracker_->next()) {
       started.push_back(*offset);
-      if (started.size() > 100) fail("next() keeps returning records instead of nullopt (6d.13)");
+      if (started.size() > 100)
+        fail("next() keeps returning records instead of nullopt" + cite("6d.13"));
     }
     std::ranges::sort(started);
     if (started == expected) return;
-    fail(fmt::format("{}, so the consumer must start {{{}}} now; it starts {{{}}} (6d.13)", why,
-                     fmt::join(expected, ", "), fmt::join(started, ", ")));
+    fail(fmt::format("{}, so the consumer must start {{{}}} now; it starts {{{}}}", why,
+                     fmt::join(expected, ", "), fmt::join(started, ", ")) +
+         cite("6d.13"));
   }
 
   void finish(Offset offset) {
@@ -130,10 +134,10 @@ class ConsumerFixture {
 
   void expect_position(Offset expected) const {
     if (tracker_->position() == expected) return;
-    fail(fmt::format(
-        "all records below {} are processed, and record {} is not, so the position is {}; "
-        "the consumer commits {} (6d.13)",
-        expected, expected, expected, tracker_->position()));
+    fail(fmt::format("all records below {} are processed, and record {} is not, so the position is "
+                     "{}; the consumer commits {}",
+                     expected, expected, expected, tracker_->position()) +
+         cite("6d.13"));
   }
 
  private:
@@ -143,7 +147,8 @@ class ConsumerFixture {
 
 GRADED_TEST(Topics, ConsumerOffsets, 2,
             "a consumer processes each key in order and different keys concurrently, and commits "
-            "only what it has processed (6d.13)") {
+            "only what it has processed" +
+                cite("6d.13")) {
   ConsumerFixture consumer("aababc");
   consumer.expect_started({10, 12, 15}, "these are the first records of their keys");
   consumer.expect_position(10);
@@ -175,7 +180,7 @@ GRADED_TEST(Topics, ConsumerOffsets, 2,
 }
 
 GRADED_TEST(Topics, OffsetsWithGaps, 1,
-            "a consumer's position skips offsets that have no record (6d.13)") {
+            "a consumer's position skips offsets that have no record" + cite("6d.13")) {
   for (const Offset first : {0ULL, 5'000'000'000ULL}) {
     ConsumerFixture with_gap("a b", first);
     with_gap.expect_started({first, first + 2}, "a record is left out, and all keys are different");
@@ -187,7 +192,7 @@ GRADED_TEST(Topics, OffsetsWithGaps, 1,
 }
 
 GRADED_TEST(Topics, ABusyKeyDelaysNoOther, 1,
-            "a long queue of records with one key does not delay another key (6d.13)") {
+            "a long queue of records with one key does not delay another key" + cite("6d.13")) {
   ConsumerFixture consumer(std::string(grading::large_count, '-') + "a");
   consumer.expect_started({10, 10 + grading::large_count},
                           "the last record has key a, and all the others have the empty key");

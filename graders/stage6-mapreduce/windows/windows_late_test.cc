@@ -12,7 +12,8 @@ using namespace std::chrono_literals;
 // on_time(begin, end, values) and late() list the events in a window.
 
 GRADED_TEST(Windows, LateEvents, 2,
-            "a complete window accepts late events for `allowed_lateness`, and no longer (6e.5)") {
+            "a complete window accepts late events for `allowed_lateness`, and no longer" +
+                cite("6e.5")) {
   for (const auto lateness : {1ms, 5'000ms, 60'000ms}) {
     WindowsStream stream({.windows = Sliding{10s, 10s}, .allowed_lateness = lateness});
     stream.receive(0, event(5s, 1));
@@ -37,7 +38,7 @@ GRADED_TEST(Windows, LateEvents, 2,
 }
 
 GRADED_TEST(Windows, AnExpiredSessionStaysClosed, 1,
-            "an event never joins a session that is over, but starts a new one (6e.5)") {
+            "an event never joins a session that is over, but starts a new one" + cite("6e.5")) {
   WindowsStream stream({.windows = Sessions{10s}});
   stream.receive(0, event(0s, 1));
   stream.receive(0, watermark(10s), {on_time(0s, 10s, {1})});
@@ -45,9 +46,9 @@ GRADED_TEST(Windows, AnExpiredSessionStaysClosed, 1,
   stream.receive(0, watermark(15s), {on_time(5s, 15s, {2})});
 }
 
-GRADED_TEST(
-    Windows, SessionsMerge, 1,
-    "events less than `gap` apart belong to one session, in whatever order they arrive (6e.2)") {
+GRADED_TEST(Windows, SessionsMerge, 1,
+            "events less than `gap` apart belong to one session, in whatever order they arrive" +
+                cite("6e.2")) {
   WindowsStream stream({.windows = Sessions{10s}});
   stream.receive(0, event(0s, 1));
   stream.receive(0, event(10s, 2));
@@ -71,7 +72,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Windows, LateEventsMergeSessions, 1,
-            "a late event can merge sessions that have already produced a result (6e.6)") {
+            "a late event can merge sessions that have already produced a result" + cite("6e.6")) {
   WindowsStream stream({.windows = Sessions{10s}, .allowed_lateness = 30s});
   stream.receive(0, event(0s, 1));
   stream.receive(0, event(12s, 2));
@@ -96,7 +97,8 @@ GRADED_TEST(Windows, LateEventsMergeSessions, 1,
 
 GRADED_TEST(Windows, LateEventsExtendSessions, 1,
             "when late events extend a complete session, its new end decides when it is reported "
-            "and when it is over (6e.6)") {
+            "and when it is over" +
+                cite("6e.6")) {
   WindowsStream stream({.windows = Sessions{10s}, .allowed_lateness = 30s});
   stream.receive(0, event(0s, 1));
   stream.receive(0, event(15s, 2));

@@ -146,8 +146,8 @@ class RandomStream {
 };
 
 GRADED_TEST(Windows, RandomStreams, 2,
-            "every result matches a batch computation, for any order of events and restarts (6e.1 "
-            "to 6e.8)") {
+            "every result matches a batch computation, for any order of events and restarts" +
+                cite("6e.1", "6e.2", "6e.3", "6e.4", "6e.5", "6e.6", "6e.7", "6e.8")) {
   for (std::size_t run = 0; run < 90; ++run) {
     const bool is_wide = run == 89;
     RandomStream stream(run, is_wide);

@@ -92,10 +92,10 @@ void WindowsStream::receive(std::size_t input, const Item& item,
   std::erase_if(outputs, [this](const Output& output) { return is_valid_early_result(output); });
   const std::string difference = grading::mismatch(outputs, expected, output_text);
   if (difference.empty()) return;
-  grading::fail(
-      fmt::format("after {}, an operator that has restarted {}; without restarts it is correct, so "
-                  "does serialize() list all of its state? (6e.8)",
-                  what, difference));
+  grading::fail(fmt::format("after {}, an operator that has restarted {}; without restarts it is "
+                            "correct, so does serialize() list all of its state?",
+                            what, difference) +
+                cite("6e.8"));
 }
 
 /// Gives the shadow operator an extra input, which holds back the watermark during each Watermark
@@ -122,10 +122,12 @@ void WindowsStream::replay_on_shadow(std::size_t input, const Item& item,
           ? "must produce no results until the extra input is idle, but it produces some earlier"
           : grading::mismatch(outputs, expected, output_text);
   if (problem.empty()) return;
-  grading::fail(fmt::format(
-      "a second operator gets the same items, but has an extra input {} that sends the watermark "
-      "-24h before each watermark or Idle, and goes idle afterward. This operator {} (6e.3)",
-      extra, problem));
+  grading::fail(
+      fmt::format(
+          "a second operator gets the same items, but has an extra input {} that sends the "
+          "watermark -24h before each watermark or Idle, and goes idle afterward. This operator {}",
+          extra, problem) +
+      cite("6e.3"));
 }
 
 /// Returns whether `output` correctly aggregates the events so far in an incomplete window.

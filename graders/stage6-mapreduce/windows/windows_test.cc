@@ -16,9 +16,10 @@ namespace {
 
 using namespace std::chrono_literals;
 
-GRADED_TEST(Windows, BeginAndEnd, 1,
-            "an event is counted in the window [begin, end) that contains its timestamp, even "
-            "before 1970 (6e.1)") {
+GRADED_TEST(
+    Windows, BeginAndEnd, 1,
+    "an event is counted in the window [begin, end) that contains its timestamp, even before 1970" +
+        cite("6e.1")) {
   WindowsStream stream({.windows = Sliding{10s, 10s}});
   stream.receive(0, event(-10s - 1ms, 1));
   stream.receive(0, event(-10s, 2));
@@ -35,7 +36,7 @@ GRADED_TEST(Windows, BeginAndEnd, 1,
 }
 
 GRADED_TEST(Windows, LargeTimesAndSums, 1,
-            "present-day timestamps and 64-bit sums do not overflow (6e.1)") {
+            "present-day timestamps and 64-bit sums do not overflow" + cite("6e.1")) {
   WindowsStream stream({.windows = Sliding{10s, 10s}});
   constexpr std::chrono::seconds today = 1'800'000'000s;
   constexpr std::int64_t large = 1'000'000'000'000'000'001;
@@ -45,7 +46,8 @@ GRADED_TEST(Windows, LargeTimesAndSums, 1,
 }
 
 GRADED_TEST(Windows, SlidingWindowsOverlap, 1,
-            "an event is counted in every sliding window that contains its timestamp (6e.1)") {
+            "an event is counted in every sliding window that contains its timestamp" +
+                cite("6e.1")) {
   WindowsStream halves({.windows = Sliding{10s, 5s}});
   halves.receive(0, event(-1ms, 1));
   halves.receive(0, event(0s, 2));
@@ -67,9 +69,9 @@ GRADED_TEST(Windows, SlidingWindowsOverlap, 1,
        on_time(0s, 10s, {1, 2, 3, 4}), on_time(3s, 13s, {4})});
 }
 
-GRADED_TEST(
-    Windows, OneResultOnTime, 3,
-    "a window produces one on-time result as soon as the watermark reaches its end (6e.4)") {
+GRADED_TEST(Windows, OneResultOnTime, 3,
+            "a window produces one on-time result as soon as the watermark reaches its end" +
+                cite("6e.4")) {
   WindowsStream stream({.windows = Sliding{10s, 10s}, .allowed_lateness = 1min});
   stream.receive(0, event(15s, 1));
   stream.receive(0, event(3s, 2));
@@ -88,9 +90,10 @@ GRADED_TEST(
   stream.receive(0, watermark(5min), {on_time(60s, 70s, {6})});
 }
 
-GRADED_TEST(Windows, TheSlowestInputDecides, 1,
-            "a window is not complete until the watermark of every active input has reached its "
-            "end (6e.3)") {
+GRADED_TEST(
+    Windows, TheSlowestInputDecides, 1,
+    "a window is not complete until the watermark of every active input has reached its end" +
+        cite("6e.3")) {
   WindowsStream stream({.windows = Sliding{10s, 10s}, .inputs = 3});
   stream.receive(0, event(5s, 1));
   stream.receive(0, watermark(30s));
@@ -108,9 +111,9 @@ GRADED_TEST(Windows, TheSlowestInputDecides, 1,
   stream.receive(0, watermark(40s));
 }
 
-GRADED_TEST(
-    Windows, IdleInputs, 1,
-    "an idle input does not hold back the watermark, or move it backward when it returns (6e.3)") {
+GRADED_TEST(Windows, IdleInputs, 1,
+            "an idle input does not hold back the watermark, or move it backward when it returns" +
+                cite("6e.3")) {
   WindowsStream stream({.windows = Sliding{10s, 10s}, .allowed_lateness = 15s, .inputs = 3});
   stream.receive(2, Idle{});
   stream.receive(0, event(5s, 1));
@@ -169,15 +172,15 @@ void expect_bounded_state(const WindowConfig& config) {
   }
 
   EXPECT_GE(counted, timely_per_second * (seconds - window_lifetime))
-      << "the windows must count all events (6e.4)";
+      << "the windows must count all events" << cite("6e.4");
   EXPECT_LE(windows->save().size(), max_state_bytes)
-      << "the saved state must not keep old windows, because they are over (6e.7)";
+      << "the saved state must not keep old windows, because they are over" << cite("6e.7");
   EXPECT_LE(memory.taken(), max_state_bytes + grading::SolutionMemory::tolerance)
-      << "the operator uses too much memory; it must discard windows that are over (6e.7)";
+      << "the operator uses too much memory; it must discard windows that are over" << cite("6e.7");
 }
 
 GRADED_TEST(Windows, StateIsReleased, 1,
-            "the operator keeps no state for windows that can no longer change (6e.7)") {
+            "the operator keeps no state for windows that can no longer change" + cite("6e.7")) {
   expect_bounded_state({.windows = Sliding{60s, 60s}, .allowed_lateness = 60s});
   expect_bounded_state({.windows = Sessions{60s}, .allowed_lateness = 60s});
 }

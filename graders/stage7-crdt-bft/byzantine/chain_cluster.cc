@@ -9,7 +9,6 @@
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
-#include "runtime/sim/timeout.h"
 
 namespace octet::chain {
 

@@ -13,7 +13,8 @@
 namespace octet::crdt::model {
 namespace {
 
-GRADED_TEST(Counters, OneReplica, 1, "a single replica counts like an ordinary integer (7a.1)") {
+GRADED_TEST(Counters, OneReplica, 1,
+            "a single replica counts like an ordinary integer" + cite("7a.1")) {
   const std::array<std::uint64_t, 4> amounts = {1, 4 + grading::seed() % 1'000, 0,
                                                 1'000'000'000'000};
   {
@@ -29,20 +30,22 @@ GRADED_TEST(Counters, OneReplica, 1, "a single replica counts like an ordinary i
 }
 
 GRADED_TEST(Counters, EveryShortHistory, 2,
-            "a GCounter counts each increment exactly once, whichever states the replicas merge "
-            "(7a.2, 7a.5)") {
+            "a GCounter counts each increment exactly once, whichever states the replicas merge" +
+                cite("7a.2", "7a.5")) {
   run_all_histories<GCounterType>({Increment{1 + (grading::seed() - 1) % 1'000}}, {.steps = 4});
 }
 
 GRADED_TEST(Counters, IncrementsAndDecrements, 1,
             "a PnCounter counts each increment and each decrement once, even if an older state "
-            "arrives later (7a.2, 7a.5)") {
+            "arrives later" +
+                cite("7a.2", "7a.5")) {
   run_all_histories<PnCounterType>({Increment{1}, Decrement{1}}, {.steps = 4});
 }
 
-GRADED_TEST(Counters, OldBackups, 1,
-            "a counter restored from an old backup loses no increment that other replicas have "
-            "seen (7a.6)") {
+GRADED_TEST(
+    Counters, OldBackups, 1,
+    "a counter restored from an old backup loses no increment that other replicas have seen" +
+        cite("7a.6")) {
   // Each increment has a digit of its own, so a wrong total shows which one was lost.
   Replicas<GCounterType> replicas(/*ids=*/{7, 8});
   replicas.update(ann, {1});
@@ -66,8 +69,8 @@ GRADED_TEST(Counters, OldBackups, 1,
 }
 
 GRADED_TEST(Counters, RandomHistories, 1,
-            "counters show the right value after any sequence of updates, late states and crashes "
-            "(7a.2, 7a.5, 7a.6)") {
+            "counters show the right value after any sequence of updates, late states and crashes" +
+                cite("7a.2", "7a.5", "7a.6")) {
   run_random_histories<GCounterType>(/*runs=*/100);
   run_random_histories<PnCounterType>(/*runs=*/100);
 

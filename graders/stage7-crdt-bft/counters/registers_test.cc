@@ -85,7 +85,7 @@ struct MultiValueType {
 namespace {
 
 GRADED_TEST(Registers, TheLatestWriteWins, 2,
-            "a LastWriterWins register shows the latest write that has reached it (7a.3)") {
+            "a LastWriterWins register shows the latest write that has reached it" + cite("7a.3")) {
   const Duration today = std::chrono::years(56);
   for (const Duration gap : {Duration(1s), Duration(1)}) {
     std::vector<TimedWrite> writes = {{"z", today - gap}, {"a", today}, {"latest", today + gap}};
@@ -104,7 +104,8 @@ GRADED_TEST(Registers, TheLatestWriteWins, 2,
 /// Most of these writes have tied or out-of-order timestamps.
 GRADED_TEST(Registers, ClockSkew, 1,
             "a write replaces the current value even if the clock is behind, and all replicas pick "
-            "the same winner among concurrent writes (7a.3, 7a.5)") {
+            "the same winner among concurrent writes" +
+                cite("7a.3", "7a.5")) {
   run_all_histories<LastWriterWinsType>({{"a", 5s}, {"b", 5s}}, {.steps = 4});
   run_random_histories<LastWriterWinsType>(/*runs=*/100);
 
@@ -113,14 +114,16 @@ GRADED_TEST(Registers, ClockSkew, 1,
   grading::log_cost("register_bytes", cell->state().size());
 }
 
-GRADED_TEST(Registers, ConcurrentValues, 2,
-            "a MultiValue register shows the values of all writes that no later write has replaced "
-            "(7a.4)") {
+GRADED_TEST(
+    Registers, ConcurrentValues, 2,
+    "a MultiValue register shows the values of all writes that no later write has replaced" +
+        cite("7a.4")) {
   run_all_histories<MultiValueType>({{"a"}, {drawn("b")}}, {.steps = 4});
 }
 
 GRADED_TEST(Registers, EqualConcurrentValues, 1,
-            "two concurrent writes of the same value can be replaced one at a time (7a.4)") {
+            "two concurrent writes of the same value can be replaced one at a time" +
+                cite("7a.4")) {
   Replicas<MultiValueType> replicas(/*ids=*/{1, 2, 3});
   for (const std::size_t site : {ann, bob}) {
     replicas.update(site, {drawn("same")});
@@ -134,16 +137,17 @@ GRADED_TEST(Registers, EqualConcurrentValues, 1,
   replicas.expect({"a", "b"});
 }
 
-GRADED_TEST(Registers, RandomHistories, 1,
-            "a MultiValue shows the right values after any sequence of writes, late states and "
-            "crashes (7a.4 to 7a.6)") {
+GRADED_TEST(
+    Registers, RandomHistories, 1,
+    "a MultiValue shows the right values after any sequence of writes, late states and crashes" +
+        cite("7a.4", "7a.5", "7a.6")) {
   run_random_histories<MultiValueType>(/*runs=*/200);
   run_final_updates<MultiValueType>({{"a"}, {"b"}, {"c"}});
 }
 
-GRADED_TEST(
-    Registers, ManyRestores, 1,
-    "a replaced value stays replaced, however many replicas have written since (7a.4, 7a.6)") {
+GRADED_TEST(Registers, ManyRestores, 1,
+            "a replaced value stays replaced, however many replicas have written since" +
+                cite("7a.4", "7a.6")) {
   Replicas<MultiValueType> replicas(/*ids=*/{2});
   for (ReplicaId id = 3; id < 100; ++id) {
     replicas.update(ann, {drawn("value") + std::to_string(id)});
@@ -153,8 +157,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Registers, RandomWorkloads, 1,
-            "both registers show only writes that no other has replaced, however long the history "
-            "(7a.3 to 7a.6)") {
+            "both registers show only writes that no other has replaced, however long the history" +
+                cite("7a.3", "7a.4", "7a.5", "7a.6")) {
   run_drawn_histories<SynchronizedClocksType>(/*runs=*/30);
   run_drawn_histories<LastWriterWinsType>(/*runs=*/50);
   run_drawn_histories<MultiValueType>(/*runs=*/40);

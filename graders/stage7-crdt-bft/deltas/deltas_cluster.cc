@@ -9,7 +9,6 @@
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/sim/timeout.h"
 
 namespace octet::deltas::grader {
 namespace {
@@ -115,9 +114,11 @@ void Cluster::expect_conflict_resolved() {
   for (const NodeId id : ids_) {
     if (shows(id, contended) == shows(ids_.front(), contended)) continue;
     sim::has_timed_out = true;
-    grading::fail(describe(
-        "within {} all replicas must converge, but only one of {} and {} shows {} (7d.2)",
-        codec::duration_text(convergence_time()), name(ids_.front()), name(id), quote(contended)));
+    grading::fail(
+        describe("within {} all replicas must converge, but only one of {} and {} shows {}",
+                 codec::duration_text(convergence_time()), name(ids_.front()), name(id),
+                 quote(contended)) +
+        cite("7d.2"));
   }
 }
 
@@ -139,8 +140,9 @@ Duration Cluster::convergence_time() const {
 
 void Cluster::expect_shown(NodeId at, const std::string& element, bool is_present) const {
   if (!world_.failure().empty() || shows(at, element) == is_present) return;
-  grading::fail(describe("{} must show at once that {} is {} the set (7d.1)", name(at),
-                         quote(element), is_present ? "in" : "no longer in"));
+  grading::fail(describe("{} must show at once that {} is {} the set", name(at), quote(element),
+                         is_present ? "in" : "no longer in") +
+                cite("7d.1"));
 }
 
 /// Returns each author's latest element that is visible at `seen_by`. We can omit earlier elements,
@@ -173,7 +175,7 @@ Description Cluster::check_all() {
   return "";
 }
 
-Description Cluster::check_replica(NodeId id, ReplicaState& copy) {
+Violation Cluster::check_replica(NodeId id, ReplicaState& copy) {
   Elements shown = elements(id);
   for (const std::string& element : without(shown, copy.shown)) {
     if (Description error = check_addition(element, copy, shown); !error.empty()) return error;
@@ -181,7 +183,8 @@ Description Cluster::check_replica(NodeId id, ReplicaState& copy) {
 
   for (const std::string& element : without(copy.shown, shown)) {
     if (present_.contains(element)) {
-      return describe("no longer shows {}, which no node has removed (7d.3)", quote(element));
+      return describe("no longer shows {}, which no node has removed", quote(element)) +
+             cite("7d.3");
     }
     copy.removed.insert(element);
   }
@@ -190,20 +193,21 @@ Description Cluster::check_replica(NodeId id, ReplicaState& copy) {
   return "";
 }
 
-Description Cluster::check_addition(const std::string& element, const ReplicaState& copy,
-                                    const Elements& shown) const {
+Violation Cluster::check_addition(const std::string& element, const ReplicaState& copy,
+                                  const Elements& shown) const {
   const auto causes = dependencies_.find(element);
   if (causes == dependencies_.end()) {
-    return describe("shows {}, which no node has added (7d.3)", quote(element));
+    return describe("shows {}, which no node has added", quote(element)) + cite("7d.3");
   }
   if (copy.removed.contains(element)) {
-    return describe("shows {} again, which was removed there (7d.3)", quote(element));
+    return describe("shows {} again, which was removed there", quote(element)) + cite("7d.3");
   }
 
   for (const std::string& cause : causes->second) {
     if (shown.contains(cause) || !present_.contains(cause)) continue;
-    return describe("shows {}, but not {}, which its author had seen (7d.4)", quote(element),
-                    quote(cause));
+    return describe("shows {}, but not {}, which its author had seen", quote(element),
+                    quote(cause)) +
+           cite("7d.4");
   }
   return "";
 }

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "graders/harness/world/simulate.h"
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::deltas::grader {
@@ -73,9 +73,9 @@ class Cluster {
   Elements latest_of_each_author(NodeId seen_by) const;
   void expect_shown(NodeId at, const std::string& element, bool is_present) const;
   Description check_all();
-  Description check_replica(NodeId id, ReplicaState& copy);
-  Description check_addition(const std::string& element, const ReplicaState& copy,
-                             const Elements& shown) const;
+  Violation check_replica(NodeId id, ReplicaState& copy);
+  Violation check_addition(const std::string& element, const ReplicaState& copy,
+                           const Elements& shown) const;
   Description difference(NodeId id) const;
 
   sim::World& world_;

@@ -17,8 +17,8 @@ namespace {
 using grading::simulate_untraced;
 
 GRADED_TEST(Deltas, TwoNeighbors, 1,
-            "a node shows its own updates immediately, and its neighbor shows them soon after "
-            "(7d.1, 7d.2)") {
+            "a node shows its own updates immediately, and its neighbor shows them soon after" +
+                cite("7d.1", "7d.2")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, /*size=*/2, line(2));
     const std::string element = cluster.add(cluster[0]);
@@ -37,7 +37,7 @@ GRADED_TEST(Deltas, TwoNeighbors, 1,
 }
 
 GRADED_TEST(Deltas, TransitivePropagation, 1,
-            "updates reach distant nodes through the nodes in between (7d.2)") {
+            "updates reach distant nodes through the nodes in between" + cite("7d.2")) {
   for (const Links& links : {line(5), ring(5)}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, /*size=*/5, links);
@@ -65,8 +65,8 @@ GRADED_TEST(Deltas, TransitivePropagation, 1,
 }
 
 GRADED_TEST(Deltas, LostMessages, 1,
-            "a neighbor receives the contents of lost messages no later than subsequent updates "
-            "(7d.2, 7d.4)") {
+            "a neighbor receives the contents of lost messages no later than subsequent updates" +
+                cite("7d.2", "7d.4")) {
   for (const Duration silence : {50ms, 120ms, 350ms, 1'000ms}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, /*size=*/2, line(2));
@@ -89,7 +89,7 @@ GRADED_TEST(Deltas, LostMessages, 1,
 }
 
 GRADED_TEST(Deltas, StaleMessages, 1,
-            "duplicates of old messages neither restore nor remove elements (7d.3)") {
+            "duplicates of old messages neither restore nor remove elements" + cite("7d.3")) {
   for (const Duration later : {0ms, 150ms, 3'000ms}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, /*size=*/3, mesh(3));
@@ -109,7 +109,7 @@ GRADED_TEST(Deltas, StaleMessages, 1,
 }
 
 GRADED_TEST(Deltas, PartitionedNeighbor, 1,
-            "a node that was isolated receives all the updates that it has missed (7d.2)") {
+            "a node that was isolated receives all the updates that it has missed" + cite("7d.2")) {
   struct Outage {
     int updates;
     Duration length;
@@ -138,7 +138,7 @@ GRADED_TEST(Deltas, PartitionedNeighbor, 1,
 }
 
 GRADED_TEST(Deltas, HoursOfSilence, 1,
-            "two nodes converge promptly even after a partition of several hours (7d.2)") {
+            "two nodes converge promptly even after a partition of several hours" + cite("7d.2")) {
   simulate_untraced({.max_events = 2'000'000}, [](World& world) {
     Cluster cluster(world, /*size=*/2, line(2), /*interval=*/2s);
     cluster.add(cluster[0]);
@@ -178,16 +178,17 @@ void expect_small_messages(World& world, Cluster& cluster, std::size_t up, std::
     // Exclude the largest message, since sending the full state occasionally is allowed.
     const std::size_t bytes = std::reduce(sizes.begin(), sizes.end()) - std::ranges::max(sizes);
     if (bytes <= max_bytes_per_interval * updates) continue;
-    grading::fail(
-        describe("{} must send {} at most 1,000 bytes per interval when there is one update per "
-                 "interval, but it sends {} on average (7d.5)",
-                 name(link.first), name(link.second), bytes / updates));
+    grading::fail(describe("{} must send {} at most 1,000 bytes per interval when there is one "
+                           "update per interval, but it sends {} on average",
+                           name(link.first), name(link.second), bytes / updates) +
+                  cite("7d.5"));
   }
 }
 
 GRADED_TEST(Deltas, SmallMessages, 14,
             "a small update to a large set takes few bytes, even while a node is down and after it "
-            "restarts (7d.5)") {
+            "restarts" +
+                cite("7d.5")) {
   simulate_untraced(limited, [](World& world) {
     Cluster cluster(world, /*size=*/3, mesh(3));
     for (int i = 0; i < 1'000; ++i) cluster.add(cluster[0], fmt::format("a long element {:05}", i));
@@ -212,9 +213,9 @@ GRADED_TEST(Deltas, SmallMessages, 14,
   });
 }
 
-GRADED_TEST(
-    Deltas, SmallMessagesDuringALongOutage, 8,
-    "messages stay small even when a crashed node has missed over a thousand changes (7d.5)") {
+GRADED_TEST(Deltas, SmallMessagesDuringALongOutage, 8,
+            "messages stay small even when a crashed node has missed over a thousand changes" +
+                cite("7d.5")) {
   simulate_untraced(limited, [](World& world) {
     Cluster cluster(world, /*size=*/3, mesh(3));
     world.crash(cluster[2]);

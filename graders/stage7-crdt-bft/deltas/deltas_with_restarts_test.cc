@@ -68,7 +68,8 @@ void work_and_restart(World& world, Workload work, std::size_t author, bool is_i
 
 /// With a slow disk, the second node often crashes before persisting what it received.
 GRADED_TEST(Deltas, Restarts, 1,
-            "a node catches up after a restart, and its new updates reach the others (7d.6)") {
+            "a node catches up after a restart, and its new updates reach the others" +
+                cite("7d.6")) {
   for (Duration until_crash = 0ms; until_crash < 200ms; until_crash += 15ms) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, /*size=*/2, line(2));
@@ -94,7 +95,7 @@ GRADED_TEST(Deltas, Restarts, 1,
 }
 
 GRADED_TEST(Deltas, AllNodesRestart, 1,
-            "an update that a neighbor has shown survives a crash of all nodes (7d.6)") {
+            "an update that a neighbor has shown survives a crash of all nodes" + cite("7d.6")) {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, /*size=*/2, line(2));
     for (std::size_t restart = 0; restart < 6; ++restart) {
@@ -113,7 +114,8 @@ GRADED_TEST(Deltas, AllNodesRestart, 1,
 
 GRADED_TEST(Deltas, ARestartWhileANeighborIsAway, 1,
             "a node that restarts still delivers the additions and removals that an isolated "
-            "neighbor has missed (7d.2, 7d.6)") {
+            "neighbor has missed" +
+                cite("7d.2", "7d.6")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, /*size=*/3, line(3));
     const std::string old = cluster.add(cluster[0]);
@@ -151,7 +153,8 @@ GRADED_TEST(Deltas, ARestartWhileANeighborIsAway, 1,
 }
 
 GRADED_TEST(Deltas, OldMessagesAfterARestart, 1,
-            "messages from before a restart neither hide new changes nor leave gaps (7d.4, 7d.6)") {
+            "messages from before a restart neither hide new changes nor leave gaps" +
+                cite("7d.4", "7d.6")) {
   scenarios::Scenarios all;
   for (const bool is_isolated : {false, true}) {
     const auto add = [&](Workload work, std::size_t author,
@@ -174,9 +177,10 @@ GRADED_TEST(Deltas, OldMessagesAfterARestart, 1,
   scenarios::simulate_each(limited, all);
 }
 
-GRADED_TEST(Deltas, RandomFaults, 1,
-            "all replicas converge after partitions, restarts, and lost, late and duplicated "
-            "messages (7d.1 to 7d.6)") {
+GRADED_TEST(
+    Deltas, RandomFaults, 1,
+    "all replicas converge after partitions, restarts, and lost, late and duplicated messages" +
+        cite("7d.1", "7d.2", "7d.3", "7d.4", "7d.5", "7d.6")) {
   grading::expect_marks({"an update after a restart"});
   simulate({.options = limited, .runs = 100}, [](World& world) {
     Random random(world.seed(), "setup");

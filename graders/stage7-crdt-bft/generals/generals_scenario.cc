@@ -95,8 +95,9 @@ class Rounds {
       if (violation.empty()) {
         sent_[message.to].push_back(message);
       } else if (violation_.empty()) {
-        violation_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
-                                 to_string(message), violation);
+        violation_ = fmt::format("general {} sends the message \"{}\", {}", from,
+                                 to_string(message), violation) +
+                     cite("7e.4");
       }
     }
   }
@@ -134,8 +135,9 @@ class Rounds {
       if (contains(message.path, to) || relayed_.contains({message.path, to})) continue;
       message.to = to;
       if (!violation_.empty()) return;
-      violation_ = fmt::format("expected the message \"{}\"; general {} does not send it (7e.4)",
-                               to_string(message), message.path.back());
+      violation_ = fmt::format("expected the message \"{}\"; general {} does not send it",
+                               to_string(message), message.path.back()) +
+                   cite("7e.4");
     }
   }
 
@@ -152,24 +154,25 @@ class Rounds {
     for (const auto& [id, general] : loyal_) {
       const Order decision = general->decide();
       if (is_commander_loyal && decision != scenario_.order) {
-        fail_with(fmt::format(
-            "the loyal commander orders {}, so general {} must obey; it decides {} (7e.2)",
-            to_string(scenario_.order), id, to_string(decision)));
+        fail_with(
+            fmt::format("the loyal commander orders {}, so general {} must obey; it decides {}",
+                        to_string(scenario_.order), id, to_string(decision)) +
+            cite("7e.2"));
       }
 
       if (decision == Order::attack && is_attack_never_ordered()) {
-        fail_with(
-            fmt::format("the commander has told no loyal lieutenant to attack, so general {} must "
-                        "retreat; it decides attack (7e.3)",
-                        id));
+        fail_with(fmt::format("the commander has told no loyal lieutenant to attack, so general {} "
+                              "must retreat; it decides attack",
+                              id) +
+                  cite("7e.3"));
       }
 
       if (!first) first = {id, decision};
       if (decision == first->second) continue;
-      fail_with(fmt::format(
-          "expected all loyal lieutenants to decide the same; general {} decides {}, and general "
-          "{} decides {} (7e.1)",
-          first->first, to_string(first->second), id, to_string(decision)));
+      fail_with(fmt::format("expected all loyal lieutenants to decide the same; general {} decides "
+                            "{}, and general {} decides {}",
+                            first->first, to_string(first->second), id, to_string(decision)) +
+                cite("7e.1"));
     }
   }
 

@@ -19,7 +19,7 @@ std::array<Order, 2> both_orders(grading::Random& random) {
 }
 
 GRADED_TEST(Generals, AllAreLoyal, 1,
-            "the lieutenants obey the commander when there are no traitors (7e.2)") {
+            "the lieutenants obey the commander when there are no traitors" + cite("7e.2")) {
   grading::Random random(grading::seed(), "orders");
   for (const std::size_t size : {2U, 3U, 4U, 6U, 7U}) {
     for (std::size_t traitors = 0; 3 * traitors < size; ++traitors) {
@@ -59,9 +59,10 @@ void try_all_strategies(std::size_t size, const std::vector<std::optional<Order>
   }
 }
 
-GRADED_TEST(Generals, OneTraitor, 2,
-            "whatever a single traitor says, the loyal lieutenants agree, and they obey a loyal "
-            "commander (7e.1, 7e.2)") {
+GRADED_TEST(
+    Generals, OneTraitor, 2,
+    "whatever a single traitor says, the loyal lieutenants agree, and they obey a loyal commander" +
+        cite("7e.1", "7e.2")) {
   for (const std::size_t size : {4U, 5U}) try_all_strategies(size, {Order::attack, Order::retreat});
 }
 
@@ -81,7 +82,8 @@ TraitorStrategy omit_one(const std::vector<GeneralId>& all, std::size_t omitted,
 }
 
 GRADED_TEST(Generals, OmittedMessages, 1,
-            "the loyal lieutenants agree even if traitors send no message to some of them (7e.3)") {
+            "the loyal lieutenants agree even if traitors send no message to some of them" +
+                cite("7e.3")) {
   try_all_strategies(/*size=*/4, {Order::attack, Order::retreat, std::nullopt});
 
   const std::vector<GeneralId> all = generals(7);
@@ -104,7 +106,8 @@ TraitorStrategy equivocate(const std::vector<GeneralId>& all,
 }
 
 GRADED_TEST(Generals, TwoTraitors, 2,
-            "two colluding traitors cannot make five loyal generals disagree (7e.1, 7e.2)") {
+            "two colluding traitors cannot make five loyal generals disagree" +
+                cite("7e.1", "7e.2")) {
   const std::vector<GeneralId> all = generals(7);
   const std::vector<std::set<GeneralId>> pairs = {
       {all[0], all[1]}, {all[0], all[6]}, {all[1], all[2]}, {all[3], all[6]}};
@@ -169,9 +172,10 @@ Scenario colluding_traitors(std::size_t size, std::size_t traitors, grading::Ran
   return scenario;
 }
 
-GRADED_TEST(Generals, RandomTraitors, 1,
-            "up to three traitors who send arbitrary messages cannot make the loyal generals "
-            "disagree (7e.1 to 7e.3)") {
+GRADED_TEST(
+    Generals, RandomTraitors, 1,
+    "up to three traitors who send arbitrary messages cannot make the loyal generals disagree" +
+        cite("7e.1", "7e.2", "7e.3")) {
   lie_at_random(/*size=*/7, /*traitors=*/1, /*runs=*/50);
   lie_at_random(/*size=*/7, /*traitors=*/2, /*runs=*/300);
   lie_at_random(/*size=*/8, /*traitors=*/2, /*runs=*/50);
@@ -187,9 +191,9 @@ GRADED_TEST(Generals, RandomTraitors, 1,
   }
 }
 
-GRADED_TEST(
-    Generals, NoNeedlessMessages, 1,
-    "a lieutenant relays each order once, and only to generals who are not on its path (7e.4)") {
+GRADED_TEST(Generals, NoNeedlessMessages, 1,
+            "a lieutenant relays each order once, and only to generals who are not on its path" +
+                cite("7e.4")) {
   const auto expect_valid_messages = [](const Scenario& scenario) {
     const std::string violation = run_scenario(scenario);
     if (!violation.empty()) grading::fail(violation);

@@ -2,14 +2,14 @@
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/sim/timeout.h"
 
 /// Tests in which Byzantine replicas try to stall the cluster or censor a command.
 namespace octet::hotstuff::grader {
 namespace {
 
 GRADED_TEST(HotStuff, ImpatientReplicas, 1,
-            "f replicas that time out far too early cannot depose a correct leader (7g.4)") {
+            "f replicas that time out far too early cannot depose a correct leader" +
+                cite("7g.4")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, size);
@@ -26,12 +26,14 @@ GRADED_TEST(HotStuff, ImpatientReplicas, 1,
 }
 
 GRADED_TEST(HotStuff, AStallingReplica, 1,
-            "a Byzantine replica cannot prevent progress by repeating old messages (7g.4)") {
+            "a Byzantine replica cannot prevent progress by repeating old messages" +
+                cite("7g.4")) {
   run_stalling_scenarios(part);
 }
 
 GRADED_TEST(HotStuff, AFastCensor, 1,
-            "a Byzantine leader cannot censor a command by keeping the timeouts short (7g.4)") {
+            "a Byzantine leader cannot censor a command by keeping the timeouts short" +
+                cite("7g.4")) {
   // Rule 7g.4 promises progress if messages take less than a fifth of max_view_timeout.
   run_censorship_scenarios(part, /*max_delay=*/Config().max_view_timeout / 5);
 }
@@ -60,10 +62,12 @@ void cancel_turns(World& world, std::uint64_t views_per_turn) {
   while (!cluster.has_committed(command) && world.failure().empty()) {
     if (world.now() > start + cluster.liveness_timeout()) {
       sim::has_timed_out = true;
-      grading::fail(describe(
-          "replica {} must commit {} within {}, although Byzantine replica {} makes its turns "
-          "fail; does it resend a command whose first broadcast was lost? (7g.4)",
-          victim, quote(command), codec::duration_text(cluster.liveness_timeout()), faulty));
+      grading::fail(
+          describe("replica {} must commit {} within {}, although Byzantine replica {} makes its "
+                   "turns fail; does it resend a command whose first broadcast was lost?",
+                   victim, quote(command), codec::duration_text(cluster.liveness_timeout()),
+                   faulty) +
+          cite("7g.4"));
     }
 
     const View seen = world.view<View>(victim);
@@ -78,9 +82,9 @@ void cancel_turns(World& world, std::uint64_t views_per_turn) {
   }
 }
 
-GRADED_TEST(
-    HotStuff, CanceledTurns, 1,
-    "a Byzantine leader cannot censor a command by canceling its successor's turns (7g.4)") {
+GRADED_TEST(HotStuff, CanceledTurns, 1,
+            "a Byzantine leader cannot censor a command by canceling its successor's turns" +
+                cite("7g.4")) {
   for (const std::uint64_t views : {8U, 4U}) {
     simulate({.options = fixed_latency}, [=](World& world) { cancel_turns(world, views); });
   }

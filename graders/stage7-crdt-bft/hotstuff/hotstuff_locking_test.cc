@@ -47,9 +47,9 @@ void propose_late(World& world, Cluster& cluster, Duration late) {
   world.heal();
 }
 
-GRADED_TEST(
-    HotStuff, LateProposals, 1,
-    "a replica does not vote for a late proposal that conflicts with a committed block (7g.3)") {
+GRADED_TEST(HotStuff, LateProposals, 1,
+            "a replica does not vote for a late proposal that conflicts with a committed block" +
+                cite("7g.3")) {
   Scenarios scenarios;
   // Start just above the old leader's delay of 150 ms, and add one view at a time.
   for (Duration late = 160ms; late <= 400ms; late += 20ms) {
@@ -112,9 +112,10 @@ void propose_from_stale_state(World& world, Cluster& cluster, NodeId faulty, Dur
   world.heal();
 }
 
-GRADED_TEST(HotStuff, AProposalFromAStaleState, 1,
-            "a replica's lock stops it from voting for a block that omits recently certified "
-            "blocks (7g.3)") {
+GRADED_TEST(
+    HotStuff, AProposalFromAStaleState, 1,
+    "a replica's lock stops it from voting for a block that omits recently certified blocks" +
+        cite("7g.3")) {
   Scenarios scenarios;
   // Miss one, two or three views, starting at four different points within a view.
   for (const Duration missed : {2 * latency, 4 * latency, 6 * latency}) {
@@ -134,7 +135,8 @@ GRADED_TEST(HotStuff, AProposalFromAStaleState, 1,
 /// With the first leader silent, the two or three blocks that the twin misses follow a view without
 /// a certificate.
 GRADED_TEST(HotStuff, LockingAfterAGap, 1,
-            "a replica locks a block even if the view before it produced no certificate (7g.3)") {
+            "a replica locks a block even if the view before it produced no certificate" +
+                cite("7g.3")) {
   Scenarios scenarios;
   for (const Duration missed : {9 * latency / 2, 13 * latency / 2}) {
     for (std::size_t faulty = 0; faulty < 4; ++faulty) {
@@ -228,7 +230,8 @@ void build_two_branches(World& world, Cluster& cluster, int before, int after) {
 }
 
 GRADED_TEST(HotStuff, TwoBranches, 1,
-            "at most one of two competing branches is committed, even if replicas restart (7g.3)") {
+            "at most one of two competing branches is committed, even if replicas restart" +
+                cite("7g.3")) {
   Scenarios scenarios;
   for (const int after : {0, 1, 2}) {
     scenarios.emplace_back([=](World& world) {

@@ -17,8 +17,8 @@ namespace {
 constexpr Duration long_timeout = 5s;
 
 GRADED_TEST(HotStuff, Agreement, 3,
-            "all replicas commit each command once, in the same order, and only with a quorum "
-            "(7g.1, 7g.2, 7g.4)") {
+            "all replicas commit each command once, in the same order, and only with a quorum" +
+                cite("7g.1", "7g.2", "7g.4")) {
   for (const std::size_t size : {1U, 4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, size);
@@ -41,16 +41,17 @@ void expect_progress_under_load(World& world, Cluster& cluster) {
   const Duration end = world.now() + cluster.liveness_timeout();
   while (!world.run_until(is_committed, 50ms) && world.failure().empty()) {
     if (world.now() > end) {
-      grading::fail(describe(
-          "expected {} to be committed within {}, although new commands keep arriving (7g.4)",
-          quote(first), codec::duration_text(cluster.liveness_timeout())));
+      grading::fail(
+          describe("expected {} to be committed within {}, although new commands keep arriving",
+                   quote(first), codec::duration_text(cluster.liveness_timeout())) +
+          cite("7g.4"));
     }
     cluster.submit(at);
   }
 }
 
 GRADED_TEST(HotStuff, SilentLeaders, 2,
-            "replicas keep committing commands after f of them have crashed (7g.4)") {
+            "replicas keep committing commands after f of them have crashed" + cite("7g.4")) {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     for (std::size_t first = 0; first < size; first += 2) {
@@ -71,13 +72,14 @@ GRADED_TEST(HotStuff, SilentLeaders, 2,
 
 GRADED_TEST(HotStuff, AReplicaCatchesUp, 1,
             "a replica fetches the blocks that it has missed, and can then replace a crashed one "
-            "in the quorum (7g.4)") {
+            "in the quorum" +
+                cite("7g.4")) {
   run_catch_up_scenarios(part);
 }
 
 /// We give the lagging replica fast links to allow for fetching blocks one at a time.
 GRADED_TEST(HotStuff, ThousandsOfMissedBlocks, 1,
-            "a replica catches up even after missing thousands of views (7g.4)") {
+            "a replica catches up even after missing thousands of views" + cite("7g.4")) {
   grading::simulate_untraced({.network = {.max_latency = 1ms}}, [](World& world) {
     Cluster cluster(world, /*size=*/4);
     const NodeId late = cluster[3];
@@ -98,9 +100,10 @@ GRADED_TEST(HotStuff, ThousandsOfMissedBlocks, 1,
   });
 }
 
-GRADED_TEST(HotStuff, ASlowNetwork, 2,
-            "replicas wait longer for each new leader until the timeout is long enough for the "
-            "network (7g.4)") {
+GRADED_TEST(
+    HotStuff, ASlowNetwork, 2,
+    "replicas wait longer for each new leader until the timeout is long enough for the network" +
+        cite("7g.4")) {
   const sim::WorldOptions slow{.network = {.min_latency = 250ms, .max_latency = 300ms},
                                .max_events = 1'000'000};
   simulate({.options = slow, .runs = 2}, [](World& world) {
@@ -109,9 +112,10 @@ GRADED_TEST(HotStuff, ASlowNetwork, 2,
   });
 }
 
-GRADED_TEST(HotStuff, AReplicaMissesManyLeaders, 1,
-            "a replica that has missed many failed leaders promptly joins f + 1 others that are "
-            "ahead (7g.4)") {
+GRADED_TEST(
+    HotStuff, AReplicaMissesManyLeaders, 1,
+    "a replica that has missed many failed leaders promptly joins f + 1 others that are ahead" +
+        cite("7g.4")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, /*size=*/4, /*view_timeout=*/400ms);
     cluster.submit_to_all();
@@ -132,7 +136,8 @@ GRADED_TEST(HotStuff, AReplicaMissesManyLeaders, 1,
 
 GRADED_TEST(HotStuff, ALongPartition, 1,
             "replicas commit again soon after a long partition, because timeouts stop growing at "
-            "`max_view_timeout` (7g.4)") {
+            "`max_view_timeout`" +
+                cite("7g.4")) {
   for (const std::size_t alone : {1U, 4U}) {  // number of replicas that are up but isolated
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, /*size=*/4, /*view_timeout=*/400ms);
@@ -177,7 +182,8 @@ void wait_until_it_leads(World& world, Cluster& cluster, NodeId one) {
 
 GRADED_TEST(HotStuff, LaggingLeader, 3,
             "a new leader proposes a block that the others can accept, even if it has missed the "
-            "block that they have locked (7g.5)") {
+            "block that they have locked" +
+                cite("7g.5")) {
   for (const std::size_t lagging : {0U, 1U, 2U, 3U}) {
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, /*size=*/4, long_timeout);
@@ -216,9 +222,10 @@ void interrupt_leaders(World& world, Cluster& cluster, Duration when) {
   world.heal();
 }
 
-GRADED_TEST(HotStuff, InterruptedLeaders, 3,
-            "replicas agree and make progress even if every leader is isolated after its first "
-            "proposal (7g.1, 7g.4)") {
+GRADED_TEST(
+    HotStuff, InterruptedLeaders, 3,
+    "replicas agree and make progress even if every leader is isolated after its first proposal" +
+        cite("7g.1", "7g.4")) {
   Scenarios scenarios;
   for (Duration when = latency / 2; when < 5 * latency; when += latency / 2) {
     for (const std::size_t crashed : {0U, 1U, 2U, 3U}) {
@@ -239,7 +246,7 @@ GRADED_TEST(HotStuff, InterruptedLeaders, 3,
 
 /// With just two replicas up, no later turn can start while the first proposal is delayed.
 GRADED_TEST(HotStuff, NoVoteAfterATimeout, 1,
-            "a replica no longer votes in a view in which it has timed out (7g.4)") {
+            "a replica no longer votes in a view in which it has timed out" + cite("7g.4")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, /*size=*/4);
     const NodeId leader = cluster.leader();

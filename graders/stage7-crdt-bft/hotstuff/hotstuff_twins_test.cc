@@ -12,9 +12,10 @@
 namespace octet::hotstuff::grader {
 namespace {
 
-GRADED_TEST(HotStuff, EquivocatingLeaders, 3,
-            "a leader that proposes different blocks to different replicas cannot make them "
-            "disagree (7g.2)") {
+GRADED_TEST(
+    HotStuff, EquivocatingLeaders, 3,
+    "a leader that proposes different blocks to different replicas cannot make them disagree" +
+        cite("7g.2")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Cluster cluster(world, size);
@@ -56,7 +57,8 @@ void restart_between_proposals(World& world, Cluster& cluster, int command_step,
 
 GRADED_TEST(HotStuff, RestartBetweenProposals, 3,
             "a replica votes once per view, even across a restart, and counts the votes for "
-            "competing proposals separately (7g.2)") {
+            "competing proposals separately" +
+                cite("7g.2")) {
   // At 200 us per write, an uptime of 600 us lets the vote reach the disk, but 300 us might not.
   struct Timing {
     int command_step;
@@ -75,7 +77,7 @@ GRADED_TEST(HotStuff, RestartBetweenProposals, 3,
 }
 
 GRADED_TEST(HotStuff, ForgedCertificates, 1,
-            "a replica rejects a certificate with forged signatures (7g.2)") {
+            "a replica rejects a certificate with forged signatures" + cite("7g.2")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, size);
@@ -116,7 +118,7 @@ void certify_without_quorum(World& world, Cluster& cluster) {
 }
 
 GRADED_TEST(HotStuff, ACertificateNeedsAQuorum, 1,
-            "a replica rejects a certificate with fewer than 2f + 1 signatures (7g.2)") {
+            "a replica rejects a certificate with fewer than 2f + 1 signatures" + cite("7g.2")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, /*size=*/7);
     certify_without_quorum(world, cluster);
@@ -127,7 +129,8 @@ GRADED_TEST(HotStuff, ACertificateNeedsAQuorum, 1,
 /// One replica signs with the wrong key. We delay a second replica so that the badly signed vote is
 /// among the first 2f + 1 that a leader receives.
 GRADED_TEST(HotStuff, ForgedVotes, 1,
-            "a leader leaves votes with invalid signatures out of its certificates (7g.4)") {
+            "a leader leaves votes with invalid signatures out of its certificates" +
+                cite("7g.4")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, /*size=*/4);
     Config wrong_key = cluster.config(cluster[0]);
@@ -162,15 +165,16 @@ void run_with_nemesis(World& world, Adversary adversary) {
   cluster.expect_progress();
 }
 
-GRADED_TEST(HotStuff, ForgedMessages, 1,
-            "f replicas that alter their messages can neither make the others disagree nor stop "
-            "them (7g.2, 7g.4)") {
+GRADED_TEST(
+    HotStuff, ForgedMessages, 1,
+    "f replicas that alter their messages can neither make the others disagree nor stop them" +
+        cite("7g.2", "7g.4")) {
   simulate({.options = fixed_latency, .runs = 70}, run_with_nemesis, Adversary::forgers);
 }
 
 GRADED_TEST(HotStuff, AnEclipsedReplica, 1,
-            "a replica that hears only from a Byzantine replica still follows the voting rules "
-            "(7g.2, 7g.3)") {
+            "a replica that hears only from a Byzantine replica still follows the voting rules" +
+                cite("7g.2", "7g.3")) {
   simulate({.options = fixed_latency, .runs = 350}, [](World& world) {
     Cluster cluster(world, /*size=*/4);
     cluster.watch_votes();
@@ -180,7 +184,8 @@ GRADED_TEST(HotStuff, AnEclipsedReplica, 1,
 
 GRADED_TEST(HotStuff, RandomFaults, 3,
             "replicas agree despite twins, message loss, restarts and partitions, and make "
-            "progress once the network recovers (7g.1 to 7g.4)") {
+            "progress once the network recovers" +
+                cite("7g.1", "7g.2", "7g.3", "7g.4")) {
   grading::expect_marks({"a vote for a block after a gap"});
   simulate({.options = limited, .runs = 100}, run_with_nemesis, Adversary::twins);
 }

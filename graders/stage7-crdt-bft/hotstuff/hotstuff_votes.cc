@@ -29,7 +29,7 @@ class VoteChecker {
   VoteChecker(const World& world, const Cluster& cluster, std::optional<NodeId> ignored)
       : cluster_(cluster), ignored_(ignored), votes_(world, cluster) {}
 
-  Description operator()(const Handled& handled) {
+  Violation operator()(const Handled& handled) {
     if (handled.at == ignored_) return "";
     if (handled.message.empty() || !known_.insert(hash_of(handled.message)).second) return "";
 
@@ -37,9 +37,11 @@ class VoteChecker {
       const bool is_new = blocks_.emplace(digest_of(block), block).second;
       if (!is_new || cluster_.is_byzantine(handled.from) || !is_forged(block.justify)) continue;
       return describe(
-          "in view {}, replica {} proposes a block whose certificate lacks 2f + 1 votes for the "
-          "same view and block{} (7g.2)",
-          block.view, handled.from, votes_.blame(block.justify.vote, block.justify.signatures));
+                 "in view {}, replica {} proposes a block whose certificate lacks 2f + 1 votes for "
+                 "the same view and block{}",
+                 block.view, handled.from,
+                 votes_.blame(block.justify.vote, block.justify.signatures)) +
+             cite("7g.2");
     }
 
     if (cluster_.is_byzantine(handled.from)) return "";
@@ -70,15 +72,16 @@ class VoteChecker {
   }
 
   /// Records the vote in `locks`. Returns a clause that says what is wrong with it, or "".
-  Description check(const Vote& vote, Locks& locks) {
+  Violation check(const Vote& vote, Locks& locks) {
     signs_votes_ = true;
-    if (!locks.emplace(vote.view, 0).second) return "for two blocks (7g.2)";
+    if (!locks.emplace(vote.view, 0).second) return "for two blocks" + cite("7g.2");
 
     if (!blocks_.contains(vote.block)) return "";
     const Block& block = blocks_[vote.block];
-    if (block.view != vote.view) return describe("for a block of view {} (7g.2)", block.view);
+    if (block.view != vote.view)
+      return describe("for a block of view {}", block.view) + cite("7g.2");
     if (is_forged(block.justify)) {
-      return "for a block whose certificate lacks 2f + 1 valid signatures (7g.2)";
+      return "for a block whose certificate lacks 2f + 1 valid signatures" + cite("7g.2");
     }
 
     const Vote& parent = block.justify.vote;
@@ -88,9 +91,10 @@ class VoteChecker {
          ++next) {
       if (next->second <= parent.view) continue;
       return describe(
-          "for a block with a certificate of view {}, but its vote in view {} has locked the block "
-          "of view {} (7g.3)",
-          parent.view, next->first, next->second);
+                 "for a block with a certificate of view {}, but its vote in view {} has locked "
+                 "the block of view {}",
+                 parent.view, next->first, next->second) +
+             cite("7g.3");
     }
 
     // A vote for the third of three blocks with consecutive views locks the first (7g.3).
@@ -121,9 +125,9 @@ void Cluster::watch_views() {
     const std::uint64_t view = world_.view<View>(id).view;
     const std::uint64_t before = std::exchange(views[{id, world_.incarnation(id)}], view);
     if (view >= before) return Description();
-    return describe(
-        "replica {} goes back from view {} to view {}, but views must never decrease (7g.2)", id,
-        before, view);
+    return describe("replica {} goes back from view {} to view {}, but views must never decrease",
+                    id, before, view) +
+           cite("7g.2");
   });
 }
 
@@ -135,9 +139,10 @@ void Cluster::watch_late_votes(NodeId voter, NodeId leader) {
           for (const Vote& vote : votes.cast_in(handled)) {
             if (handled.from != leader || vote.view != view || vote.block == Digest()) continue;
             return describe(
-                "replica {} must not vote in view {} after timing out in it, but it does; late "
-                "votes can create a lock that the next leader has not heard of (7g.4)",
-                voter, view);
+                       "replica {} must not vote in view {} after timing out in it, but it does; "
+                       "late votes can create a lock that the next leader has not heard of",
+                       voter, view) +
+                   cite("7g.4");
           }
           return Description();
         });

@@ -44,8 +44,9 @@ class RoutingTableChecker {
     }
     for (const NodeId old : missing) {
       if (!world_.is_up(old)) continue;
-      fail(describe("node {} must keep its contact {}, which is up and responding (7h.3)", at,
-                    id_text(old)));
+      fail(describe("node {} must keep its contact {}, which is up and responding", at,
+                    id_text(old)) +
+           cite("7h.3"));
     }
   }
 
@@ -63,8 +64,9 @@ class RoutingTableChecker {
     std::set<NodeId> contacts;
     for (const std::vector<NodeId>& bucket : world_.view<View>(at).buckets) {
       if (bucket.size() > k_) {
-        fail(describe("a bucket of node {} must have at most {} contacts; it has {} (7h.3)", at, k_,
-                      format_ids(bucket)));
+        fail(describe("a bucket of node {} must have at most {} contacts; it has {}", at, k_,
+                      format_ids(bucket)) +
+             cite("7h.3"));
       }
 
       for (const NodeId contact : bucket) {
@@ -73,15 +75,16 @@ class RoutingTableChecker {
         const char* const problem = !is_new         ? "twice"
                                     : contact == at ? "although it is this node itself"
                                                     : "although it has never heard from it";
-        fail(describe("node {} has the contact {} {} (7h.3)", at, id_text(contact), problem));
+        fail(describe("node {} has the contact {} {}", at, id_text(contact), problem) +
+             cite("7h.3"));
       }
 
       std::vector<NodeId> in_order = senders;
       std::erase_if(in_order, [&](NodeId id) { return !contains(bucket, id); });
       if (bucket != in_order) {
-        fail(
-            describe("node {} has heard from {}, in this order; its bucket has the order {} (7h.3)",
-                     at, format_ids(in_order), format_ids(bucket)));
+        fail(describe("node {} has heard from {}, in this order; its bucket has the order {}", at,
+                      format_ids(in_order), format_ids(bucket)) +
+             cite("7h.3"));
       }
     }
 
@@ -101,10 +104,11 @@ class RoutingTableChecker {
 
     for (const auto& [bucket, ids] : missing) {
       if (known[bucket].size() >= k_) continue;
-      fail(fmt::format(
-          "node {0} has heard from node {1} but has not added it, although there is room: at "
-          "distances from 2^{2} to 2^{3} - 1 it has only the contacts {4} (7h.3)",
-          id_text(at), id_text(ids.front()), bucket, bucket + 1, format_ids(known[bucket])));
+      fail(fmt::format("node {0} has heard from node {1} but has not added it, although there is "
+                       "room: at distances from 2^{2} to 2^{3} - 1 it has only the contacts {4}",
+                       id_text(at), id_text(ids.front()), bucket, bucket + 1,
+                       format_ids(known[bucket])) +
+           cite("7h.3"));
     }
   }
 
@@ -116,9 +120,9 @@ class RoutingTableChecker {
   sim::Observation observation_;
 };
 
-GRADED_TEST(
-    Kademlia, Buckets, 12,
-    "a node keeps up to k contacts at each distance, ordered by their most recent message (7h.3)") {
+GRADED_TEST(Kademlia, Buckets, 12,
+            "a node keeps up to k contacts at each distance, ordered by their most recent message" +
+                cite("7h.3")) {
   simulate({.options = equal_latencies, .runs = 3}, [](World& world) {
     Peers peers(world, {.k = 2});
     RoutingTableChecker tables(world, /*k=*/2);
@@ -159,7 +163,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Kademlia, BucketsDuringAStore, 1,
-            "buckets stay correct while a Find overlaps with a Store (7h.3)") {
+            "buckets stay correct while a Find overlaps with a Store" + cite("7h.3")) {
   simulate({.options = equal_latencies, .runs = 5}, [](World& world) {
     Peers peers(world);
     RoutingTableChecker tables(world, Config().k);
@@ -176,7 +180,8 @@ GRADED_TEST(Kademlia, BucketsDuringAStore, 1,
 
 /// Every message takes longer than `reply_timeout`, yet the sender must still become a contact.
 GRADED_TEST(Kademlia, ALateReplyAddsAContact, 1,
-            "the sender of a reply becomes a contact even if the request has timed out (7h.3)") {
+            "the sender of a reply becomes a contact even if the request has timed out" +
+                cite("7h.3")) {
   simulate({.options = equal_latencies}, [](World& world) {
     std::vector<std::pair<NodeId, NodeId>> links;  // sender and receiver, in delivery order
     const auto record_link = [&](const sim::Envelope& message) {
@@ -193,17 +198,19 @@ GRADED_TEST(Kademlia, ALateReplyAddsAContact, 1,
       const auto [from, at] = links.at(next);
       const auto has_it = [id = from](const auto& ids) { return contains(ids, id); };
       if (from == at || std::ranges::any_of(world.view<View>(at).buckets, has_it)) continue;
-      fail(describe("node {} must have the contact {}, whose message has just arrived (7h.3)", at,
-                    id_text(from)));
+      fail(describe("node {} must have the contact {}, whose message has just arrived", at,
+                    id_text(from)) +
+           cite("7h.3"));
     }
 
-    ASSERT_FALSE(links.empty()) << "a new node must contact its seed, but it sends nothing (7h.2)";
+    ASSERT_FALSE(links.empty()) << "a new node must contact its seed, but it sends nothing"
+                                << cite("7h.2");
   });
 }
 
-GRADED_TEST(
-    Kademlia, OldContactsStay, 9,
-    "a node keeps the contacts that still respond, even if many other nodes join or crash (7h.3)") {
+GRADED_TEST(Kademlia, OldContactsStay, 9,
+            "a node keeps the contacts that still respond, even if many other nodes join or crash" +
+                cite("7h.3")) {
   simulate({.options = equal_latencies, .runs = 2}, [](World& world) {
     Peers peers(world, {.k = 3});
     RoutingTableChecker tables(world, /*k=*/3);
@@ -231,9 +238,9 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(
-    Kademlia, SlowContactsStay, 1,
-    "a contact stays if its reply arrives in time, even after the lookup has ended (7h.3)") {
+GRADED_TEST(Kademlia, SlowContactsStay, 1,
+            "a contact stays if its reply arrives in time, even after the lookup has ended" +
+                cite("7h.3")) {
   simulate({.options = equal_latencies, .runs = 3}, [](World& world) {
     Peers peers(world, {.k = 2});
     RoutingTableChecker tables(world, /*k=*/2);
@@ -254,14 +261,15 @@ GRADED_TEST(
 void expect_max_gap(const std::vector<Duration>& times, Duration limit, const Description& what) {
   for (std::size_t i = 1; i < times.size(); ++i) {
     if (times[i] - times[i - 1] <= limit) continue;
-    fail(describe("{} at least once every {}, but it did not between {} and {} (7h.2)", what,
+    fail(describe("{} at least once every {}, but it did not between {} and {}", what,
                   codec::duration_text(limit), codec::duration_text(times[i - 1]),
-                  codec::duration_text(times[i])));
+                  codec::duration_text(times[i])) +
+         cite("7h.2"));
   }
 }
 
 GRADED_TEST(Kademlia, Joining, 1,
-            "a new node keeps asking its seeds until one of them responds (7h.2)") {
+            "a new node keeps asking its seeds until one of them responds" + cite("7h.2")) {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 2, .alpha = 2, .reply_timeout = 100ms});
     const std::vector<NodeId> ids = random_ids(world, /*count=*/7);
@@ -274,10 +282,10 @@ GRADED_TEST(Kademlia, Joining, 1,
     std::vector<Duration> query_times = {world.now()};
     world.drop([&](const sim::Envelope& message) {
       if (message.to == message.from) {
-        world.fail(
-            "a new node sends itself nothing",
-            describe("node {} sends a request to itself, but it must query only other nodes (7h.2)",
-                     message.to));
+        world.fail("a new node sends itself nothing",
+                   describe("node {} sends a request to itself, but it must query only other nodes",
+                            message.to) +
+                       cite("7h.2"));
       }
       query_times.push_back(world.now());
       return true;
@@ -298,7 +306,7 @@ GRADED_TEST(Kademlia, Joining, 1,
 }
 
 GRADED_TEST(Kademlia, Refreshing, 1,
-            "a node looks for new contacts at least once per `refresh_interval` (7h.2)") {
+            "a node looks for new contacts at least once per `refresh_interval`" + cite("7h.2")) {
   simulate({.options = equal_latencies}, [](World& world) {
     Peers peers(world, {.refresh_interval = 20min});
     const std::vector<NodeId> ids = random_ids(world, /*count=*/2);

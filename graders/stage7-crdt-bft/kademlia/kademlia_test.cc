@@ -22,7 +22,8 @@ std::vector<Key> sample_keys(const World& world, const Peers& peers) {
 }
 
 GRADED_TEST(Kademlia, FewNodes, 1,
-            "each node in a small network finds all the others, closest first (7h.1, 7h.2)") {
+            "each node in a small network finds all the others, closest first" +
+                cite("7h.1", "7h.2")) {
   for (const std::size_t size : {1U, 2U, 3U, 5U, 10U}) {
     simulate({}, [=](World& world) {
       Peers peers(world);
@@ -42,7 +43,8 @@ GRADED_TEST(Kademlia, FewNodes, 1,
 }
 
 GRADED_TEST(Kademlia, LookupsFindTheClosest, 2,
-            "once the membership is stable, every lookup finds the k closest nodes (7h.4)") {
+            "once the membership is stable, every lookup finds the k closest nodes" +
+                cite("7h.4")) {
   simulate({.runs = 5}, [](World& world) {
     Peers peers(world, {.k = 2});
     peers.join(random_ids(world, /*count=*/12));
@@ -77,14 +79,15 @@ void expect_few_messages(World& world, Peers& peers, NodeId at) {
 
   constexpr std::size_t max_messages = 60;  // 7h.4
   if (min_sent <= max_messages) return;
-  grading::fail(
-      describe("a lookup must take at most 60 messages, but the cheapest of five lookups by node "
-               "{} took {} (7h.4)",
-               at, min_sent));
+  grading::fail(describe("a lookup must take at most 60 messages, but the cheapest of five lookups "
+                         "by node {} took {}",
+                         at, min_sent) +
+                cite("7h.4"));
 }
 
 GRADED_TEST(Kademlia, FewMessages, 1,
-            "in a network of 100 nodes, lookups are correct and take at most 60 messages (7h.4)") {
+            "in a network of 100 nodes, lookups are correct and take at most 60 messages" +
+                cite("7h.4")) {
   grading::simulate_untraced({}, [](World& world) {
     Peers peers(world, {.k = 4});
     peers.join(random_ids(world, /*count=*/100));
@@ -106,16 +109,18 @@ void expect_only_live_nodes(World& world, Peers& peers, Key key) {
     const std::vector<Output> results = find_store_and_get(peers, at, key);
     for (const NodeId node : std::get<Found>(results.front()).nodes) {
       if (world.is_up(node)) continue;
-      grading::fail(describe(
-          "a lookup by node {} returns node {}, which crashed before the lookup began (7h.5)", at,
-          node));
+      grading::fail(
+          describe("a lookup by node {} returns node {}, which crashed before the lookup began", at,
+                   node) +
+          cite("7h.5"));
     }
   }
 }
 
-GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
-            "lookups end in time and return no dead nodes, even if half of the nodes crash at once "
-            "(7h.2, 7h.5)") {
+GRADED_TEST(
+    Kademlia, HalfOfTheNodesCrash, 1,
+    "lookups end in time and return no dead nodes, even if half of the nodes crash at once" +
+        cite("7h.2", "7h.5")) {
   simulate({.runs = 3}, [](World& world) {
     Peers peers(world, {.k = 4});
     std::vector<NodeId> ids = random_ids(world, /*count=*/31);
@@ -134,7 +139,7 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
 }
 
 GRADED_TEST(Kademlia, RepliesNameDeadNodes, 1,
-            "a lookup ends in time even if every reply names the same dead nodes (7h.5)") {
+            "a lookup ends in time even if every reply names the same dead nodes" + cite("7h.5")) {
   grading::simulate_untraced({}, [](World& world) {
     Peers peers(world);
     const Key key = random_keys(world, /*count=*/1).front();
@@ -150,7 +155,8 @@ GRADED_TEST(Kademlia, RepliesNameDeadNodes, 1,
 
 /// Two of the closest nodes reply one more time, and then crash.
 GRADED_TEST(Kademlia, ACrashDuringAStore, 1,
-            "a Store ends even if nodes crash before they acknowledge their copies (7h.5)") {
+            "a Store ends even if nodes crash before they acknowledge their copies" +
+                cite("7h.5")) {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .reply_timeout = 100ms});
     peers.join(random_ids(world, /*count=*/8));
@@ -164,9 +170,10 @@ GRADED_TEST(Kademlia, ACrashDuringAStore, 1,
   });
 }
 
-GRADED_TEST(Kademlia, RandomFaults, 1,
-            "after crashes, pauses and broken links, lookups are correct again and no value is "
-            "lost (7h.4 to 7h.6)") {
+GRADED_TEST(
+    Kademlia, RandomFaults, 1,
+    "after crashes, pauses and broken links, lookups are correct again and no value is lost" +
+        cite("7h.4", "7h.5", "7h.6")) {
   const sim::WorldOptions options = {.network = {.duplication = 5_percent},
                                      .max_events = 1'000'000};
   simulate({.options = options, .runs = 6}, [](World& world) {
@@ -194,13 +201,13 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
     peers.expect_closest(keys);
     for (const Key key : keys) {
       peers.expect_value(key, "value of " + format_ids({key}),
-                         "at most 3 of the 4 nodes that had it have crashed (7h.6)");
+                         "at most 3 of the 4 nodes that had it have crashed" + cite("7h.6"));
     }
   });
 }
 
 GRADED_TEST(Kademlia, CallsEndDespiteMessageLoss, 1,
-            "every call ends even if messages are lost, delayed and duplicated (7h.5)") {
+            "every call ends even if messages are lost, delayed and duplicated" + cite("7h.5")) {
   const sim::NetworkOptions lossy = {
       .loss = 10_percent, .duplication = 10_percent, .long_delay = 5_percent, .max_delay = 3s};
   simulate({.options = {.network = lossy, .max_events = 1'000'000}}, [](World& world) {

@@ -19,7 +19,7 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   peers.settle();
   const Key key = random_keys(world, /*count=*/1).front();
   const std::vector<NodeId> nodes = peers.by_distance(key);
-  peers.expect_value(key, std::nullopt, "no value has been stored (7h.6)");
+  peers.expect_value(key, std::nullopt, "no value has been stored" + cite("7h.6"));
 
   // Delay the survivor's copy and duplicate the acknowledgments, to catch a Store that completes
   // early.
@@ -33,7 +33,7 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   world.heal();
 
   if (publisher == survivor) {
-    peers.expect_value(key, "a value", "it has been stored (7h.6)");
+    peers.expect_value(key, "a value", "it has been stored" + cite("7h.6"));
   } else {
     world.isolate(nodes[publisher]);  // drops any copy still in flight
   }
@@ -45,12 +45,12 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   peers.settle();
   peers.expect_value(key, "a value",
                      "node " + format_ids({nodes[survivor]}) +
-                         " was one of the 3 closest when it was stored, and is up (7h.6)");
+                         " was one of the 3 closest when it was stored, and is up" + cite("7h.6"));
 }
 
-GRADED_TEST(
-    Kademlia, TheClosestKeepAValue, 1,
-    "each of the k closest nodes stores a value, so any one of them is enough to find it (7h.6)") {
+GRADED_TEST(Kademlia, TheClosestKeepAValue, 1,
+            "each of the k closest nodes stores a value, so any one of them is enough to find it" +
+                cite("7h.6")) {
   for (const std::size_t survivor : {0U, 1U, 2U}) {
     simulate({}, [=](World& world) { expect_copy_at(world, survivor, /*publisher=*/11); });
     simulate({}, [=](World& world) { expect_copy_at(world, survivor, /*publisher=*/survivor); });
@@ -58,7 +58,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Kademlia, ConcurrentStores, 1,
-            "many concurrent Stores all succeed, even in a network with a single node (7h.6)") {
+            "many concurrent Stores all succeed, even in a network with a single node" +
+                cite("7h.6")) {
   for (const std::size_t size : {1U, 2U, 5U}) {
     simulate({}, [=](World& world) {
       Peers peers(world, {.k = 2, .refresh_interval = 1min});
@@ -74,15 +75,15 @@ GRADED_TEST(Kademlia, ConcurrentStores, 1,
       peers.run(calls);
 
       for (std::uint32_t key = 0; key < count; ++key) {
-        peers.expect_value(key, std::string(key, 'v'), "it has been stored (7h.6)");
+        peers.expect_value(key, std::string(key, 'v'), "it has been stored" + cite("7h.6"));
       }
     });
   }
 }
 
-GRADED_TEST(
-    Kademlia, Republishing, 9,
-    "a value survives while the closest nodes crash one after another and new nodes join (7h.7)") {
+GRADED_TEST(Kademlia, Republishing, 9,
+            "a value survives while the closest nodes crash one after another and new nodes join" +
+                cite("7h.7")) {
   simulate({.runs = 2}, [](World& world) {
     const Config config = {.k = 4};
     Peers peers(world, config);
@@ -106,15 +107,17 @@ GRADED_TEST(
     }
 
     peers.settle();
-    peers.expect_value(key, "a value", "2 of its 4 copies survived each round of crashes (7h.7)");
+    peers.expect_value(key, "a value",
+                       "2 of its 4 copies survived each round of crashes" + cite("7h.7"));
     peers.expect_value(adjacent_key, "another value",
-                       "2 of its 4 copies survived each round of crashes (7h.7)");
+                       "2 of its 4 copies survived each round of crashes" + cite("7h.7"));
   });
 }
 
-GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
-            "a value is republished to nodes that have restarted, and to closer nodes that have "
-            "joined (7h.7)") {
+GRADED_TEST(
+    Kademlia, RestartedAndNewNodesGetCopies, 5,
+    "a value is republished to nodes that have restarted, and to closer nodes that have joined" +
+        cite("7h.7")) {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .refresh_interval = 10min});
     const std::vector<NodeId> ids = random_ids(world, /*count=*/8);
@@ -137,7 +140,7 @@ GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
     world.crash(old[2]);
     world.restart(old[2]);
     peers.settle();
-    peers.expect_value(key, "a value", "there was time to replace the lost copies (7h.7)");
+    peers.expect_value(key, "a value", "there was time to replace the lost copies" + cite("7h.7"));
 
     // Three closer nodes join, and one refresh interval later the old ones crash.
     peers.join({key.value ^ 2, key.value ^ 4, key.value ^ 8});
@@ -146,15 +149,15 @@ GRADED_TEST(Kademlia, RestartedAndNewNodesGetCopies, 5,
     world.crash(old[1]);
     world.crash(old[2]);
     peers.settle();
-    peers.expect_value(key, "a value", "there was time to hand it to the new nodes (7h.7)");
+    peers.expect_value(key, "a value", "there was time to hand it to the new nodes" + cite("7h.7"));
   });
 }
 
 /// After reading a value, a node restarts and looks up another key just as duplicates of the old
 /// replies arrive.
-GRADED_TEST(
-    Kademlia, RepliesFromBeforeARestart, 1,
-    "a restarted node does not mistake old replies for replies to its new requests (7h.7)") {
+GRADED_TEST(Kademlia, RepliesFromBeforeARestart, 1,
+            "a restarted node does not mistake old replies for replies to its new requests" +
+                cite("7h.7")) {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .refresh_interval = 10min});
     const std::vector<NodeId> ids = random_ids(world, /*count=*/8);
@@ -165,7 +168,7 @@ GRADED_TEST(
 
     const NodeId at = ~key.value;
     peers.join({at});
-    peers.expect_value(key, "a value", "it has been stored (7h.6)");
+    peers.expect_value(key, "a value", "it has been stored" + cite("7h.6"));
 
     // Five seconds after a restart, the node reads the value. The replies are repeated 10 s later.
     const auto is_to_it = [at](const sim::Envelope& message) { return message.to == at; };
@@ -187,15 +190,16 @@ GRADED_TEST(
     world.delay(is_to_it, 300ms);
     const std::vector<Output> results = peers.run({{at, Get{.key = key.value ^ 1}}});
     if (!std::get<GetResult>(results.front()).value) return;
-    fail(
-        describe("node {} must get no value for key {}, which was never stored; it gets one, "
-                 "while replies from before its restart arrive (7h.7)",
-                 at, id_text(key.value ^ 1)));
+    fail(describe("node {} must get no value for key {}, which was never stored; it gets one, "
+                  "while replies from before its restart arrive",
+                  at, id_text(key.value ^ 1)) +
+         cite("7h.7"));
   });
 }
 
 GRADED_TEST(Kademlia, ManyValuesAreRepublished, 5,
-            "a closer node that joins takes over all values, however many there are (7h.7)") {
+            "a closer node that joins takes over all values, however many there are" +
+                cite("7h.7")) {
   constexpr std::uint32_t keys = grading::large_count;
   grading::simulate_untraced({}, [](World& world) {
     Peers peers(world, {.k = 1, .refresh_interval = 10min});
@@ -211,7 +215,7 @@ GRADED_TEST(Kademlia, ManyValuesAreRepublished, 5,
     peers.settle();
 
     for (std::uint32_t key = 0; key < keys; ++key) {
-      peers.expect_value(key, "a value", "node 1 had time to take over all values (7h.7)");
+      peers.expect_value(key, "a value", "node 1 had time to take over all values" + cite("7h.7"));
     }
   });
 }
@@ -225,7 +229,7 @@ void settle_with_clock_skew(World& world, Peers& peers, NodeId ahead) {
 }
 
 GRADED_TEST(Kademlia, ValuesExpire, 1,
-            "a value disappears once `expiry` has passed since it was last stored (7h.8)") {
+            "a value disappears once `expiry` has passed since it was last stored" + cite("7h.8")) {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .expiry = 6h});
     peers.join(random_ids(world, /*count=*/8));
@@ -234,23 +238,23 @@ GRADED_TEST(Kademlia, ValuesExpire, 1,
     for (const Key key : keys) peers.store(peers.up().front(), key, "a value");
 
     world.run_for(5h + 55min);
-    peers.expect_value(keys[0], "a value", "it was stored less than 6 hours ago (7h.8)");
+    peers.expect_value(keys[0], "a value", "it was stored less than 6 hours ago" + cite("7h.8"));
     peers.store(peers.up().back(), keys[1], "a value");
 
     world.run_for(65min);
     peers.expect_value(keys[0], std::nullopt,
-                       "it was stored 7 hours ago and expires after 6 hours (7h.8)");
-    peers.expect_value(keys[1], "a value", "it was stored again an hour ago (7h.8)");
+                       "it was stored 7 hours ago and expires after 6 hours" + cite("7h.8"));
+    peers.expect_value(keys[1], "a value", "it was stored again an hour ago" + cite("7h.8"));
 
     peers.join({keys[1].value ^ 1});  // the closest node to this key
     world.run_for(5h + 55min);
     peers.expect_value(keys[1], std::nullopt,
-                       "it was stored 7 hours ago and expires after 6 hours (7h.8)");
+                       "it was stored 7 hours ago and expires after 6 hours" + cite("7h.8"));
   });
 }
 
 GRADED_TEST(Kademlia, AStoreAfterExpiry, 1,
-            "a value that has just expired does not win against a new one (7h.8, 7h.9)") {
+            "a value that has just expired does not win against a new one" + cite("7h.8", "7h.9")) {
   simulate({}, [](World& world) {
     Peers peers(world, {.k = 3, .expiry = 2h});
     peers.join(random_ids(world, /*count=*/5));
@@ -264,13 +268,14 @@ GRADED_TEST(Kademlia, AStoreAfterExpiry, 1,
 
     world.run_for(2h + 1min);
     peers.store(peers.up().back(), key, "new");
-    peers.expect_value(key, "new", "it was stored last (7h.8, 7h.9)");
+    peers.expect_value(key, "new", "it was stored last" + cite("7h.8", "7h.9"));
   });
 }
 
 GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
             "a new value replaces the old one, even on a node that missed it, and even if old "
-            "messages arrive late (7h.9)") {
+            "messages arrive late" +
+                cite("7h.9")) {
   simulate({.runs = 3}, [](World& world) {
     Peers peers(world, {.k = 3});
     peers.join(random_ids(world, /*count=*/10));
@@ -284,19 +289,19 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
     world.duplicate([](const sim::Envelope&) { return true; }, 2min);
     peers.store(nodes[6], key, "second");
     world.heal();
-    peers.expect_value(key, "second", "it was stored last (7h.9)");
+    peers.expect_value(key, "second", "it was stored last" + cite("7h.9"));
 
     world.run_for(1min);
     peers.store(nodes[7], key, "third");
     world.run_for(5min);
-    peers.expect_value(key, "third", "it was stored last (7h.9)");
+    peers.expect_value(key, "third", "it was stored last" + cite("7h.9"));
 
     // 2. One of the key's replicas misses a Store.
     world.isolate(nodes[0]);
     peers.store(nodes[8], key, "fourth");
     world.heal();
     peers.settle();
-    peers.expect_value(key, "fourth", "it was stored last (7h.9)");
+    peers.expect_value(key, "fourth", "it was stored last" + cite("7h.9"));
 
     // 3. That replica misses another Store. During the following Store, we make its stale reply
     //    arrive first in one iteration and last in the other.
@@ -314,13 +319,14 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
       peers.store(nodes[9], key, "latest");
       world.heal();
       peers.settle();
-      peers.expect_value(key, "latest", "it was stored last (7h.9)");
+      peers.expect_value(key, "latest", "it was stored last" + cite("7h.9"));
     }
   });
 }
 
 GRADED_TEST(Kademlia, AnyNodeCanOverwrite, 1,
-            "any node can overwrite a value, even if it holds the only copy itself (7h.9)") {
+            "any node can overwrite a value, even if it holds the only copy itself" +
+                cite("7h.9")) {
   for (const std::size_t size : {1U, 2U, 3U, 6U}) {
     simulate({}, [=](World& world) {
       Peers peers(world, {.k = (size + 1) / 2, .refresh_interval = 5min});
@@ -331,7 +337,7 @@ GRADED_TEST(Kademlia, AnyNodeCanOverwrite, 1,
         for (const std::string& value : {"b"s, "a\0\xff"s, ""s, "b"s}) {
           peers.store(at, /*key=*/0, value);
           world.run_for(1min);
-          peers.expect_value(/*key=*/0, value, "it was stored last (7h.9)");
+          peers.expect_value(/*key=*/0, value, "it was stored last" + cite("7h.9"));
         }
       }
     });

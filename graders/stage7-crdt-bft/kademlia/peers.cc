@@ -92,14 +92,15 @@ void Peers::on_output(NodeId from, const Output& output) {
   const std::uint64_t number = std::visit([](const auto& end) { return end.number; }, output);
   const auto call = calls_.end(from, number, output);
   if (!call) {
-    world_.fail("each call ends once",
-                describe("node {} reports a result for call {}, which is not pending (7h.5)", from,
-                         number));
-  } else if (calls_[*call].what.index() != output.index()) {
     world_.fail(
-        "each call has its own answer",
-        describe("node {} reports the wrong type of result for call {}, which is a {} (7h.5)", from,
-                 number, name_of(calls_[*call].what)));
+        "each call ends once",
+        describe("node {} reports a result for call {}, which is not pending", from, number) +
+            cite("7h.5"));
+  } else if (calls_[*call].what.index() != output.index()) {
+    world_.fail("each call has its own answer",
+                describe("node {} reports the wrong type of result for call {}, which is a {}",
+                         from, number, name_of(calls_[*call].what)) +
+                    cite("7h.5"));
   }
 }
 
@@ -121,8 +122,9 @@ std::vector<Output> Peers::run(const std::vector<Call>& calls) {
   std::vector<Output> results;
   for (const std::size_t call : call_ids) {
     if (!ended(call)) {
-      fail(describe("node {} must finish its {} within {}, but it has reported no result (7h.5)",
-                    calls_[call].node, name_of(calls_[call].what), codec::duration_text(limit)));
+      fail(describe("node {} must finish its {} within {}, but it has reported no result",
+                    calls_[call].node, name_of(calls_[call].what), codec::duration_text(limit)) +
+           cite("7h.5"));
     }
     results.push_back(*calls_[call].end);
   }

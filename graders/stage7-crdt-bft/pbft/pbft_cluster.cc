@@ -61,8 +61,9 @@ NodeId Cluster::primary() const {
       std::ranges::find_if(replicas(), [this](NodeId id) { return is_correct(id); });
   const NodeId primary = world_.view<ReplicaView>(*correct).primary;
   if (!contains(replicas(), primary)) {
-    fail(describe("replica {} shows node {} as the primary, which is not a replica (7f.2)",
-                  *correct, primary));
+    fail(describe("replica {} shows node {} as the primary, which is not a replica", *correct,
+                  primary) +
+         cite("7f.2"));
   }
   return primary;
 }
@@ -77,9 +78,9 @@ void Cluster::watch_view_changes(bool checks_timers) {
     const std::uint64_t before = std::exchange(views[at], view);
     if (view == before) return Description();
     if (view < before) {
-      return describe(
-          "replica {} goes back from view {} to view {}, but views must never decrease (7f.5)", at,
-          before, view);
+      return describe("replica {} goes back from view {} to view {}, but views must never decrease",
+                      at, before, view) +
+             cite("7f.5");
     }
 
     std::uint64_t latest = before;
@@ -90,17 +91,18 @@ void Cluster::watch_view_changes(bool checks_timers) {
     }
 
     if (view > latest + max_faulty() + 1) {  // allow skipping up to f distrusted primaries
-      return describe(
-          "replica {} goes to view {}, but no correct replica has left view {} (7f.7, 7f.2)", at,
-          view, latest);
+      return describe("replica {} goes to view {}, but no correct replica has left view {}", at,
+                      view, latest) +
+             cite("7f.7", "7f.2");
     }
 
     const bool is_timeout = handled.message.empty();
     if (!checks_timers || !is_timeout || requesters > 2 * max_faulty()) return Description();
     return describe(
-        "replica {} times out of view {}, although only {} of the required 2f + 1 replicas have "
-        "requested that view (7f.7)",
-        at, before, requesters);
+               "replica {} times out of view {}, although only {} of the required 2f + 1 replicas "
+               "have requested that view",
+               at, before, requesters) +
+           cite("7f.7");
   };
 
   watch("replicas change views together", check);
@@ -172,10 +174,10 @@ void Cluster::drop_replies() {
 void Cluster::on_client_output(NodeId client, const Result& result) {
   if (byzantine_.contains(client)) return;
   if (pending_.erase(client) == 0 || result.number != request_numbers_[client]) {
-    report_violation(
-        fmt::format("client {} reports a result for request {}, which it never made or has already "
-                    "reported (7f.4)",
-                    client.value, result.number));
+    report_violation(fmt::format("client {} reports a result for request {}, which it never made "
+                                 "or has already reported",
+                                 client.value, result.number) +
+                     cite("7f.4"));
     return;
   }
 

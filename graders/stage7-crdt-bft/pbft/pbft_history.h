@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::pbft::grader {
@@ -19,11 +19,11 @@ class History {
  public:
   /// Records a request, allowing a Byzantine client to use one number for several payments.
   void invoke(NodeId client, const Invoke& invoke);
-  Description execute(NodeId replica, const Executed& executed);
+  Violation execute(NodeId replica, const Executed& executed);
   Description finish(NodeId client, const Result& result);
 
   /// Returns a violation if a client accepted a result for a request that was never executed.
-  Description find_forged_result() const;
+  Violation find_forged_result() const;
 
   /// Returns the number of requests executed so far.
   std::uint64_t size() const { return entries_.size(); }
@@ -38,8 +38,8 @@ class History {
     NodeId by;  // first replica to execute the request
   };
 
-  Description append(NodeId replica, const Executed& executed);
-  Description compare_results(RequestId request) const;
+  Violation append(NodeId replica, const Executed& executed);
+  Violation compare_results(RequestId request) const;
 
   std::multimap<RequestId, Payment> invoked_;
   std::vector<Entry> entries_;

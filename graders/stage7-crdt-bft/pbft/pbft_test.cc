@@ -11,7 +11,8 @@
 namespace octet::pbft::grader {
 namespace {
 
-GRADED_TEST(Pbft, Agreement, 3, "all replicas execute the same requests in the same order (7f.1)") {
+GRADED_TEST(Pbft, Agreement, 3,
+            "all replicas execute the same requests in the same order" + cite("7f.1")) {
   for (const std::size_t size : {1U, 4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
@@ -22,9 +23,9 @@ GRADED_TEST(Pbft, Agreement, 3, "all replicas execute the same requests in the s
   }
 }
 
-GRADED_TEST(
-    Pbft, ConcurrentRequests, 2,
-    "a replica executes requests in sequence order, even if they commit out of order (7f.1)") {
+GRADED_TEST(Pbft, ConcurrentRequests, 2,
+            "a replica executes requests in sequence order, even if they commit out of order" +
+                cite("7f.1")) {
   const sim::WorldOptions varying_latency{.network = {.max_latency = 60ms}, .max_events = 500'000};
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = varying_latency}, [=](World& world) {
@@ -37,7 +38,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Pbft, BatchesAreBounded, 1,
-            "a batch holds at most `max_batch` requests, even when requests pile up (7f.6)") {
+            "a batch holds at most `max_batch` requests, even when requests pile up" +
+                cite("7f.6")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {.clients = 30, .common = {.checkpoint_interval = 3, .max_batch = 2}});
     cluster.watch_batches();
@@ -46,7 +48,7 @@ GRADED_TEST(Pbft, BatchesAreBounded, 1,
 }
 
 GRADED_TEST(Pbft, DuplicateRequests, 2,
-            "a request is executed only once, even if it arrives several times (7f.4)") {
+            "a request is executed only once, even if it arrives several times" + cite("7f.4")) {
   for (const Duration later : {Duration(5ms), Duration(300ms), Duration(3s)}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {});
@@ -65,9 +67,9 @@ GRADED_TEST(Pbft, DuplicateRequests, 2,
   }
 }
 
-GRADED_TEST(
-    Pbft, EveryResultIsRepeated, 1,
-    "replicas repeat a lost reply whatever its result, even for a rejected payment (7f.4)") {
+GRADED_TEST(Pbft, EveryResultIsRepeated, 1,
+            "replicas repeat a lost reply whatever its result, even for a rejected payment" +
+                cite("7f.4")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {});
     cluster.drop_replies();
@@ -81,9 +83,9 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(
-    Pbft, DuplicatesFromManyClients, 1,
-    "a duplicate is recognized even after hundreds of other clients have sent requests (7f.4)") {
+GRADED_TEST(Pbft, DuplicatesFromManyClients, 1,
+            "a duplicate is recognized even after hundreds of other clients have sent requests" +
+                cite("7f.4")) {
   grading::simulate_untraced(limited, [](World& world) {
     Cluster cluster(world, {.clients = 300});
     world.duplicate(every_message, 20s);
@@ -96,7 +98,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Pbft, LostCheckpoints, 1,
-            "replicas keep making progress even if their checkpoint messages are lost (7f.6)") {
+            "replicas keep making progress even if their checkpoint messages are lost" +
+                cite("7f.6")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
     for (std::uint64_t i = 0; i < 45; ++i) {  // drop what replicas send right after executing
@@ -114,7 +117,8 @@ GRADED_TEST(Pbft, LostCheckpoints, 1,
 }
 
 GRADED_TEST(Pbft, GarbageCollection, 2,
-            "a replica discards old messages and states, so that its memory stays bounded (7f.6)") {
+            "a replica discards old messages and states, so that its memory stays bounded" +
+                cite("7f.6")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {});
     const NodeId replica = cluster[1];
@@ -138,11 +142,11 @@ GRADED_TEST(Pbft, GarbageCollection, 2,
     constexpr std::size_t empty_state_bytes = 100;
     const std::size_t max_bytes = before + before / 2;
     EXPECT_GT(before, empty_state_bytes)
-        << "serialize() of the replica must list its members (7f.6)";
+        << "serialize() of the replica must list its members" << cite("7f.6");
     EXPECT_LT(after, max_bytes) << "serialize() of replica " << mention(replica) << " writes "
                                 << before
                                 << " bytes at most during the first 180 requests, and up to "
-                                << after << " during the next 360 (7f.6)";
+                                << after << " during the next 360" << cite("7f.6");
   });
 }
 
@@ -169,9 +173,10 @@ void hide_a_result(World& world, Cluster& cluster, NodeId replica, NodeId client
   cluster.crash_client(client);
 }
 
-GRADED_TEST(Pbft, AReplicaCatchesUp, 2,
-            "a replica that was isolated catches up, and can then replace a crashed one in the "
-            "quorum (7f.6)") {
+GRADED_TEST(
+    Pbft, AReplicaCatchesUp, 2,
+    "a replica that was isolated catches up, and can then replace a crashed one in the quorum" +
+        cite("7f.6")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
@@ -196,7 +201,8 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 2,
 }
 
 GRADED_TEST(Pbft, CatchingUpWhileIdle, 1,
-            "a replica catches up even if no later request reveals that it is behind (7f.6)") {
+            "a replica catches up even if no later request reveals that it is behind" +
+                cite("7f.6")) {
   for (const int missed : {1, 10, 25}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.clients = 1});
@@ -209,9 +215,10 @@ GRADED_TEST(Pbft, CatchingUpWhileIdle, 1,
   }
 }
 
-GRADED_TEST(Pbft, CatchingUpAfterBatches, 1,
-            "a replica accepts a newer state even if it has executed more requests than sequence "
-            "numbers (7f.6)") {
+GRADED_TEST(
+    Pbft, CatchingUpAfterBatches, 1,
+    "a replica accepts a newer state even if it has executed more requests than sequence numbers" +
+        cite("7f.6")) {
   for (const std::uint64_t interval : {3U, 17U}) {  // 20 clients ensure that batches form
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world,

@@ -28,10 +28,10 @@ void impersonate_primary(World& world, Cluster& cluster) {
   world.run_until([&] { return cluster.executed() > 0 || std::ranges::any_of(backups, has_left); },
                   Config().request_timeout / 2);
   if (cluster.executed() > 0) {
-    grading::fail(
-        describe("expected the backups to wait for a proposal of their primary, replica {}; "
-                 "they execute a request that replica {} has proposed (7f.2)",
-                 primary, faulty));
+    grading::fail(describe("expected the backups to wait for a proposal of their primary, replica "
+                           "{}; they execute a request that replica {} has proposed",
+                           primary, faulty) +
+                  cite("7f.2"));
   }
 
   world.crash(impostor);
@@ -39,7 +39,7 @@ void impersonate_primary(World& world, Cluster& cluster) {
 }
 
 GRADED_TEST(Pbft, OnlyThePrimaryProposes, 1,
-            "a backup accepts proposals only from the primary of its view (7f.2)") {
+            "a backup accepts proposals only from the primary of its view" + cite("7f.2")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
     impersonate_primary(world, cluster);
@@ -48,7 +48,8 @@ GRADED_TEST(Pbft, OnlyThePrimaryProposes, 1,
 }
 
 GRADED_TEST(Pbft, Equivocation, 2,
-            "correct replicas agree even if the primary sends conflicting proposals (7f.2, 7f.3)") {
+            "correct replicas agree even if the primary sends conflicting proposals" +
+                cite("7f.2", "7f.3")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
@@ -91,7 +92,8 @@ void partition_with_twins(World& world, Cluster& cluster, Duration when) {
 
 GRADED_TEST(Pbft, AQuorumOfMatchingVotes, 1,
             "a decision needs matching votes from 2f + 1 different replicas, even during a "
-            "partition with duplicated messages (7f.3)") {
+            "partition with duplicated messages" +
+                cite("7f.3")) {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     const int stride = size == 4 ? 1 : 3;  // runs with seven replicas cost more, so we try fewer
@@ -109,7 +111,7 @@ GRADED_TEST(Pbft, AQuorumOfMatchingVotes, 1,
 /// Connects a client only to f Byzantine replicas and to a Byzantine client posing as a replica.
 /// Each of these nodes is configured as the sole replica, so they all send the same false reply.
 GRADED_TEST(Pbft, ForgedReply, 2,
-            "a client accepts a result only if f + 1 replicas have sent it (7f.4)") {
+            "a client accepts a result only if f + 1 replicas have sent it" + cite("7f.4")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
@@ -139,7 +141,8 @@ GRADED_TEST(Pbft, ForgedReply, 2,
 }
 
 GRADED_TEST(Pbft, RepliesMustMatch, 1,
-            "a client counts only matching replies, even if a forged reply arrives second (7f.4)") {
+            "a client counts only matching replies, even if a forged reply arrives second" +
+                cite("7f.4")) {
   simulate({.options = fixed_latency, .runs = 5}, [](World& world) {
     Cluster cluster(world, {});
     cluster.add_forger(cluster[1]).begin({.is_thorough = true});
@@ -154,7 +157,8 @@ GRADED_TEST(Pbft, RepliesMustMatch, 1,
   });
 }
 
-GRADED_TEST(Pbft, CensoredClient, 2, "a primary that ignores one client is replaced (7f.7)") {
+GRADED_TEST(Pbft, CensoredClient, 2,
+            "a primary that ignores one client is replaced" + cite("7f.7")) {
   for (std::size_t faulty = 0; faulty < 4; ++faulty) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {});
@@ -199,7 +203,8 @@ void try_censorship(World& world, Slow slow, bool neglects_a_replica) {
 }
 
 GRADED_TEST(Pbft, AFastCensor, 1,
-            "a Byzantine primary cannot censor a client by keeping the timeouts short (7f.7)") {
+            "a Byzantine primary cannot censor a client by keeping the timeouts short" +
+                cite("7f.7")) {
   for (const Slow slow : {Slow::messages_with_the_command, Slow::links_between_correct_nodes}) {
     for (const bool neglects_a_replica : {false, true}) {
       simulate({.options = fixed_latency, .runs = 2}, try_censorship, slow, neglects_a_replica);
@@ -208,7 +213,8 @@ GRADED_TEST(Pbft, AFastCensor, 1,
 }
 
 GRADED_TEST(Pbft, AStallingReplica, 1,
-            "a Byzantine replica cannot prevent progress by repeating old messages (7f.7)") {
+            "a Byzantine replica cannot prevent progress by repeating old messages" +
+                cite("7f.7")) {
   Scenarios scenarios;
   for (std::size_t faulty = 0; faulty < 4; ++faulty) {
     for (const Attack& attack : stalling_attacks) {

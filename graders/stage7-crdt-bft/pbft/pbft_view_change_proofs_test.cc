@@ -152,9 +152,9 @@ void isolate_each_replica(void (*change_view)(World&, Cluster&, NodeId, NodeId))
   simulate_each(fixed_latency, scenarios);
 }
 
-GRADED_TEST(
-    Pbft, CommitsSurviveViewChanges, 3,
-    "once any replica has executed a request, the next view orders it at the same index (7f.5)") {
+GRADED_TEST(Pbft, CommitsSurviveViewChanges, 3,
+            "once any replica has executed a request, the next view orders it at the same index" +
+                cite("7f.5")) {
   isolate_each_replica(change_view_after_commit);
 
   Scenarios scenarios;
@@ -170,14 +170,14 @@ GRADED_TEST(
   simulate_each(limited, scenarios);
 }
 
-GRADED_TEST(
-    Pbft, CommitsSurviveAFailedView, 1,
-    "an executed request keeps its index even if the next view ends without a decision (7f.5)") {
+GRADED_TEST(Pbft, CommitsSurviveAFailedView, 1,
+            "an executed request keeps its index even if the next view ends without a decision" +
+                cite("7f.5")) {
   isolate_each_replica(change_view_twice);
 }
 
 GRADED_TEST(Pbft, NoCommitAfterLeavingAView, 1,
-            "late votes do not make a replica commit in a view that it has left (7f.5)") {
+            "late votes do not make a replica commit in a view that it has left" + cite("7f.5")) {
   isolate_each_replica(change_view_before_commit);
 }
 
@@ -219,9 +219,9 @@ void keep_one_certificate(World& world, Cluster& cluster, NodeId witness, NodeId
 }
 
 /// In each scenario, a replica rejoins with a conflicting certificate from an earlier view.
-GRADED_TEST(
-    Pbft, TheLatestCertificateWins, 2,
-    "a request keeps its index even if an earlier view prepared a different request there (7f.5)") {
+GRADED_TEST(Pbft, TheLatestCertificateWins, 2,
+            "a request keeps its index even if an earlier view prepared a different request there" +
+                cite("7f.5")) {
   Scenarios scenarios;
   for (const std::size_t witness : {0U, 2U, 3U}) {
     const std::size_t other = witness == 2 ? 3 : 2;

@@ -12,7 +12,8 @@ namespace octet::pbft::grader {
 namespace {
 
 GRADED_TEST(Pbft, PrimariesFail, 3,
-            "clients get their results even if f primaries crash one after another (7f.7)") {
+            "clients get their results even if f primaries crash one after another" +
+                cite("7f.7")) {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     scenarios.emplace_back([=](World& world) {
@@ -37,9 +38,9 @@ GRADED_TEST(Pbft, PrimariesFail, 3,
   simulate_each(limited, scenarios);
 }
 
-GRADED_TEST(
-    Pbft, OneReplicaIsAViewAhead, 1,
-    "a view change completes even if one replica has already moved on to a later view (7f.7)") {
+GRADED_TEST(Pbft, OneReplicaIsAViewAhead, 1,
+            "a view change completes even if one replica has already moved on to a later view" +
+                cite("7f.7")) {
   Scenarios scenarios;
   for (std::size_t ahead = 1; ahead < 4; ++ahead) {
     scenarios.emplace_back([=](World& world) {
@@ -58,7 +59,7 @@ GRADED_TEST(
 
 /// Two replicas receive a duplicate of the second view's NEW-VIEW after leaving that view.
 GRADED_TEST(Pbft, AStaleNewViewIsIgnored, 1,
-            "a replica never returns to a view that it has left (7f.5)") {
+            "a replica never returns to a view that it has left" + cite("7f.5")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
     cluster.watch_view_changes(/*checks_timers=*/false);
@@ -75,9 +76,9 @@ GRADED_TEST(Pbft, AStaleNewViewIsIgnored, 1,
   });
 }
 
-GRADED_TEST(
-    Pbft, GapsAreFilled, 2,
-    "a request is executed even if an earlier proposal was lost along with its primary (7f.5)") {
+GRADED_TEST(Pbft, GapsAreFilled, 2,
+            "a request is executed even if an earlier proposal was lost along with its primary" +
+                cite("7f.5")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
@@ -103,9 +104,10 @@ GRADED_TEST(
   }
 }
 
-GRADED_TEST(Pbft, ASlowNetwork, 2,
-            "replicas increase their timeout with each view until it is long enough for the "
-            "network (7f.7)") {
+GRADED_TEST(
+    Pbft, ASlowNetwork, 2,
+    "replicas increase their timeout with each view until it is long enough for the network" +
+        cite("7f.7")) {
   const sim::WorldOptions slow{.network = {.min_latency = 600ms, .max_latency = 700ms},
                                .max_events = 500'000};
   simulate({.options = slow, .runs = 2}, [](World& world) {
@@ -117,7 +119,8 @@ GRADED_TEST(Pbft, ASlowNetwork, 2,
 /// One request executes during a view change, followed by a long idle period.
 GRADED_TEST(Pbft, IdleReplicasKeepTheirTimeout, 1,
             "timeouts do not grow while no request is pending, so failover is still quick after an "
-            "idle period (7f.7)") {
+            "idle period" +
+                cite("7f.7")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
 
@@ -133,9 +136,9 @@ GRADED_TEST(Pbft, IdleReplicasKeepTheirTimeout, 1,
   });
 }
 
-GRADED_TEST(
-    Pbft, ALongPartition, 2,
-    "clients get their results soon after a long partition without a quorum has healed (7f.7)") {
+GRADED_TEST(Pbft, ALongPartition, 2,
+            "clients get their results soon after a long partition without a quorum has healed" +
+                cite("7f.7")) {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     scenarios.emplace_back([=](World& world) {
@@ -170,7 +173,8 @@ void change_view_alone(World& world, Cluster& cluster, Duration time) {
 
 GRADED_TEST(Pbft, AMinorityWaitsForTheOthers, 1,
             "f isolated replicas do not run ahead through the views, so they can rejoin when they "
-            "are needed (7f.7)") {
+            "are needed" +
+                cite("7f.7")) {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     scenarios.emplace_back([=](World& world) {
@@ -210,9 +214,9 @@ void miss_views(World& world, Cluster& cluster, NodeId lagging) {
   world.heal();
 }
 
-GRADED_TEST(
-    Pbft, AReplicaMissesManyViews, 1,
-    "a replica that has missed many views promptly joins the others in the next one (7f.7)") {
+GRADED_TEST(Pbft, AReplicaMissesManyViews, 1,
+            "a replica that has missed many views promptly joins the others in the next one" +
+                cite("7f.7")) {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {});
     miss_views(world, cluster, cluster[3]);
@@ -223,7 +227,8 @@ GRADED_TEST(
 /// The new view fills a gap, and one replica learns of that view only from its primary.
 GRADED_TEST(Pbft, ANewViewArrivesFirst, 1,
             "a replica that has missed a view change does not treat the new view's proposals as "
-            "those of the old one (7f.2)") {
+            "those of the old one" +
+                cite("7f.2")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
     cluster.watch_votes(/*checks_watermarks=*/false);

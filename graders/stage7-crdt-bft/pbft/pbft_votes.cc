@@ -32,7 +32,7 @@ class VoteChecker {
   VoteChecker(World& world, const Cluster& cluster, bool checks_watermarks)
       : world_(world), cluster_(cluster), checks_watermarks_(checks_watermarks) {}
 
-  Description operator()(const Handled& handled) {
+  Violation operator()(const Handled& handled) {
     const NodeId at = handled.at;
     if (cluster_.is_byzantine(at)) return "";
 
@@ -51,9 +51,10 @@ class VoteChecker {
       const Executed& request = std::get<Executed>(output);
       if (request.index <= cluster_.executed() || may_be_committed(request, at)) continue;
       return describe(
-          "replica {} is the first to execute request {} of client {}, but it has not seen 2f + 1 "
-          "commit votes for it (7f.3)",
-          at, request.number, request.client.value);
+                 "replica {} is the first to execute request {} of client {}, but it has not seen "
+                 "2f + 1 commit votes for it",
+                 at, request.number, request.client.value) +
+             cite("7f.3");
     }
     return "";
   }
@@ -67,10 +68,10 @@ class VoteChecker {
   };
 
   /// Records the vote. Returns a clause that says what is wrong with it, or "".
-  Description check(const Vote& vote, NodeId by) {
+  Violation check(const Vote& vote, NodeId by) {
     constexpr std::uint64_t far_ahead = 1'000'000;  // the example in 7f.6
     if (checks_watermarks_ && vote.sequence >= far_ahead) {
-      return "which is far beyond its checkpoint (7f.6)";
+      return "which is far beyond its checkpoint" + cite("7f.6");
     }
 
     const ReplicaView view = world_.view<ReplicaView>(by);
@@ -86,21 +87,23 @@ class VoteChecker {
 
       if (its_view < vote.view && other.committers.size() > cluster_.max_faulty()) {
         return describe(
-            "but f + 1 correct replicas have voted to commit another proposal there in view {} "
-            "(7f.5)",
-            its_view);
+                   "but f + 1 correct replicas have voted to commit another proposal there in view "
+                   "{}",
+                   its_view) +
+               cite("7f.5");
       }
 
       if (its_view != vote.view) continue;
       if (vote.phase == Phase::commit && !other.committers.empty()) {
-        return "and a correct replica has voted to commit another proposal there (7f.3)";
+        return "and a correct replica has voted to commit another proposal there" + cite("7f.3");
       }
       if (vote.phase == Phase::prepare && other.voters.contains(by)) {
-        return "where it has voted for another proposal (7f.3)";
+        return "where it has voted for another proposal" + cite("7f.3");
       }
       if (has_correct_primary_[vote.view]) {
         return "where a correct replica has voted for another proposal, although the view's "
-               "primary is correct and proposes only once (7f.2)";
+               "primary is correct and proposes only once" +
+               cite("7f.2");
       }
     }
 
@@ -163,10 +166,11 @@ void Cluster::watch_checkpoints() {
         // If none is valid, the solution signs something else. If all are, the proof isn't mixed.
         if (valid == 0 || valid > 2 * max_faulty() || valid == stable.signatures.size()) continue;
         return describe(
-            "replica {} treats checkpoint {} as stable, which takes 2f + 1 signatures for the "
-            "same number and state, but its proof has only {}{} (7f.6)",
-            handled.at, stable.checkpoint.sequence, valid,
-            fields.blame(stable.checkpoint, stable.signatures));
+                   "replica {} treats checkpoint {} as stable, which takes 2f + 1 signatures for "
+                   "the same number and state, but its proof has only {}{}",
+                   handled.at, stable.checkpoint.sequence, valid,
+                   fields.blame(stable.checkpoint, stable.signatures)) +
+               cite("7f.6");
       }
     }
     return Description();
@@ -179,9 +183,9 @@ void Cluster::watch_batches() {
                                 used = std::set<std::uint64_t>()](const Handled& handled) mutable {
     for (const Vote& vote : votes.cast_in(handled)) used.insert(vote.sequence);
     if (used.empty() || executed() <= used.size() * max_batch) return Description();
-    return describe(
-        "replicas execute {} requests under {} sequence numbers, but max_batch is {} (7f.6)",
-        executed(), used.size(), max_batch);
+    return describe("replicas execute {} requests under {} sequence numbers, but max_batch is {}",
+                    executed(), used.size(), max_batch) +
+           cite("7f.6");
   });
 }
 

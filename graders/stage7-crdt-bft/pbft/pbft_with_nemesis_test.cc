@@ -12,7 +12,8 @@ namespace {
 constexpr const char* bad_proof_hint =
     ". A Byzantine node has sent false checkpoints and votes. Check that a stable checkpoint or a "
     "certificate counts only valid signatures for the same digest, since peers reject any other "
-    "proof (7f.6, 7f.3)";
+    "proof" +
+    cite("7f.6", "7f.3");
 
 /// Initial situation of a run, chosen so that even short runs exercise many message types.
 enum class Opening : std::uint8_t { normal_case, view_change, state_transfer, stale_view_change };
@@ -104,7 +105,8 @@ void run_with_nemesis(World& world, Adversary adversary, const std::vector<Openi
 
 GRADED_TEST(Pbft, RandomFaults, 3,
             "replicas execute the same requests despite twins, partitions and message loss, and "
-            "any 2f + 1 correct replicas make progress (7f.1 to 7f.7)") {
+            "any 2f + 1 correct replicas make progress" +
+                cite("7f.1", "7f.2", "7f.3", "7f.4", "7f.5", "7f.6", "7f.7")) {
   grading::expect_marks({"a state transfer"});
   simulate({.options = limited, .runs = 100}, run_with_nemesis, Adversary::twins,
            std::vector{Opening::normal_case, Opening::stale_view_change});
@@ -137,9 +139,9 @@ void begin_view_without_quorum(World& world, Cluster& cluster) {
   world.heal();
 }
 
-GRADED_TEST(
-    Pbft, ANewViewNeedsAQuorum, 1,
-    "a replica enters a view only if 2f + 1 replicas have sent a view change for it (7f.5)") {
+GRADED_TEST(Pbft, ANewViewNeedsAQuorum, 1,
+            "a replica enters a view only if 2f + 1 replicas have sent a view change for it" +
+                cite("7f.5")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.replicas = 7});
     begin_view_without_quorum(world, cluster);
@@ -147,9 +149,10 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(Pbft, ForgedMessages, 3,
-            "f replicas cannot do harm by changing any field of their messages and signing them "
-            "again (7f.1 to 7f.7)") {
+GRADED_TEST(
+    Pbft, ForgedMessages, 3,
+    "f replicas cannot do harm by changing any field of their messages and signing them again" +
+        cite("7f.1", "7f.2", "7f.3", "7f.4", "7f.5", "7f.6", "7f.7")) {
   grading::expect_marks(
       {"a vote under a Byzantine primary", "two proposals for one sequence number"});
   simulate({.options = fixed_latency, .runs = 200}, run_with_nemesis, Adversary::forgers,
@@ -189,7 +192,8 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
 }
 
 GRADED_TEST(Pbft, ForgedState, 2,
-            "a checkpoint counts only if 2f + 1 replicas have signed the same state (7f.5, 7f.6)") {
+            "a checkpoint counts only if 2f + 1 replicas have signed the same state" +
+                cite("7f.5", "7f.6")) {
   for (const std::size_t ahead : {1U, 10U, 22U}) {
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, {.clients = 3 + ahead, .stall_hint = bad_proof_hint});
@@ -202,7 +206,8 @@ GRADED_TEST(Pbft, ForgedState, 2,
 
 GRADED_TEST(Pbft, ForgedStateOfAKnownCheckpoint, 1,
             "a lagging replica verifies a state even if it already knows that a checkpoint with "
-            "this number is stable (7f.6)") {
+            "this number is stable" +
+                cite("7f.6")) {
   simulate({.options = fixed_latency}, [](World& world) {
     constexpr std::size_t hidden_requests = 23;
     Cluster cluster(world, {.clients = 3 + hidden_requests, .stall_hint = bad_proof_hint});
@@ -225,9 +230,10 @@ GRADED_TEST(Pbft, ForgedStateOfAKnownCheckpoint, 1,
   });
 }
 
-GRADED_TEST(Pbft, ForgedMessagesWhileLagging, 1,
-            "forged messages cannot make a lagging replica contradict the requests that it has "
-            "missed (7f.5, 7f.6)") {
+GRADED_TEST(
+    Pbft, ForgedMessagesWhileLagging, 1,
+    "forged messages cannot make a lagging replica contradict the requests that it has missed" +
+        cite("7f.5", "7f.6")) {
   grading::expect_marks({"a state transfer"});
   simulate(
       {.options = fixed_latency, .runs = 200}, run_with_nemesis, Adversary::forgers,
@@ -235,16 +241,17 @@ GRADED_TEST(Pbft, ForgedMessagesWhileLagging, 1,
 }
 
 GRADED_TEST(Pbft, ByzantineClients, 2,
-            "a client cannot do harm by altering its requests or by sending replica messages "
-            "(7f.3, 7f.4, 7f.7)") {
+            "a client cannot do harm by altering its requests or by sending replica messages" +
+                cite("7f.3", "7f.4", "7f.7")) {
   grading::expect_marks({"a request of a Byzantine node is executed"});
   simulate({.options = fixed_latency, .runs = 130}, run_with_nemesis, Adversary::forgers_and_client,
            std::vector{Opening::normal_case, Opening::view_change});
 }
 
-GRADED_TEST(Pbft, ThePrimaryChecksRequests, 1,
-            "the primary verifies the signature of a request itself, even if there is no backup to "
-            "do so (7f.2)") {
+GRADED_TEST(
+    Pbft, ThePrimaryChecksRequests, 1,
+    "the primary verifies the signature of a request itself, even if there is no backup to do so" +
+        cite("7f.2")) {
   simulate({.options = fixed_latency, .runs = 20}, [](World& world) {
     Cluster cluster(world, {.replicas = 1});
     cluster.add_forger(cluster.clients()[0]).begin({.is_thorough = true});
@@ -276,9 +283,9 @@ void corrupt_signatures(World& world, Cluster& cluster, NodeId primary, NodeId c
       });
 }
 
-GRADED_TEST(
-    Pbft, ACorruptCopyHidesNoRequest, 1,
-    "a signed request stays pending even if the primary has proposed a corrupted copy (7f.7)") {
+GRADED_TEST(Pbft, ACorruptCopyHidesNoRequest, 1,
+            "a signed request stays pending even if the primary has proposed a corrupted copy" +
+                cite("7f.7")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
     const NodeId primary = cluster.primary();
@@ -300,13 +307,14 @@ GRADED_TEST(
     cluster.crash_client(client);
     EXPECT_TRUE(world.run_until([&] { return cluster.executed() > 0; }, cluster.liveness_timeout()))
         << "the backups must execute a signed request that they have all received, but none does; "
-           "the old primary had proposed copies with bad signatures (7f.7)";
+           "the old primary had proposed copies with bad signatures"
+        << cite("7f.7");
   });
 }
 
-GRADED_TEST(
-    Pbft, ARequestWithTheNumberZero, 1,
-    "a client cannot cause endless view changes by giving its request the number 0 (7f.7)") {
+GRADED_TEST(Pbft, ARequestWithTheNumberZero, 1,
+            "a client cannot cause endless view changes by giving its request the number 0" +
+                cite("7f.7")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 2});
     cluster.add_forger(cluster.clients()[0]);

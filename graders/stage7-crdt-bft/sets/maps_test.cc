@@ -87,9 +87,9 @@ struct MapType {
 
 namespace {
 
-GRADED_TEST(
-    Maps, OneReplica, 1,
-    "a key holds the values that were added to it, and a write replaces them (7b.1, 7b.4)") {
+GRADED_TEST(Maps, OneReplica, 1,
+            "a key holds the values that were added to it, and a write replaces them" +
+                cite("7b.1", "7b.4")) {
   Replicas<MapType> replicas(/*ids=*/{42});
   replicas.update(ann, AddValue{"fruit", "apple"});
   replicas.update(ann, AddValue{"fruit", drawn("pear")});
@@ -114,7 +114,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Maps, UpdatesInARemovedKey, 2,
-            "a key that is concurrently removed and updated keeps only the update (7b.4)") {
+            "a key that is concurrently removed and updated keeps only the update" + cite("7b.4")) {
   Replicas<MapType> replicas(/*ids=*/{1, 2});
   replicas.update(ann, AddValue{"fruit", "apple"});
   replicas.update(ann, AddValue{"fruit", drawn("pear")});
@@ -132,9 +132,9 @@ GRADED_TEST(Maps, UpdatesInARemovedKey, 2,
   replicas.expect({{"fruit", {"fig"}}});
 }
 
-GRADED_TEST(
-    Maps, EveryShortHistory, 2,
-    "two replicas agree on a key after every short sequence of updates and merges (7b.4, 7b.5)") {
+GRADED_TEST(Maps, EveryShortHistory, 2,
+            "two replicas agree on a key after every short sequence of updates and merges" +
+                cite("7b.4", "7b.5")) {
   run_all_histories<MapType>({AddValue{"k", "a"}, RemoveKey{"k"}, WriteKey{"k", drawn("b")}},
                              {.replicas = 2, .steps = 4});
 }
@@ -142,14 +142,14 @@ GRADED_TEST(
 void expect_small(const Bytes& state, std::size_t updates) {
   constexpr std::size_t limit = 2'000;  // bytes (7b.7)
   if (state.size() <= limit) return;
-  grading::fail(
-      fmt::format("after {} updates, the state of a map with at most 3 short values must "
-                  "have at most {} bytes, but it has {} (7b.7)",
-                  updates, limit, state.size()));
+  grading::fail(fmt::format("after {} updates, the state of a map with at most 3 short values must "
+                            "have at most {} bytes, but it has {}",
+                            updates, limit, state.size()) +
+                cite("7b.7"));
 }
 
 GRADED_TEST(Maps, NoTombstones, 2,
-            "the state of a map does not grow with the number of updates (7b.7)") {
+            "the state of a map does not grow with the number of updates" + cite("7b.7")) {
   const std::array<std::unique_ptr<AnyMap>, 3> maps = {make_map(1), make_map(2), make_map(3)};
   for (std::size_t round = 0; round < 3'000; ++round) {
     AnyMap& map = *maps[round % 3];
@@ -184,13 +184,13 @@ GRADED_TEST(Maps, NoTombstones, 2,
   const MapType::Contents expected = {
       {"3000", {"once"}}, {"long", {drawn("lived")}}, {"often", {"written"}}};
   EXPECT_EQ(maps.front()->contents(), expected)
-      << "a small map must still show all updates that it has merged (7b.4, 7b.5)";
+      << "a small map must still show all updates that it has merged" << cite("7b.4", "7b.5");
   grading::log_cost("map_bytes", maps.front()->state().size());
 }
 
 GRADED_TEST(Maps, RandomHistories, 1,
-            "maps show the right contents after any sequence of updates, late states and crashes "
-            "(7b.1 to 7b.6)") {
+            "maps show the right contents after any sequence of updates, late states and crashes" +
+                cite("7b.1", "7b.2", "7b.3", "7b.4", "7b.5", "7b.6")) {
   run_random_histories<MapType>(/*runs=*/200);
   run_final_updates<MapType>({WriteKey{"k", "a"}, WriteKey{"k", "b"}, RemoveKey{"k"}});
 }
@@ -233,7 +233,8 @@ void churn_a_small_map(bool writes) {
 
 GRADED_TEST(Maps, RandomWorkloads, 1,
             "a map shows exactly the values that no update has removed and stays small, however "
-            "long the history (7b.4 to 7b.7)") {
+            "long the history" +
+                cite("7b.4", "7b.5", "7b.6", "7b.7")) {
   run_drawn_histories<MapType>(/*runs=*/30);
   for (const bool writes : {false, true}) churn_a_small_map(writes);
 }

@@ -56,7 +56,7 @@ struct SetType {
 namespace {
 
 GRADED_TEST(Sets, OneReplica, 1,
-            "elements can be added and removed any number of times (7b.1, 7b.3)") {
+            "elements can be added and removed any number of times" + cite("7b.1", "7b.3")) {
   Replicas<SetType> replicas(/*ids=*/{42});
   replicas.update(ann, Remove{"milk"});
   for (int i = 0; i < 3; ++i) {
@@ -72,7 +72,7 @@ GRADED_TEST(Sets, OneReplica, 1,
 }
 
 GRADED_TEST(Sets, AdditionsWin, 2,
-            "a removal does not affect an addition that its replica has not seen (7b.2)") {
+            "a removal does not affect an addition that its replica has not seen" + cite("7b.2")) {
   const std::string milk = drawn("milk");
   Replicas<SetType> replicas(/*ids=*/{1, 2, 3});
   replicas.update(ann, Add{milk});
@@ -99,7 +99,7 @@ GRADED_TEST(Sets, AdditionsWin, 2,
 
 /// Ann and Bob each add and remove milk, while Cem's stale state still contains Ann's addition.
 GRADED_TEST(Sets, StaleStates, 2,
-            "a removed element does not reappear when stale states are merged (7b.2)") {
+            "a removed element does not reappear when stale states are merged" + cite("7b.2")) {
   Replicas<SetType> replicas(/*ids=*/{1, 2, 3});
   replicas.update(ann, Add{"milk"});
   replicas.update(bob, Add{"milk"});
@@ -117,7 +117,8 @@ GRADED_TEST(Sets, StaleStates, 2,
 }
 
 GRADED_TEST(Sets, AnEmptyBackup, 1,
-            "a state without elements still tells a new replica what was removed (7b.5, 7b.6)") {
+            "a state without elements still tells a new replica what was removed" +
+                cite("7b.5", "7b.6")) {
   Replicas<SetType> replicas(/*ids=*/{1});
   replicas.update(ann, Add{drawn("milk")});
   const std::size_t stale = replicas.save(ann);
@@ -127,8 +128,8 @@ GRADED_TEST(Sets, AnEmptyBackup, 1,
 }
 
 GRADED_TEST(Sets, EveryShortHistory, 2,
-            "two replicas agree on an element after every short sequence of updates and merges "
-            "(7b.2, 7b.5)") {
+            "two replicas agree on an element after every short sequence of updates and merges" +
+                cite("7b.2", "7b.5")) {
   run_all_histories<SetType>({Add{drawn("a")}, Remove{drawn("a")}}, {.replicas = 2, .steps = 5});
 }
 
@@ -147,16 +148,16 @@ void log_set_sizes() {
 }
 
 GRADED_TEST(Sets, RandomHistories, 1,
-            "sets show the right elements after any sequence of updates, late states and crashes "
-            "(7b.1 to 7b.6)") {
+            "sets show the right elements after any sequence of updates, late states and crashes" +
+                cite("7b.1", "7b.2", "7b.3", "7b.4", "7b.5", "7b.6")) {
   run_random_histories<SetType>(/*runs=*/200);
   run_final_updates<SetType>({Add{"a"}, Remove{"a"}});
   log_set_sizes();
 }
 
 GRADED_TEST(Sets, RandomWorkloads, 1,
-            "a set shows exactly the additions that no removal has seen, however long the history "
-            "(7b.1 to 7b.6)") {
+            "a set shows exactly the additions that no removal has seen, however long the history" +
+                cite("7b.1", "7b.2", "7b.3", "7b.4", "7b.5", "7b.6")) {
   run_drawn_histories<SetType>(/*runs=*/40);
 }
 

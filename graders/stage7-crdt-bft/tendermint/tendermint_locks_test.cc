@@ -83,9 +83,9 @@ constexpr Round faulty_proposes_z = {"C>AD", "ACD>ACD", "ACD>ACD"};
 constexpr Round twin_proposes_x = {"c>AD", "ADc>ADc", "ADc>ADc", "c>AD"};
 constexpr Round proposal_is_lost = {"", "ABCDc>ABCDc", "ABCDc>ABCDc"};
 
-GRADED_TEST(
-    Tendermint, OnlyOneHasCommitted, 2,
-    "a replica that has helped to commit a block does not vote for a different one (7i.3)") {
+GRADED_TEST(Tendermint, OnlyOneHasCommitted, 2,
+            "a replica that has helped to commit a block does not vote for a different one" +
+                cite("7i.3")) {
   grading::expect_marks({"a locked replica prevotes"});
   Scenarios scenarios;
   for (std::size_t one = 0; one < 4; ++one) {
@@ -107,7 +107,8 @@ GRADED_TEST(
 
 GRADED_TEST(Tendermint, TheNewerLockWins, 1,
             "a replica keeps its latest lock, even if a proposal shows 2f + 1 older prevotes for "
-            "another block (7i.3)") {
+            "another block" +
+                cite("7i.3")) {
   run_script({a_and_twin_lock_x, b_commits_y, twin_proposes_x});
   run_script({twin_locks_x, b_commits_y, twin_proposes_x});
 }
@@ -153,7 +154,7 @@ void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
 }
 
 GRADED_TEST(Tendermint, ForgedPrevotes, 1,
-            "a locked replica verifies the 2f + 1 prevotes that a proposal claims (7i.3)") {
+            "a locked replica verifies the 2f + 1 prevotes that a proposal claims" + cite("7i.3")) {
   Scenarios scenarios;
   for (std::size_t one = 0; one < 4; ++one) {
     for (std::size_t faulty = 0; faulty < 4; ++faulty) {
@@ -171,7 +172,7 @@ GRADED_TEST(Tendermint, ForgedPrevotes, 1,
 /// D commits x, after which only A's lock prevents the others from committing a different block. We
 /// make the second round fail in several ways, and the lock has to survive all of them.
 GRADED_TEST(Tendermint, ALockSurvivesFailedRounds, 1,
-            "timeouts, nil votes and new rounds do not release a lock (7i.3)") {
+            "timeouts, nil votes and new rounds do not release a lock" + cite("7i.3")) {
   constexpr Round d_commits_x = {"A>Dc", "ADc>ADc ABC>BC", "ADc>D ABC>ABC"};
   constexpr Round faulty_proposes_to_a = {"C>AB", "ABC>ABC", "ABC>ABC"};
 
@@ -184,7 +185,7 @@ GRADED_TEST(Tendermint, ALockSurvivesFailedRounds, 1,
 
 /// A locks x twice. The twin has the prevotes for y from the round in between.
 GRADED_TEST(Tendermint, LockingAgain, 1,
-            "precommitting the locked block again updates the round of the lock (7i.3)") {
+            "precommitting the locked block again updates the round of the lock" + cite("7i.3")) {
   constexpr Round a_locks_x = {"C>AB", "ABC>AC ABD>BDc", "ABD>ABCDc"};
   constexpr Round twin_locks_y = {"D>Bc", "BDc>c ABD>ABCD", "ABD>ABCDc"};
   constexpr Round b_commits_x_late = {"A>BC", "ABC>ABC ACD>Dc", "ABC>B ACD>ACDc", "A>B"};
@@ -225,7 +226,8 @@ void lock_different_blocks(World& world, Cluster& cluster, const std::vector<Nod
 }
 
 GRADED_TEST(Tendermint, DifferentLocks, 3,
-            "replicas that have locked different blocks still reach agreement (7i.2, 7i.4)") {
+            "replicas that have locked different blocks still reach agreement" +
+                cite("7i.2", "7i.4")) {
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     // We sweep the period in which the second round's prevotes are likely to be in flight.
@@ -311,7 +313,7 @@ void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<N
 }
 
 GRADED_TEST(Tendermint, PrecommitsFromDifferentRounds, 1,
-            "precommits from different rounds do not add up to a commit (7i.2)") {
+            "precommits from different rounds do not add up to a commit" + cite("7i.2")) {
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     scenarios.emplace_back([=](World& world) {

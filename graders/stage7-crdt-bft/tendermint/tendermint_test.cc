@@ -14,8 +14,8 @@ namespace octet::tendermint::grader {
 namespace {
 
 GRADED_TEST(Tendermint, Agreement, 5,
-            "all replicas commit each command once, in the same order, and only with a quorum "
-            "(7i.1, 7i.2, 7i.4)") {
+            "all replicas commit each command once, in the same order, and only with a quorum" +
+                cite("7i.1", "7i.2", "7i.4")) {
   for (const std::size_t size : {1U, 4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, part, size);
@@ -27,9 +27,10 @@ GRADED_TEST(Tendermint, Agreement, 5,
   }
 }
 
-GRADED_TEST(Tendermint, Equivocation, 1,
-            "a proposer that sends different blocks to different replicas cannot make them "
-            "disagree (7i.2)") {
+GRADED_TEST(
+    Tendermint, Equivocation, 1,
+    "a proposer that sends different blocks to different replicas cannot make them disagree" +
+        cite("7i.2")) {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, part, size);
@@ -40,12 +41,14 @@ GRADED_TEST(Tendermint, Equivocation, 1,
 }
 
 GRADED_TEST(Tendermint, AStallingReplica, 1,
-            "a Byzantine replica cannot prevent progress by repeating old messages (7i.4)") {
+            "a Byzantine replica cannot prevent progress by repeating old messages" +
+                cite("7i.4")) {
   run_stalling_scenarios(part);
 }
 
 GRADED_TEST(Tendermint, AFastCensor, 1,
-            "a Byzantine proposer cannot censor a command by keeping the timeouts short (7i.4)") {
+            "a Byzantine proposer cannot censor a command by keeping the timeouts short" +
+                cite("7i.4")) {
   // Rule 7i.4 promises progress if messages take less than a quarter of max_view_timeout.
   run_censorship_scenarios(part, /*max_delay=*/Config().max_view_timeout / 4);
 }
@@ -71,22 +74,23 @@ void run_with_nemesis(World& world, Adversary adversary) {
   cluster.run_nemesis(nemesis);
 }
 
-GRADED_TEST(
-    Tendermint, ByzantineAndRandomFaults, 2,
-    "replicas agree and make progress despite twins, message loss and pauses (7i.1 to 7i.4)") {
+GRADED_TEST(Tendermint, ByzantineAndRandomFaults, 2,
+            "replicas agree and make progress despite twins, message loss and pauses" +
+                cite("7i.1", "7i.2", "7i.3", "7i.4")) {
   grading::expect_marks({"a vote after two failed rounds"});
   simulate({.options = limited, .runs = 40}, run_with_nemesis, Adversary::twins);
 }
 
-GRADED_TEST(Tendermint, ForgedMessages, 1,
-            "f replicas that alter their messages can neither make the others disagree nor stop "
-            "them (7i.1 to 7i.4)") {
+GRADED_TEST(
+    Tendermint, ForgedMessages, 1,
+    "f replicas that alter their messages can neither make the others disagree nor stop them" +
+        cite("7i.1", "7i.2", "7i.3", "7i.4")) {
   simulate({.options = fixed_latency, .runs = 40}, run_with_nemesis, Adversary::forgers);
 }
 
 GRADED_TEST(Tendermint, AnEclipsedReplica, 1,
-            "a replica that hears only from a Byzantine replica still follows the voting rules "
-            "(7i.2, 7i.3)") {
+            "a replica that hears only from a Byzantine replica still follows the voting rules" +
+                cite("7i.2", "7i.3")) {
   simulate({.options = fixed_latency, .runs = 50}, [](World& world) {
     Cluster cluster(world, part, /*size=*/4);
     watch_votes(world, cluster);
@@ -94,9 +98,9 @@ GRADED_TEST(Tendermint, AnEclipsedReplica, 1,
   });
 }
 
-GRADED_TEST(
-    Tendermint, ASlowNetwork, 1,
-    "replicas wait longer in each round until the timeout is long enough for the network (7i.4)") {
+GRADED_TEST(Tendermint, ASlowNetwork, 1,
+            "replicas wait longer in each round until the timeout is long enough for the network" +
+                cite("7i.4")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, part, /*size=*/4);
     world.delay(every_message, 290ms);  // 300 ms in all, or three times the initial timeout
@@ -104,9 +108,9 @@ GRADED_TEST(
   });
 }
 
-GRADED_TEST(
-    Tendermint, AReplicaMissesManyRounds, 1,
-    "a replica that is many rounds behind promptly joins f + 1 others that are ahead (7i.4)") {
+GRADED_TEST(Tendermint, AReplicaMissesManyRounds, 1,
+            "a replica that is many rounds behind promptly joins f + 1 others that are ahead" +
+                cite("7i.4")) {
   Scenarios scenarios;
   for (std::size_t late = 0; late < 4; ++late) {
     scenarios.emplace_back([=](World& world) {
@@ -143,7 +147,8 @@ void lose_proposals(World& world, Cluster& cluster, const std::vector<NodeId>& r
 }
 
 GRADED_TEST(Tendermint, TimeoutsAreCapped, 1,
-            "timeouts stop growing at `max_view_timeout`, however many rounds fail (7i.4)") {
+            "timeouts stop growing at `max_view_timeout`, however many rounds fail" +
+                cite("7i.4")) {
   Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     scenarios.emplace_back([=](World& world) {
@@ -178,7 +183,7 @@ void skip_rounds(World& world, Cluster& cluster, NodeId faulty) {
 }
 
 GRADED_TEST(Tendermint, ByzantineReplicasRunAhead, 1,
-            "f replicas that race through the rounds cannot pull the others along (7i.4)") {
+            "f replicas that race through the rounds cannot pull the others along" + cite("7i.4")) {
   Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     scenarios.emplace_back([=](World& world) {
@@ -193,7 +198,7 @@ GRADED_TEST(Tendermint, ByzantineReplicasRunAhead, 1,
 }
 
 GRADED_TEST(Tendermint, AnIsolatedReplicaWaits, 1,
-            "an isolated replica does not advance through the rounds on its own (7i.4)") {
+            "an isolated replica does not advance through the rounds on its own" + cite("7i.4")) {
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, part, /*size=*/4, Config().max_view_timeout);
     world.isolate(cluster[0]);
@@ -207,7 +212,8 @@ GRADED_TEST(Tendermint, AnIsolatedReplicaWaits, 1,
 
 GRADED_TEST(Tendermint, AReplicaCatchesUp, 1,
             "a replica receives the blocks that it has missed, and can then replace a crashed one "
-            "in the quorum (7i.4)") {
+            "in the quorum" +
+                cite("7i.4")) {
   run_catch_up_scenarios(part);
 }
 

@@ -38,14 +38,14 @@ class VoteChecker {
 
  private:
   /// Records the vote. Returns what is wrong with it, to follow "replica N", or "".
-  Description check(const Vote& vote, NodeId by) {
+  Violation check(const Vote& vote, NodeId by) {
     if (vote.step == Step::propose) {
       proposals_.emplace(by, vote.height, vote.round, vote.block);
       return "";
     }
 
     if (!voted_.emplace(by, vote.height, vote.round, vote.step).second) {
-      return "votes for two blocks (7i.2)";
+      return "votes for two blocks" + cite("7i.2");
     }
     Vote& lock = locks_[{by, vote.height}];
 
@@ -53,16 +53,17 @@ class VoteChecker {
       if (lock.round < vote.round) lock = vote;
       return has_prevotes(vote, vote.round, by)
                  ? ""
-                 : "precommits a block without 2f + 1 prevotes of this round (7i.2)";
+                 : "precommits a block without 2f + 1 prevotes of this round" + cite("7i.2");
     }
 
     prevotes_[vote.height].push_back(vote);
     if (lock.block == vote.block || has_prevotes(vote, lock.round, by)) return "";
     if (lock.round > 0 && lock.round < vote.round) {
       return describe(
-          "prevotes for a block other than the one it locked in round {}, without 2f + 1 later "
-          "prevotes (7i.3)",
-          lock.round);
+                 "prevotes for a block other than the one it locked in round {}, without 2f + 1 "
+                 "later prevotes",
+                 lock.round) +
+             cite("7i.3");
     }
 
     const auto [height, round, leader] = world_.view<View>(by);
@@ -71,7 +72,8 @@ class VoteChecker {
     if (!knows_proposals || leader == by || cluster_.is_byzantine(leader) ||
         proposals_.contains({leader, height, round, vote.block}))
       return "";
-    return describe("prevotes for a block that replica {} has not proposed there (7i.2)", leader);
+    return describe("prevotes for a block that replica {} has not proposed there", leader) +
+           cite("7i.2");
   }
 
   /// Whether replica `at` could know of 2f + 1 prevotes for this block in round `since` or later.

@@ -61,8 +61,9 @@ void TextEditors::finish_edit(Editor editor, const std::string& expected) {
   site.has_edited = true;
   const std::string shown = site.replica->text();
   if (shown != expected) {
-    fail(fmt::format("{} must show \"{}\" after this edit, but shows \"{}\" (7c.1)", site.name,
-                     expected, shown));
+    fail(fmt::format("{} must show \"{}\" after this edit, but shows \"{}\"", site.name, expected,
+                     shown) +
+         cite("7c.1"));
   }
   observe(editor);
 }
@@ -97,10 +98,10 @@ void TextEditors::exchange() {
   for (const Site& site : sites_) {
     expect_all_characters(site);
     if (site.text == sites_[ann].text) continue;
-    fail(
-        fmt::format("{} and Ann have received the same changes, so they must show the same text; "
-                    "but {} shows \"{}\", and Ann \"{}\" (7c.2)",
-                    site.name, site.name, site.text, sites_[ann].text));
+    fail(fmt::format("{} and Ann have received the same changes, so they must show the same text; "
+                     "but {} shows \"{}\", and Ann \"{}\"",
+                     site.name, site.name, site.text, sites_[ann].text) +
+         cite("7c.2"));
   }
 }
 
@@ -123,13 +124,13 @@ void TextEditors::expect_convergence_in_order(const std::vector<std::size_t>& or
 
   if (replica->text() == sites_[ann].text) return;
   if (crash_after) {
-    log_step(
-        fmt::format("a new replica is saved and restored after {} changes (7c.7)", *crash_after));
+    log_step(fmt::format("a new replica is saved and restored after {} changes", *crash_after) +
+             cite("7c.7"));
   }
-  fail(
-      fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
-                  "Ann does; but it shows \"{}\" (7c.2, 7c.6)",
-                  fmt::join(order, ", "), sites_[ann].text, replica->text()));
+  fail(fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
+                   "Ann does; but it shows \"{}\"",
+                   fmt::join(order, ", "), sites_[ann].text, replica->text()) +
+       cite("7c.2", "7c.6"));
 }
 
 TextEditors::Backup TextEditors::save(Editor editor) {
@@ -146,9 +147,9 @@ void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
 
   observe(editor);
   if (sites_[editor].text == backup.text) return;
-  fail(fmt::format(
-      "a replica that is restored from \"{}\" must show the same, but shows \"{}\" (7c.7)",
-      backup.text, sites_[editor].text));
+  fail(fmt::format("a replica that is restored from \"{}\" must show the same, but shows \"{}\"",
+                   backup.text, sites_[editor].text) +
+       cite("7c.7"));
 }
 
 /// Checks the editor's current text for unknown, duplicated, resurrected or reordered characters.
@@ -158,11 +159,11 @@ void TextEditors::observe(Editor editor) {
 
   std::set<std::string> shown;
   for (const std::string& character : characters_of(text)) {
-    const char* const problem = !inserted_.contains(character)    ? "was never inserted (7c.1)"
-                                : !shown.insert(character).second ? "was inserted only once (7c.6)"
-                                : site.erased.contains(character)
-                                    ? "had already been erased at this replica (7c.5)"
-                                    : nullptr;
+    const char* const problem =
+        !inserted_.contains(character)    ? "was never inserted" + cite("7c.1")
+        : !shown.insert(character).second ? "was inserted only once" + cite("7c.6")
+        : site.erased.contains(character) ? "had already been erased at this replica" + cite("7c.5")
+                                          : nullptr;
     if (problem == nullptr) continue;
     fail(fmt::format("{} shows \"{}\", but \"{}\" {}", site.name, text, character, problem));
   }
@@ -185,8 +186,8 @@ void TextEditors::expect_consistent_order(const Site& site) {
     if (!successors_[left].emplace(right, site.name).second) continue;
     const std::string opposite = explain_order(right, left);
     if (opposite.empty()) continue;
-    fail(fmt::format("{} shows \"{}\" before \"{}\", but {} (7c.3)", site.name, left, right,
-                     opposite));
+    fail(fmt::format("{} shows \"{}\" before \"{}\", but {}", site.name, left, right, opposite) +
+         cite("7c.3"));
   }
 }
 
@@ -212,9 +213,9 @@ void TextEditors::expect_all_characters(const Site& site) const {
   for (const std::string& character : inserted_) {
     const bool is_shown = site.text.find(character) != std::string::npos;
     if (is_shown != erased_.contains(character)) continue;
-    fail(fmt::format("{} has received all changes, and {} \"{}\"; but it shows \"{}\" (7c.5)",
-                     site.name, is_shown ? "somebody has erased" : "nobody has erased", character,
-                     site.text));
+    fail(fmt::format("{} has received all changes, and {} \"{}\"; but it shows \"{}\"", site.name,
+                     is_shown ? "somebody has erased" : "nobody has erased", character, site.text) +
+         cite("7c.5"));
   }
 }
 

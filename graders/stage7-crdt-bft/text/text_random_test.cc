@@ -103,7 +103,8 @@ class RandomEditors {
 
 GRADED_TEST(Text, RandomEdits, 2,
             "replicas converge after random edits, however their changes are delayed, reordered or "
-            "duplicated (7c.1 to 7c.7)") {
+            "duplicated" +
+                cite("7c.1", "7c.2", "7c.3", "7c.4", "7c.5", "7c.6", "7c.7")) {
   // Short runs come first, because they are easier to understand.
   for (std::uint64_t run = 0; run < 300; ++run) {
     RandomEditors editors(run);

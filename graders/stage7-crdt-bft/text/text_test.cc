@@ -23,9 +23,9 @@ std::string drawn(std::string text) {
   return text;
 }
 
-GRADED_TEST(
-    Text, OneEditor, 1,
-    "a replica shows its own edits immediately, at the position where they were made (7c.1)") {
+GRADED_TEST(Text, OneEditor, 1,
+            "a replica shows its own edits immediately, at the position where they were made" +
+                cite("7c.1")) {
   TextEditors editors(/*ids=*/{42});
   editors.type(ann, "", "world");
   editors.insert(ann, "d", " catnip");
@@ -41,7 +41,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Text, ReplicasConverge, 1,
-            "replicas that have received the same changes show the same text (7c.2)") {
+            "replicas that have received the same changes show the same text" + cite("7c.2")) {
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
     editors.exchange();
@@ -66,7 +66,8 @@ GRADED_TEST(Text, ReplicasConverge, 1,
 
 GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
             "replicas show the same text after concurrent edits at one position, in whatever order "
-            "the changes arrive (7c.2, 7c.6)") {
+            "the changes arrive" +
+                cite("7c.2", "7c.6")) {
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "b");
     editors.insert(ann, "", "a");
@@ -101,7 +102,8 @@ GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
 
 GRADED_TEST(Text, NextToErasedText, 1,
             "an erasure removes every character that its author saw, and none that others insert "
-            "concurrently (7c.5)") {
+            "concurrently" +
+                cite("7c.5")) {
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
     editors.exchange();
@@ -122,9 +124,10 @@ GRADED_TEST(Text, NextToErasedText, 1,
   });
 }
 
-GRADED_TEST(Text, AnErasureArrivesEarly, 1,
-            "an erasure takes full effect even if it arrives before some of the characters that it "
-            "erases (7c.5, 7c.6)") {
+GRADED_TEST(
+    Text, AnErasureArrivesEarly, 1,
+    "an erasure takes full effect even if it arrives before some of the characters that it erases" +
+        cite("7c.5", "7c.6")) {
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "ab");
     editors.send(ann);
@@ -141,7 +144,7 @@ GRADED_TEST(Text, AnErasureArrivesEarly, 1,
 }
 
 GRADED_TEST(Text, TheOrderStays, 1,
-            "characters keep their order even if those between them are erased (7c.3)") {
+            "characters keep their order even if those between them are erased" + cite("7c.3")) {
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "x");
     editors.exchange();
@@ -156,9 +159,11 @@ GRADED_TEST(Text, TheOrderStays, 1,
 
 void expect_contiguous(const TextEditors& editors, const std::string& word) {
   if (editors.text(ann).find(word) != std::string::npos) return;
-  grading::fail(fmt::format(
-      "\"{}\" was typed consecutively, so it must stay contiguous; but the text is \"{}\" (7c.4)",
-      word, editors.text(ann)));
+  grading::fail(
+      fmt::format(
+          "\"{}\" was typed consecutively, so it must stay contiguous; but the text is \"{}\"",
+          word, editors.text(ann)) +
+      cite("7c.4"));
 }
 
 /// Has three users concurrently type one word each at `anchor`, letter by letter.
@@ -170,7 +175,7 @@ void expect_whole_words(TextEditors& editors, const std::string& anchor) {
 }
 
 GRADED_TEST(Text, NoInterleaving, 2,
-            "words that people type at the same position are not interleaved (7c.4)") {
+            "words that people type at the same position are not interleaved" + cite("7c.4")) {
   for (const char* const anchor : {"(", ")", ""}) {
     for_each_id_order([&](TextEditors& editors) {
       editors.insert(bob, "", "()");
@@ -190,9 +195,9 @@ GRADED_TEST(Text, NoInterleaving, 2,
   });
 }
 
-GRADED_TEST(
-    Text, AChangeArrivesWithinAWord, 1,
-    "a word stays contiguous even if a neighboring edit arrives while it is being typed (7c.4)") {
+GRADED_TEST(Text, AChangeArrivesWithinAWord, 1,
+            "a word stays contiguous even if a neighboring edit arrives while it is being typed" +
+                cite("7c.4")) {
   for (const bool erases : {false, true}) {
     for_each_id_order([=](TextEditors& editors) {
       editors.insert(cem, "", ".");
@@ -216,7 +221,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Text, Duplicates, 1,
-            "duplicated changes have no effect, even on the replica that made them (7c.6)") {
+            "duplicated changes have no effect, even on the replica that made them" +
+                cite("7c.6")) {
   for_each_id_order([](TextEditors& editors) {
     editors.insert(ann, "", "abc");
     editors.exchange();
@@ -239,7 +245,8 @@ GRADED_TEST(Text, Duplicates, 1,
 
 GRADED_TEST(Text, RestoredFromAnOldBackup, 2,
             "a replica restored from an old backup does not confuse its new characters with the "
-            "ones it has lost (7c.7)") {
+            "ones it has lost" +
+                cite("7c.7")) {
   for_each_id_order([](TextEditors& editors) {
     editors.type(bob, "", "ab");
     editors.exchange();
@@ -265,7 +272,8 @@ GRADED_TEST(Text, RestoredFromAnOldBackup, 2,
 }
 
 GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
-            "a backup includes the changes that are still waiting for their dependencies (7c.7)") {
+            "a backup includes the changes that are still waiting for their dependencies" +
+                cite("7c.7")) {
   for_each_id_order([](TextEditors& editors) {
     editors.insert(bob, "", "a");
     const std::size_t first = editors.send(bob);
@@ -278,7 +286,7 @@ GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
 
     if (editors.text(cem) == "ab") return;
     grading::fail("Cem has received both changes, so he must show \"ab\", but shows \"" +
-                  editors.text(cem) + "\" (7c.7)");
+                  editors.text(cem) + "\"" + cite("7c.7"));
   });
 }
 
@@ -294,7 +302,8 @@ void expect_text(const AnyText& replica, const std::string& expected, const char
 /// We can't use TextEditors here, because characters repeat.
 GRADED_TEST(Text, ALongLine, 1,
             "a long line of arbitrary characters arrives intact, even if its changes come in "
-            "reverse order (7c.6, 7c.7)") {
+            "reverse order" +
+                cite("7c.6", "7c.7")) {
   using namespace std::string_literals;
   const std::string keys = "aaa  \n\n\t00,;:|\\\"\0\1\x7f"s;
   const auto author = make_text(1);
@@ -310,7 +319,7 @@ GRADED_TEST(Text, ALongLine, 1,
     line.insert(i + 1, typed);
     changes.push_back(author->take_changes());
   }
-  expect_text(*author, line, "after many insertions (7c.1), the author");
+  expect_text(*author, line, "after many insertions" + cite("7c.1") + ", the author");
 
   // We reverse only the oldest changes, since reversing all n could take a solution n³ steps.
   constexpr std::size_t last_reversed = 300;
@@ -322,17 +331,18 @@ GRADED_TEST(Text, ALongLine, 1,
     const std::size_t next = i > last_reversed ? insertions + last_reversed + 1 - i : i;
     reader->receive(changes[next]);
   }
-  expect_text(*reader, line, "after many changes that arrived early (7c.6, 7c.7), a replica");
+  expect_text(*reader, line,
+              "after many changes that arrived early" + cite("7c.6", "7c.7") + ", a replica");
 
   reader = restore_text(3, reader->save());
-  expect_text(*reader, line, "after a restore (7c.7), a replica");
+  expect_text(*reader, line, "after a restore" + cite("7c.7") + ", a replica");
 
   constexpr std::size_t erased_from = 2;
   constexpr std::size_t erased_length = 1'390;
   reader->erase(erased_from, erased_length);
   author->receive(reader->take_changes());
   expect_text(*author, line.erase(erased_from, erased_length),
-              "after a long erasure by another replica (7c.5), the author");
+              "after a long erasure by another replica" + cite("7c.5") + ", the author");
 }
 
 }  // namespace

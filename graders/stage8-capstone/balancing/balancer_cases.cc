@@ -67,11 +67,12 @@ std::vector<Host> with_a_drained_host(std::vector<Host> hosts) {
 
 NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Client& client) {
   const auto host = balancer.pick(client);
-  require(host.has_value(), "pick() returned no host, although hosts are available (8a.1)");
+  require(host.has_value(), "pick() returned no host, although hosts are available" + cite("8a.1"));
   const auto known = std::ranges::find(hosts, *host, &Host::id);
-  require(known != hosts.end(), "a request went to host {}, which is not in the list (8a.1)",
+  require(known != hosts.end(),
+          "a request went to host {}, which is not in the list" + cite("8a.1"), host->value);
+  require(known->weight != 0, "a request went to host {}, whose weight is 0" + cite("8a.1"),
           host->value);
-  require(known->weight != 0, "a request went to host {}, whose weight is 0 (8a.1)", host->value);
   return *host;
 }
 
@@ -112,7 +113,7 @@ std::string to_string(const Picks& picks) {
 void expect_only_listed_hosts(Algorithm algorithm) {
   const auto balancer = make_balancer(algorithm, {});
   require(!balancer->pick(client(0)),
-          "pick() returned a host, although the host list is empty (8a.1)");
+          "pick() returned a host, although the host list is empty" + cite("8a.1"));
 
   std::vector<Host> hosts = equal_hosts(5);
   balancer->set_hosts(hosts);
@@ -129,16 +130,17 @@ void expect_only_listed_hosts(Algorithm algorithm) {
   hosts.push_back(gone);
   balancer->set_hosts(hosts);
   require(pick_many(*balancer, hosts, /*count=*/200).contains(gone.id),
-          "host {} is back in the list, but gets none of 200 requests (8a.1)", gone.id.value);
+          "host {} is back in the list, but gets none of 200 requests" + cite("8a.1"),
+          gone.id.value);
 
   balancer->set_hosts({});
   require(!balancer->pick(client(0)),
-          "pick() returned a host, although all hosts were removed (8a.1)");
+          "pick() returned a host, although all hosts were removed" + cite("8a.1"));
 
   for (Host& host : hosts) host.weight = 0;
   balancer->set_hosts(hosts);
   require(!balancer->pick(client(0)),
-          "pick() returned a host, although every host's weight is 0 (8a.1)");
+          "pick() returned a host, although every host's weight is 0" + cite("8a.1"));
 }
 
 std::vector<Host> Choice::less_loaded_hosts() {

@@ -12,8 +12,8 @@ namespace octet::service::grader {
 namespace {
 
 GRADED_TEST(BoundedHash, AClientKeepsItsHost, 3,
-            "a client's requests go to the same host, regardless of its port and of the balancer "
-            "(8a.1, 8a.7)") {
+            "a client's requests go to the same host, regardless of its port and of the balancer" +
+                cite("8a.1", "8a.7")) {
   expect_only_listed_hosts(Algorithm::bounded_hash);
 
   const std::vector<Host> hosts = equal_hosts(5);
@@ -32,15 +32,17 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 3,
       balancer->finished(next);
       require(next == chosen,
               "client {} must stay with host {} even on a new connection or at another balancer, "
-              "but it was sent to host {} (8a.7)",
+              "but it was sent to host {}" +
+                  cite("8a.7"),
               caller.address, chosen.value, next.value);
     }
   }
 }
 
-GRADED_TEST(BoundedHash, TheWholeAddressCounts, 1,
-            "clients whose IPv4 or IPv6 addresses differ only at the end are spread over the hosts "
-            "(8a.7)") {
+GRADED_TEST(
+    BoundedHash, TheWholeAddressCounts, 1,
+    "clients whose IPv4 or IPv6 addresses differ only at the end are spread over the hosts" +
+        cite("8a.7")) {
   const std::vector<Host> hosts = equal_hosts(5);
   const auto balancer = make_balancer(Algorithm::bounded_hash, {.seed = 1});
   balancer->set_hosts(hosts);
@@ -53,14 +55,15 @@ GRADED_TEST(BoundedHash, TheWholeAddressCounts, 1,
     }
     require(reached.size() > 1,
             "the hash must cover the whole address, but clients {0}0 to {0}255 were all sent to "
-            "the same host (8a.7)",
+            "the same host" +
+                cite("8a.7"),
             first);
   }
 }
 
-GRADED_TEST(
-    BoundedHash, OnlyTheClientsOfAHostMove, 2,
-    "when a host leaves, only its own clients move, and they come back when it returns (8a.7)") {
+GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 2,
+            "when a host leaves, only its own clients move, and they come back when it returns" +
+                cite("8a.7")) {
   const std::vector<Host> hosts = equal_hosts(10);
   const auto balancer = make_balancer(Algorithm::bounded_hash, {.seed = grading::seed()});
   balancer->set_hosts(hosts);
@@ -71,33 +74,36 @@ GRADED_TEST(
   const std::vector<NodeId> without = hosts_of_clients(*balancer, fewer);
   for (std::size_t i = 0; i < before.size(); ++i) {
     require(before[i] == hosts[0].id || before[i] == without[i],
-            "host {} left, but client {} moved from host {} to host {} (8a.7)", hosts[0].id.value,
-            i, before[i].value, without[i].value);
+            "host {} left, but client {} moved from host {} to host {}" + cite("8a.7"),
+            hosts[0].id.value, i, before[i].value, without[i].value);
   }
 
   balancer->set_hosts(hosts);
   require(hosts_of_clients(*balancer, hosts) == before,
-          "host {} is back, but not all clients have the hosts that they had before (8a.7)",
+          "host {} is back, but not all clients have the hosts that they had before" + cite("8a.7"),
           hosts[0].id.value);
 
   // The ring need not be even (8a.7), so we reject only a hash that barely spreads the clients.
   constexpr std::size_t min_hosts_used = 3;
   require(std::set(before.begin(), before.end()).size() >= min_hosts_used,
           "2,000 clients must be spread around the ring, but they were sent to at most 2 of the 10 "
-          "hosts (8a.7)");
+          "hosts" +
+              cite("8a.7"));
 
   const std::vector<Host> changed = hosts_of({3, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1});
   const auto fresh = make_balancer(Algorithm::bounded_hash, {});
   for (AnyBalancer* const each : {balancer.get(), fresh.get()}) each->set_hosts(changed);
   require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*fresh, changed),
           "two balancers have the same hosts, so they must make the same choices, even if one had "
-          "other weights before (8a.7)");
+          "other weights before" +
+              cite("8a.7"));
 }
 
 /// To allow for floating-point error, we tolerate one extra request when the bound is a whole
 /// number.
 GRADED_TEST(BoundedHash, BoundsHoldAsHostsChange, 1,
-            "no host exceeds its bound while hosts join, leave and change their weights (8a.7)") {
+            "no host exceeds its bound while hosts join, leave and change their weights" +
+                cite("8a.7")) {
   constexpr std::size_t max_load_percent = 125;  // the default of BalancerConfig
   for (Choice& choice : choices_under_churn(Algorithm::bounded_hash)) {
     std::size_t requests = 1;
@@ -108,7 +114,8 @@ GRADED_TEST(BoundedHash, BoundsHoldAsHostsChange, 1,
     const std::size_t load = choice.in_progress[choice.chosen.id];
     require(100 * load * weights <= max_load_percent * requests * choice.chosen.weight,
             "host {} has weight {} out of {} and {} of the {} requests in progress, which is over "
-            "its bound of 125%, but it got the next request too (8a.7)",
+            "its bound of 125%, but it got the next request too" +
+                cite("8a.7"),
             choice.chosen.id.value, choice.chosen.weight, weights, load, requests - 1);
   }
 }
@@ -150,11 +157,12 @@ void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t pe
           static_cast<double>(requests.size() * weight * percent) / (100 * weight_sum);
       const auto load = static_cast<double>(picks[host]);
       const bool is_chosen = host == requests.back();
-      require(is_chosen == (load < bound),
-              "host {} (weight {} out of 16) is limited to {}% of its share of {} requests, which "
-              "is {}; it has {} in progress and is next on the ring, so it must {}get the new "
-              "request (8a.7)",
-              host.value, weight, percent, requests.size(), bound, load, is_chosen ? "not " : "");
+      require(
+          is_chosen == (load < bound),
+          "host {} (weight {} out of 16) is limited to {}% of its share of {} requests, which is "
+          "{}; it has {} in progress and is next on the ring, so it must {}get the new request" +
+              cite("8a.7"),
+          host.value, weight, percent, requests.size(), bound, load, is_chosen ? "not " : "");
       if (is_chosen) break;
     }
 
@@ -168,9 +176,10 @@ void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t pe
   }
 }
 
-GRADED_TEST(BoundedHash, LoadsHaveABound, 2,
-            "a busy client's requests overflow to the next hosts on the ring once its own host is "
-            "full (8a.7)") {
+GRADED_TEST(
+    BoundedHash, LoadsHaveABound, 2,
+    "a busy client's requests overflow to the next hosts on the ring once its own host is full" +
+        cite("8a.7")) {
   for (const std::uint32_t percent : {100, 113, 125, 300}) {
     expect_first_with_capacity(equal_hosts(16), percent);
     expect_first_with_capacity(hosts_of({5, 1, 3, 1, 6}), percent);

@@ -13,22 +13,24 @@ void expect_the_least_loaded(std::uint32_t unit) {
     const Host& chosen = choice.chosen;
     const std::vector<Host> better = choice.less_loaded_hosts();
     if (better.empty()) continue;
-    grading::fail(
-        fmt::format("host {} of weight {} is less loaded than host {} of weight {}, which gets the "
-                    "next request; the requests in progress are {} (8a.5)",
-                    better[0].id.value, better[0].weight, chosen.id.value, chosen.weight,
-                    to_string(choice.in_progress)));
+    grading::fail(fmt::format("host {} of weight {} is less loaded than host {} of weight {}, "
+                              "which gets the next request; the requests in progress are {}",
+                              better[0].id.value, better[0].weight, chosen.id.value, chosen.weight,
+                              to_string(choice.in_progress)) +
+                  cite("8a.5"));
   }
 }
 
 GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 4,
-            "a request goes to a host with the fewest requests in progress (8a.1, 8a.5)") {
+            "a request goes to a host with the fewest requests in progress" +
+                cite("8a.1", "8a.5")) {
   expect_only_listed_hosts(Algorithm::least_connections);
   expect_the_least_loaded(/*unit=*/1);
 }
 
 GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
-            "requests are spread over all the hosts that are tied for the lowest load (8a.5)") {
+            "requests are spread over all the hosts that are tied for the lowest load" +
+                cite("8a.5")) {
   const std::vector<Host> hosts = renumbered(equal_hosts(4));
   const auto balancer = make_balancer(Algorithm::least_connections, {.seed = grading::seed()});
   balancer->set_hosts(hosts);
@@ -39,7 +41,8 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
   const Picks picks = pick_sequentially(*balancer, hosts, /*count=*/4'000);
   for (const Host& host : hosts) {
     require(picks.contains(host.id) && picks.at(host.id) >= min_requests,
-            "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
+            "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {}" +
+                cite("8a.5"),
             to_string(picks));
   }
 
@@ -48,12 +51,14 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
   const Picks busy = pick_sequentially(*balancer, hosts, /*count=*/200);
   require(busy.size() == 2,
           "two hosts have 2 requests in progress and two have 3, so the less loaded pair must "
-          "share the next requests, but the counts were {} (8a.5)",
+          "share the next requests, but the counts were {}" +
+              cite("8a.5"),
           to_string(busy));
 }
 
 GRADED_TEST(LeastConnections, WeightsAndRejoiningHosts, 2,
-            "loads are relative to weights, and are remembered when the host list changes (8a.5)") {
+            "loads are relative to weights, and are remembered when the host list changes" +
+                cite("8a.5")) {
   for (const std::uint32_t unit : {100, 1'000, 1'000'000'000}) expect_the_least_loaded(unit);
   log_quiet_latency();
 }

@@ -20,7 +20,7 @@ void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
   while (rotation.size() < hosts.size()) {
     const NodeId host = pick_one(balancer, hosts);
     require(!contains(rotation, host),
-            "{0} consecutive requests must reach {0} hosts, but host {1} got two (8a.2)",
+            "{0} consecutive requests must reach {0} hosts, but host {1} got two" + cite("8a.2"),
             hosts.size(), host.value);
     rotation.push_back(host);
   }
@@ -28,15 +28,15 @@ void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
   for (std::size_t i = rotation.size(); i < requests; ++i) {
     const NodeId next = rotation[i % rotation.size()];
     const NodeId host = pick_one(balancer, hosts);
-    require(
-        host == next,
-        "hosts must take turns, so request {} must go to host {}, but it goes to host {} (8a.2)",
-        i + 1, next.value, host.value);
+    require(host == next,
+            "hosts must take turns, so request {} must go to host {}, but it goes to host {}" +
+                cite("8a.2"),
+            i + 1, next.value, host.value);
   }
 }
 
 GRADED_TEST(RoundRobin, HostsTakeTurns, 2,
-            "any n consecutive requests reach each of n hosts once (8a.1, 8a.2)") {
+            "any n consecutive requests reach each of n hosts once" + cite("8a.1", "8a.2")) {
   expect_only_listed_hosts(Algorithm::round_robin);
   for (const std::size_t size : {1, 2, 3, 7}) {
     const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
@@ -54,7 +54,7 @@ GRADED_TEST(RoundRobin, HostsTakeTurns, 2,
 }
 
 GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 2,
-            "hosts take turns with any seed and after any change to the list (8a.2)") {
+            "hosts take turns with any seed and after any change to the list" + cite("8a.2")) {
   // A cursor that starts at one of these seeds soon overflows its type.
   for (const std::uint64_t seed : {std::uint64_t{INT32_MAX} - 5, std::uint64_t{UINT32_MAX} - 5,
                                    std::uint64_t{INT64_MAX} - 5, UINT64_MAX - 5, UINT64_MAX}) {
@@ -71,7 +71,7 @@ GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 2,
 }
 
 GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 2,
-            "the rotation continues when the same list is set again (8a.2)") {
+            "the rotation continues when the same list is set again" + cite("8a.2")) {
   const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
   std::vector<Host> hosts = renumbered(equal_hosts(4));
   for (const std::uint32_t growth : {0, 1}) {
@@ -84,7 +84,8 @@ GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 2,
     for (const Host& host : hosts) {
       require(picks[host.id] == 10,
               "set_hosts() is called with the same 4 hosts before each request{}; each host must "
-              "get 10 of 40 requests, but the counts were {} (8a.2)",
+              "get 10 of 40 requests, but the counts were {}" +
+                  cite("8a.2"),
               growth > 0 ? ", one with a growing weight" : "", to_string(picks));
     }
   }

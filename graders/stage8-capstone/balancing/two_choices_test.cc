@@ -6,15 +6,16 @@ namespace octet::service::grader {
 namespace {
 
 GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 4,
-            "the two candidates are distinct, so the busiest host is never chosen (8a.1, 8a.6)") {
+            "the two candidates are distinct, so the busiest host is never chosen" +
+                cite("8a.1", "8a.6")) {
   expect_only_listed_hosts(Algorithm::two_choices);
   for (const std::uint32_t unit : {1, 1'000, 1'000'000'000}) {
     for (Choice& choice : choices_under_churn(Algorithm::two_choices, unit)) {
-      require(
-          choice.less_loaded_hosts().size() + 1 < choice.hosts.size(),
-          "host {} is the busiest one in the list for its weight, but it gets the next request; "
-          "the requests in progress are {} (8a.6)",
-          choice.chosen.id.value, to_string(choice.in_progress));
+      require(choice.less_loaded_hosts().size() + 1 < choice.hosts.size(),
+              "host {} is the busiest one in the list for its weight, but it gets the next "
+              "request; the requests in progress are {}" +
+                  cite("8a.6"),
+              choice.chosen.id.value, to_string(choice.in_progress));
     }
   }
 }
@@ -46,14 +47,16 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
     constexpr double tolerance = 250;
     require(std::abs(got - expected) <= tolerance,
             "with two random candidates, the host that is busier than {} others must get about "
-            "{:.0f} of 10,000 requests, but it got {:.0f}: {} (8a.6)",
+            "{:.0f} of 10,000 requests, but it got {:.0f}: {}" +
+                cite("8a.6"),
             i, expected, got, to_string(picks));
   }
 }
 
 GRADED_TEST(TwoChoices, OnlyTwoAreSampled, 2,
             "the candidates are drawn uniformly at random, so the least loaded host does not get "
-            "every request (8a.6)") {
+            "every request" +
+                cite("8a.6")) {
   expect_all_pairs(renumbered(equal_hosts(10)));
   expect_all_pairs({{.id = 3}, {.id = 8}, {.id = 20}, {.id = 41}}, /*swaps=*/true);
   expect_all_pairs(hosts_of({1, 9, 4}));

@@ -19,16 +19,16 @@ std::uint32_t total_weight(const std::vector<Host>& hosts) {
 void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_t rounds) {
   for (const Host& host : hosts) {
     const std::size_t got = picks[host.id];
-    require(
-        got == host.weight * rounds,
-        "host {} has weight {} out of {} and must get {} of {} requests, but it got {}: {} (8a.3)",
-        host.id.value, host.weight, total_weight(hosts), host.weight * rounds,
-        total_weight(hosts) * rounds, got, to_string(picks));
+    require(got == host.weight * rounds,
+            "host {} has weight {} out of {} and must get {} of {} requests, but it got {}: {}" +
+                cite("8a.3"),
+            host.id.value, host.weight, total_weight(hosts), host.weight * rounds,
+            total_weight(hosts) * rounds, got, to_string(picks));
   }
 }
 
 GRADED_TEST(Weighted, SharesAreExact, 3,
-            "each host gets requests exactly in proportion to its weight (8a.1, 8a.3)") {
+            "each host gets requests exactly in proportion to its weight" + cite("8a.1", "8a.3")) {
   expect_only_listed_hosts(Algorithm::weighted);
   for (const std::vector<std::uint32_t>& weights : {std::vector<std::uint32_t>{5, 1, 1},
                                                     {4, 3, 2},
@@ -55,7 +55,7 @@ GRADED_TEST(Weighted, SharesAreExact, 3,
 
 /// Changes the weights and the membership in the middle of a round.
 GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
-            "shares follow the new weights as soon as the list changes (8a.3)") {
+            "shares follow the new weights as soon as the list changes" + cite("8a.3")) {
   // Shares may be off by the turns that were due when the weights changed (8a.3).
   constexpr std::size_t tolerance = 10;
 
@@ -73,14 +73,15 @@ GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
       const std::size_t share = requests * host.weight / total_weight(hosts);
       require(picks[host.id] + tolerance >= share && picks[host.id] <= share + tolerance,
               "after the weights changed to {}, host {} must get about {} of the next 1,003 "
-              "requests, but the counts were {} (8a.3)",
+              "requests, but the counts were {}" +
+                  cite("8a.3"),
               fmt::join(weights, ", "), host.id.value, share, to_string(picks));
     }
   }
 }
 
 GRADED_TEST(Weighted, TurnsAreSpread, 2,
-            "at every moment, each host is within 1.5 requests of its share (8a.4)") {
+            "at every moment, each host is within 1.5 requests of its share" + cite("8a.4")) {
   constexpr double tolerance = 1.5;  // in requests (8a.4)
   constexpr double rounding_error = 1e-9;
 
@@ -97,16 +98,18 @@ GRADED_TEST(Weighted, TurnsAreSpread, 2,
         const double share = static_cast<double>(i * host.weight) / total_weight(hosts);
         require(std::abs(static_cast<double>(picks[host.id]) - share) <= tolerance + rounding_error,
                 "host {} has weight {} out of {}, so it must get {:.1f} of the first {} requests, "
-                "give or take 1.5, but it got {} (8a.4)",
+                "give or take 1.5, but it got {}" +
+                    cite("8a.4"),
                 host.id.value, host.weight, total_weight(hosts), share, i, picks[host.id]);
       }
     }
   }
 }
 
-GRADED_TEST(Weighted, RenewedListsStarveNobody, 2,
-            "a host with a low weight gets its share even if the list is set again before each "
-            "request (8a.4)") {
+GRADED_TEST(
+    Weighted, RenewedListsStarveNobody, 2,
+    "a host with a low weight gets its share even if the list is set again before each request" +
+        cite("8a.4")) {
   const std::vector<Host> hosts = renumbered(hosts_of({5, 1, 1}));
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
   Picks picks;

@@ -31,69 +31,74 @@ void play(const Schedule& schedule) {
 }
 
 GRADED_TEST(Incidents, CalmDay, 1,
-            "at 55% of capacity, nearly all requests are served, and quickly (8k.6)") {
+            "at 55% of capacity, nearly all requests are served, and quickly" + cite("8k.6")) {
   play({.days = 3});
 }
 
-GRADED_TEST(
-    Incidents, LostPayments, 3,
-    "when charges or their responses are lost, orders still go through and pay once (8k.2, 8k.7)") {
+GRADED_TEST(Incidents, LostPayments, 3,
+            "when charges or their responses are lost, orders still go through and pay once" +
+                cite("8k.2", "8k.7")) {
   play({.incidents = {lost_payments}});
 }
 
 GRADED_TEST(Incidents, Spike, 6,
-            "goodput and sales survive a spike, and no retry storm follows (8k.7 to 8k.9)") {
+            "goodput and sales survive a spike, and no retry storm follows" +
+                cite("8k.7", "8k.8", "8k.9")) {
   play({.incidents = {spike}});
 }
 
 GRADED_TEST(Incidents, ColdCaches, 3,
-            "when all servers restart, their cache misses do not overload the store (8k.8)") {
+            "when all servers restart, their cache misses do not overload the store" +
+                cite("8k.8")) {
   play({.incidents = {cold_caches}});
 }
 
 GRADED_TEST(Incidents, StoreOutage, 2,
-            "while the store has no leader, users can still see seat maps (8k.7)") {
+            "while the store has no leader, users can still see seat maps" + cite("8k.7")) {
   play({.incidents = {store_outage}, .days = 4});
 }
 
 GRADED_TEST(Incidents, LongOutage, 2,
-            "the service recovers from a store outage long enough for calls to time out (8k.8)") {
+            "the service recovers from a store outage long enough for calls to time out" +
+                cite("8k.8")) {
   play({.incidents = {long_outage}, .days = 1});
 }
 
 GRADED_TEST(Incidents, DeadServer, 3,
-            "requests avoid a dead server, and return to its replacement (8k.7, 8k.8)") {
+            "requests avoid a dead server, and return to its replacement" + cite("8k.7", "8k.8")) {
   play({.incidents = {dead_server}, .rounds = 2});
 }
 
-GRADED_TEST(Incidents, SlowServer, 3, "requests avoid a server that is slow but not dead (8k.7)") {
+GRADED_TEST(Incidents, SlowServer, 3,
+            "requests avoid a server that is slow but not dead" + cite("8k.7")) {
   play({.incidents = {slow_server}, .rounds = 2});
 }
 
-GRADED_TEST(Incidents, Flood, 3, "abusive clients do not crowd out ordinary users (8k.9)") {
+GRADED_TEST(Incidents, Flood, 3, "abusive clients do not crowd out ordinary users" + cite("8k.9")) {
   play({.incidents = {flood}});
 }
 
-GRADED_TEST(
-    Incidents, ExpensiveRequests, 3,
-    "when requests become ten times as expensive, goodput follows the new capacity (8k.7)") {
+GRADED_TEST(Incidents, ExpensiveRequests, 3,
+            "when requests become ten times as expensive, goodput follows the new capacity" +
+                cite("8k.7")) {
   play({.incidents = {expensive_requests}});
 }
 
 GRADED_TEST(Incidents, SpikeAndStoreOutage, 2,
-            "the defenses still work when the store fails during a spike (8k.7, 8k.8)") {
+            "the defenses still work when the store fails during a spike" + cite("8k.7", "8k.8")) {
   play({.incidents = {spike, store_outage}});
 }
 
 GRADED_TEST(Incidents, RandomTraffic, 2,
             "the objectives hold through a spike and floods in any order, even if a server turns "
-            "slow during a spike (8k.7 to 8k.9)") {
+            "slow during a spike" +
+                cite("8k.7", "8k.8", "8k.9")) {
   play({.days = 1, .rounds = 3, .deck = {{spike, slow_server}, {flood}, {flood}}});
 }
 
-GRADED_TEST(
-    Incidents, RandomDependencyFaults, 3,
-    "the objectives hold through faults of the store and the provider in any order (8k.7, 8k.8)") {
+GRADED_TEST(Incidents, RandomDependencyFaults, 3,
+            "the objectives hold through faults of the store and the provider in any order" +
+                cite("8k.7", "8k.8")) {
   play({.rounds = 3,
         .deck = {{store_outage},
                  {cold_caches},
@@ -103,9 +108,10 @@ GRADED_TEST(
                  {lost_payments}}});
 }
 
-GRADED_TEST(Incidents, RandomNodeFaults, 4,
-            "the objectives hold through faults of servers, gateways and their network in any "
-            "order (8k.7, 8k.8)") {
+GRADED_TEST(
+    Incidents, RandomNodeFaults, 4,
+    "the objectives hold through faults of servers, gateways and their network in any order" +
+        cite("8k.7", "8k.8")) {
   play({.rounds = 3,
         .deck = {{dead_server},
                  {slow_server},
@@ -116,7 +122,7 @@ GRADED_TEST(Incidents, RandomNodeFaults, 4,
 }
 
 GRADED_TEST(Incidents, OpeningNight, 5,
-            "whatever happens, the invariants hold and the service recovers (8k.8)") {
+            "whatever happens, the invariants hold and the service recovers" + cite("8k.8")) {
   const Day night = simulate_day({.incidents = {opening_night}, .days = 1}, /*number=*/0);
   expect_objectives(night);
 

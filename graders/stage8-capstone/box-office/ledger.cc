@@ -96,9 +96,9 @@ void Ledger::note_charge(NodeId server, const Charge& charge) {
   const std::uint64_t order = charge.order;
   const auto found = orders_.find(order);
   if (found == orders_.end()) {
-    world_.fail(
-        "only orders are charged",
-        describe("server {} charges order {}, which no user has placed (8k.2)", server, order));
+    world_.fail("only orders are charged",
+                describe("server {} charges order {}, which no user has placed", server, order) +
+                    cite("8k.2"));
     return;
   }
 
@@ -110,9 +110,9 @@ void Ledger::note_charge(NodeId server, const Charge& charge) {
 
   if (seat.paid && seat.paid->order == order) {
     fail(seat, evidence, "no order is charged twice",
-         describe("server {} charges order {} for the second time, under a new idempotency "
-                  "key (8k.2)",
-                  server, order));
+         describe("server {} charges order {} for the second time, under a new idempotency key",
+                  server, order) +
+             cite("8k.2"));
   } else if (seat.paid) {
     fail(seat, evidence, "no seat is sold twice",
          describe("server {} charges order {} for {}, but order {} has already paid for it "
@@ -120,8 +120,9 @@ void Ledger::note_charge(NodeId server, const Charge& charge) {
                   server, order, seat_name(buy), seat.paid->order, total_crash_ ? "8k.3" : "8k.1"));
   } else if (found->second.turned_away) {
     fail(seat, evidence, "SoldOut is final",
-         describe("server {} charges order {}, which was told that {} is sold out (8k.4)", server,
-                  order, seat_name(buy)));
+         describe("server {} charges order {}, which was told that {} is sold out", server, order,
+                  seat_name(buy)) +
+             cite("8k.4"));
   }
 
   seat.paid = buy;
@@ -133,10 +134,11 @@ void Ledger::note_result(NodeId gateway, const RequestRecord& record, const Resu
   const auto* const map = std::get_if<SeatMap>(&result);
   const auto* const browse = std::get_if<Browse>(&request.operation);
   if ((map == nullptr) != (browse == nullptr)) {
-    world_.fail("a response matches its request",
-                describe("gateway {} responds to request {} with a result for another kind of "
-                         "request (8k.5)",
-                         gateway, request.id));
+    world_.fail(
+        "a response matches its request",
+        describe("gateway {} responds to request {} with a result for another kind of request",
+                 gateway, request.id) +
+            cite("8k.5"));
   } else if (browse != nullptr) {
     check_map(gateway, record, *map);
   } else if (std::holds_alternative<Confirmed>(result)) {
@@ -155,8 +157,9 @@ void Ledger::check_map(NodeId gateway, const RequestRecord& record, SeatMap map)
 
     if (is_taken && seat.orders.empty()) {
       world_.fail("a seat map invents no purchase",
-                  describe("gateway {} shows {} as taken, but no user has asked for it (8k.4)",
-                           gateway, seat_name(place)));
+                  describe("gateway {} shows {} as taken, but no user has asked for it", gateway,
+                           seat_name(place)) +
+                      cite("8k.4"));
     } else if (!is_taken && seat.confirmed && record.sent - seat.confirmed->time > max_staleness) {
       fail(seat, journey_of(record, seat), "a seat map is fresh enough",
            describe("gateway {} shows {} as free, but its purchase was confirmed {:.3f} s "
@@ -173,12 +176,13 @@ void Ledger::check_confirmed(NodeId gateway, const RequestRecord& record) {
 
   if (!seat.paid) {
     fail(seat, journey_of(record, seat), "a confirmed order has paid",
-         describe("gateway {} confirms order {}, which has not been charged (8k.2)", gateway,
-                  buy.order));
+         describe("gateway {} confirms order {}, which has not been charged", gateway, buy.order) +
+             cite("8k.2"));
   } else if (seat.paid->order != buy.order) {
     fail(seat, journey_of(record, seat), "no seat is sold twice",
-         describe("gateway {} confirms {} for order {}, but order {} has paid for it (8k.1)",
-                  gateway, seat_name(buy), buy.order, seat.paid->order));
+         describe("gateway {} confirms {} for order {}, but order {} has paid for it", gateway,
+                  seat_name(buy), buy.order, seat.paid->order) +
+             cite("8k.1"));
   }
 
   if (seat.confirmed) return;
@@ -197,14 +201,15 @@ void Ledger::check_sold_out(NodeId gateway, const RequestRecord& record) {
 
   if (seat.paid && seat.paid->order == buy.order) {
     fail(seat, journey_of(record, seat), "an order that has paid gets its seat",
-         describe("gateway {} tells order {} that {} is sold out, but that order has paid "
-                  "for it (8k.2)",
-                  gateway, buy.order, seat_name(buy)));
+         describe("gateway {} tells order {} that {} is sold out, but that order has paid for it",
+                  gateway, buy.order, seat_name(buy)) +
+             cite("8k.2"));
   } else if (seat.orders.size() == 1) {
     fail(seat, journey_of(record, seat), "a free seat is not sold out",
-         describe("gateway {} tells order {} that {} is sold out, but no other order has "
-                  "asked for it (8k.4)",
-                  gateway, buy.order, seat_name(buy)));
+         describe(
+             "gateway {} tells order {} that {} is sold out, but no other order has asked for it",
+             gateway, buy.order, seat_name(buy)) +
+             cite("8k.4"));
   }
 }
 

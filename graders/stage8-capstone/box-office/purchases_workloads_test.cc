@@ -130,7 +130,8 @@ class RandomSale {
 
 GRADED_TEST(Purchases, RandomWorkloads, 2,
             "the invariants hold through outages of any length, however often orders repeat or "
-            "compete, and every order is answered afterward (8k.1 to 8k.6)") {
+            "compete, and every order is answered afterward" +
+                cite("8k.1", "8k.2", "8k.3", "8k.4", "8k.5", "8k.6")) {
   const sim::NetworkOptions network = {.min_latency = 500us, .max_latency = 2ms};
   grading::simulate({.options = {.network = network, .max_events = 1'000'000}, .runs = 20},
                     [](sim::World& world) { RandomSale(world).play(); });

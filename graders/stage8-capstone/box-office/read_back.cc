@@ -74,8 +74,9 @@ void crash_and_read_back(sim::World& world, Site& site) {
     if (std::ranges::any_of(rivals, gets_seat)) continue;
     world.fail("a seat that is sold out has an owner",
                describe("all {} orders for seat {} of section {} are told that it is sold out, but "
-                        "one of them must have bought it (8k.4)",
-                        rivals.size(), rivals.front().seat, rivals.front().section));
+                        "one of them must have bought it",
+                        rivals.size(), rivals.front().seat, rivals.front().section) +
+                   cite("8k.4"));
   }
 
   for (std::uint32_t section = 0; section < sections; ++section) {

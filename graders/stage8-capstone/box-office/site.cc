@@ -111,15 +111,16 @@ void Site::on_message(const sim::Envelope& message) {
   if (is_of_store(message.from) == is_of_store(message.to)) return;
   world_.fail(
       "the store is reached through calls",
-      describe(
-          "node {} sends a message to node {}, but the only way to the store is kv::Call (8k.5)",
-          message.from, message.to));
+      describe("node {} sends a message to node {}, but the only way to the store is kv::Call",
+               message.from, message.to) +
+          cite("8k.5"));
 }
 
 RequestRecord* Site::find(NodeId node, std::uint64_t id) {
   if (id >= 1 && id <= history_.requests.size()) return &history_.requests[id - 1];
-  world_.fail("requests come from users",
-              describe("node {} refers to request {}, which no user has sent (8k.5)", node, id));
+  world_.fail(
+      "requests come from users",
+      describe("node {} refers to request {}, which no user has sent", node, id) + cite("8k.5"));
   return nullptr;
 }
 
@@ -135,10 +136,11 @@ void Site::on_response(NodeId gateway, const Response& response) {
   if (std::holds_alternative<Unavailable>(response.result)) return;
   const auto is_done = [&](const WorkRecord& work) { return work.finished <= world_.now(); };
   if (std::ranges::none_of(record->work, is_done)) {
-    world_.fail("a result requires work",
-                describe("gateway {} responds to request {} before any server has finished its "
-                         "Work (8k.5)",
-                         gateway, response.id));
+    world_.fail(
+        "a result requires work",
+        describe("gateway {} responds to request {} before any server has finished its Work",
+                 gateway, response.id) +
+            cite("8k.5"));
   }
 
   ledger_.note_result(gateway, *record, response.result);

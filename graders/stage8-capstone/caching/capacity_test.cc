@@ -36,11 +36,12 @@ void expect_to_fit(CacheFixture& fixture) {
   }
 
   require(bytes <= cache_bytes,
-          "the cached responses add up to {} bytes, but max_bytes is 100,000 (8f.5)", bytes);
+          "the cached responses add up to {} bytes, but max_bytes is 100,000" + cite("8f.5"),
+          bytes);
 }
 
 GRADED_TEST(Cache, BytesAreLimited, 2,
-            "the cache evicts responses as needed to stay within max_bytes (8f.5)") {
+            "the cache evicts responses as needed to stay within max_bytes" + cite("8f.5")) {
   CacheFixture fixture({.max_bytes = cache_bytes});
   for (int i = 0; i < response_count; ++i) {
     const std::string target = long_target(i);
@@ -48,16 +49,17 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
     fixture.fill({.target = target},
                  with_header(page(body), "large", std::string(header_bytes, 'x')));
     require(fixture.cache().size() <= cache_bytes,
-            "the cache has {} bytes; max_bytes is 100,000 (8f.5)", fixture.cache().size());
+            "the cache has {} bytes; max_bytes is 100,000" + cite("8f.5"), fixture.cache().size());
   }
 
   expect_to_fit(fixture);
   require(fixture.cache().size() >= min_kept_bytes,
-          "the cache must keep what fits, but it is nearly empty (8f.5)");
+          "the cache must keep what fits, but it is nearly empty" + cite("8f.5"));
 
   const std::string body = drawn("n") + std::string(20'000, 'n');
   fixture.fill({.target = "/new"}, page(body));
-  fixture.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
+  fixture.expect({.target = "/new"}, body,
+                 "the cache must make room for a new response" + cite("8f.5"));
 
   // A response that exceeds max_bytes only if its header is counted along with its body.
   const std::string half(60'000, 'x');
@@ -65,36 +67,39 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
   const Fetched huge = fixture.complete_fetch(with_header(page(half), "large", half));
   require(huge.respond.size() == 1,
           "even a response that is too large to cache must go to the one client waiting for it, "
-          "but fetched() responds to {} clients (8f.1)",
+          "but fetched() responds to {} clients" +
+              cite("8f.1"),
           huge.respond.size());
   require(fixture.cache().size() <= cache_bytes,
-          "a response of 120,000 bytes must not be cached (8f.5)");
+          "a response of 120,000 bytes must not be cached" + cite("8f.5"));
   require(fixture.cache().size() >= min_kept_bytes,
-          "a response that is too large to cache must not evict others (8f.5)");
+          "a response that is too large to cache must not evict others" + cite("8f.5"));
 
   const std::string large(95'000, 'l');
   for (const char* const language : {"en", "fr", "en"}) {  // each evicts everything else
     const CacheRequest request{.target = "/large", .headers = {{"accept-language", language}}};
-    fixture.expect(request, "fetch", "only one response of 95,000 bytes fits (8f.5)");
+    fixture.expect(request, "fetch", "only one response of 95,000 bytes fits" + cite("8f.5"));
     fixture.complete_fetch(with_header(page(large), "vary", "accept-language"));
-    fixture.expect(request, large, "the cache must make room for a new response (8f.5)");
+    fixture.expect(request, large, "the cache must make room for a new response" + cite("8f.5"));
   }
 
   // The target, the body and the headers' names and values add up to one byte too many.
   CacheFixture small({.max_bytes = 40});
   small.fill({.target = "/a"}, with_header(page("body"), "a-long-name", "1"));
-  small.expect({.target = "/a"}, "fetch", "a response has 41 bytes, and max_bytes is 40 (8f.5)");
+  small.expect({.target = "/a"}, "fetch",
+               "a response has 41 bytes, and max_bytes is 40" + cite("8f.5"));
 }
 
 GRADED_TEST(Cache, SpaceIsReclaimed, 1,
-            "expired and invalidated responses free their space (8f.5)") {
+            "expired and invalidated responses free their space" + cite("8f.5")) {
   CacheFixture fixture({.max_bytes = cache_bytes});
   const std::string body = drawn("x") + std::string(30'000, 'x');
   for (int i = 0; i < 40; ++i) {
     fixture.expect({.target = "/top"}, "fetch",
-                   "any earlier response has expired or been invalidated (8f.2, 8f.4)");
+                   "any earlier response has expired or been invalidated" + cite("8f.2", "8f.4"));
     fixture.complete_fetch(page(body));
-    fixture.expect({.target = "/top"}, body, "the cache must make room for a new response (8f.5)");
+    fixture.expect({.target = "/top"}, body,
+                   "the cache must make room for a new response" + cite("8f.5"));
 
     if (i % 2 == 0) {
       fixture.cache().invalidate("/top");

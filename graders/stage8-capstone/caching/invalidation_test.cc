@@ -43,22 +43,24 @@ struct RandomWorkload {
     const bool is_hit = got != "fetch" && got != "wait";
     require(!is_hit || (got == requester.page && may_be_cached),
             "look_up() may return only the current page \"{}\", and only while it is fresh, but "
-            "the result was \"{}\" (8f.4, 8f.3, 8f.2)",
+            "the result was \"{}\"" +
+                cite("8f.4", "8f.3", "8f.2"),
             requester.page, got);
     require(is_hit || may_be_stale,
             "look_up() must return the page \"{}\" while it is cached and fresh, but the result "
-            "was \"{}\" (8f.2, 8f.3, 8f.4)",
+            "was \"{}\"" +
+                cite("8f.2", "8f.3", "8f.4"),
             requester.page, got);
     require(got != "fetch" || !is_in_flight,
-            "\"{}\" is fetched again while a fetch is in flight (8f.1)", requester.page);
+            "\"{}\" is fetched again while a fetch is in flight" + cite("8f.1"), requester.page);
 
     if (got == "fetch") fetches[fixture.last_fetch] = requester;
     if (got == "wait") waiting[fixture.caller] = requester;
     const std::string in_any_language = requester.page.substr(0, requester.page.rfind(' '));
-    require(
-        got != "wait" || has_pending_fetch(in_any_language),
-        "a client is told to wait for {}, but no fetch of its current version is in flight (8f.4)",
-        target);
+    require(got != "wait" || has_pending_fetch(in_any_language),
+            "a client is told to wait for {}, but no fetch of its current version is in flight" +
+                cite("8f.4"),
+            target);
   }
 
   /// Whether a fetch in flight will return a body with the given prefix.
@@ -86,20 +88,20 @@ struct RandomWorkload {
       const bool is_same_language = body.back() == requester.page.back();
       const bool fits =
           !fails && requester.target == node.mapped().target && is_recent && is_same_language;
-      require(fits, "client {} waits for \"{}\", but gets \"{}\" (8f.3, 8f.4)", caller,
+      require(fits, "client {} waits for \"{}\", but gets \"{}\"" + cite("8f.3", "8f.4"), caller,
               requester.page, body);
       waiting.erase(caller);
     }
 
     for (const std::uint64_t caller : fetched.retry) {
       require(waiting.erase(caller) == 1,
-              "client {} is told to retry, but it was not waiting (8f.1)", caller);
+              "client {} is told to retry, but it was not waiting" + cite("8f.1"), caller);
     }
 
     for (const auto& [caller, requester] : waiting) {
       require(has_pending_fetch(requester.target + " "),
-              "no fetch of {} is in flight, but client {} still waits (8f.1)", requester.target,
-              caller);
+              "no fetch of {} is in flight, but client {} still waits" + cite("8f.1"),
+              requester.target, caller);
     }
   }
 
@@ -134,11 +136,11 @@ void run_random_workload() {
 }
 
 GRADED_TEST(Cache, Invalidation, 4,
-            "after invalidate(), no new request gets an older response (8f.4)") {
+            "after invalidate(), no new request gets an older response" + cite("8f.4")) {
   CacheFixture fixture;
   fixture.fill({.target = "/top"}, page("old"));
   fixture.cache().invalidate("/top");
-  fixture.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
+  fixture.expect({.target = "/top"}, "fetch", "/top has changed" + cite("8f.4"));
 
   run_random_workload();
 }

@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 /// Imitates two threads that take turns calling the limiter. One thread's `now` is always 1 ms
 /// behind the other's.
 GRADED_TEST(RateLimit, TimesMayArriveOutOfOrder, 1,
-            "a call with a slightly earlier time earns no extra tokens (8f.6)") {
+            "a call with a slightly earlier time earns no extra tokens" + cite("8f.6")) {
   const auto limiter = make_rate_limiter({.burst = 20, .per_second = 10});
   int admitted = 0;
   for (int i = 0; i < 10'000; ++i) {
@@ -29,7 +29,8 @@ GRADED_TEST(RateLimit, TimesMayArriveOutOfOrder, 1,
   constexpr int max_admitted = 20;
   require(admitted >= min_admitted && admitted <= max_admitted,
           "calls alternate between two times 1 ms apart, and burst is 20, so about 20 requests "
-          "must be admitted, but {} were (8f.6)",
+          "must be admitted, but {} were" +
+              cite("8f.6"),
           admitted);
 }
 
@@ -40,7 +41,8 @@ int count_admitted(AnyRateLimiter& limiter, std::uint64_t requests, Clock::time_
 }
 
 GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
-            "in any period t, a client gets at most burst + per_second * t requests (8f.6)") {
+            "in any period t, a client gets at most burst + per_second * t requests" +
+                cite("8f.6")) {
   const RateConfig config{.burst = 20, .per_second = 10};
   const auto limiter = make_rate_limiter(config);
   Random random(grading::seed(), "clients");
@@ -62,20 +64,22 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
       const double seconds = std::chrono::duration<double>(admitted[end] - admitted[begin]).count();
       const auto count = static_cast<double>(end - begin + 1);
       require(count <= config.burst + config.per_second * seconds + rounding_error,
-              "within {:.3f} s, a client is allowed at most {:.1f} requests, but {} were admitted "
-              "(8f.6, safety)",
+              "within {:.3f} s, a client is allowed at most {:.1f} requests, but {} were admitted" +
+                  cite("8f.6").as(FailureKind::safety),
               seconds, config.burst + config.per_second * seconds, count);
     }
   }
 
-  require(!admitted.empty(), "a client must get some requests, but none is admitted (8f.6)");
+  require(!admitted.empty(),
+          "a client must get some requests, but none is admitted" + cite("8f.6"));
 }
 
 /// Each round drains part of a full bucket, idles, and then requests a whole burst. Other clients
 /// call in between to trigger any cleanup of idle buckets.
-GRADED_TEST(RateLimit, PartialBucketsAreRemembered, 1,
-            "a bucket that is partly empty refills at the configured rate, even while its client "
-            "is idle (8f.6)") {
+GRADED_TEST(
+    RateLimit, PartialBucketsAreRemembered, 1,
+    "a bucket that is partly empty refills at the configured rate, even while its client is idle" +
+        cite("8f.6")) {
   Random random(grading::seed(), "rests");
   for (const RateConfig config :
        {RateConfig{.burst = 20, .per_second = 10}, RateConfig{.burst = 50, .per_second = 300},
@@ -104,15 +108,16 @@ GRADED_TEST(RateLimit, PartialBucketsAreRemembered, 1,
       constexpr double max_unused = 1.001;
       require(admitted <= allowance + rounding_error && admitted >= allowance - max_unused,
               "a client sends two batches of requests {} ms apart; with burst = {} and per_second "
-              "= {}, {:.1f} requests in total must be admitted, but {} were (8f.6)",
+              "= {}, {:.1f} requests in total must be admitted, but {} were" +
+                  cite("8f.6"),
               idle_ms, config.burst, config.per_second, allowance, admitted);
     }
   }
 }
 
 GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
-            "a client that sends constantly gets its full rate, and an idle one saves up a burst "
-            "(8f.6)") {
+            "a client that sends constantly gets its full rate, and an idle one saves up a burst" +
+                cite("8f.6")) {
   for (const Clock::duration pause :
        {Clock::duration(1ms), Clock::duration(333us), Clock::duration(70ms)}) {
     const auto limiter = make_rate_limiter({.burst = 5, .per_second = 10});
@@ -125,20 +130,22 @@ GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
     constexpr int max_admitted = 206;
     require(admitted >= min_admitted && admitted <= max_admitted,
             "a client sends a request every {} us for 20 s, so about 205 must be admitted, but {} "
-            "were (8f.6)",
+            "were" +
+                cite("8f.6"),
             pause / 1us, admitted);
 
     now += 1h;
     const int burst = count_admitted(*limiter, /*requests=*/100, now);
-    require(burst == 5, "after an idle hour, a burst of 5 requests must pass, but {} do (8f.6)",
-            burst);
+    require(burst == 5,
+            "after an idle hour, a burst of 5 requests must pass, but {} do" + cite("8f.6"), burst);
   }
 
   // The second burst comes 2^32 ms after the first, which a 32-bit timestamp can't tell apart.
   const auto large = make_rate_limiter({.burst = 5'000, .per_second = 1});
   for (const Clock::duration time : {3'600'000ms, 3'600'000ms + 4'294'967'296ms}) {
     const int burst = count_admitted(*large, 5'001, Clock::time_point(time));
-    require(burst == 5'000, "a full bucket holds 5,000 tokens, but {} requests pass (8f.6)", burst);
+    require(burst == 5'000, "a full bucket holds 5,000 tokens, but {} requests pass" + cite("8f.6"),
+            burst);
   }
 
   // At high rates, a token takes less than a millisecond to earn.
@@ -150,19 +157,21 @@ GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
     }
     require(admitted >= rate && admitted <= rate + 5,
             "a client sends requests nonstop for 1 s; with burst = 5 and per_second = {}, about {} "
-            "must be admitted, but {} were (8f.6)",
+            "must be admitted, but {} were" +
+                cite("8f.6"),
             rate, rate + 4, admitted);
   }
 }
 
 GRADED_TEST(RateLimit, EachClientHasItsOwnBucket, 1,
-            "each of 5,000 clients has its own bucket (8f.6)") {
+            "each of 5,000 clients has its own bucket" + cite("8f.6")) {
   const auto strict = make_rate_limiter({.burst = 1, .per_second = 1});
   for (int i = 0; i < 10'000; ++i) {
     const std::string client = fmt::format("2001:db8:1:2:3:4:5:{}", i % 5'000);
     require(strict->admits(client, Clock::time_point(1h)) == (i < 5'000),
             "5,000 clients send two requests each, and each has its own bucket of one token, so "
-            "client {} must {} (8f.6)",
+            "client {} must {}" +
+                cite("8f.6"),
             client, i < 5'000 ? "be admitted the first time" : "be rejected the second time");
   }
 }
@@ -180,14 +189,15 @@ int race_for_new_bucket(int allocation) {
   return first + second;
 }
 
-GRADED_TEST(
-    RateLimit, ThreadsShareABucket, 1,
-    "a client gets no extra requests when several threads call the limiter concurrently (8f.6)") {
+GRADED_TEST(RateLimit, ThreadsShareABucket, 1,
+            "a client gets no extra requests when several threads call the limiter concurrently" +
+                cite("8f.6")) {
   for (int allocation = 1; allocation <= 5; ++allocation) {
     const int admitted = race_for_new_bucket(allocation);
     require(admitted == 1,
             "two threads raced for a client's only token, so exactly one request must be admitted, "
-            "but {} were (8f.6)",
+            "but {} were" +
+                cite("8f.6"),
             admitted);
   }
 }

@@ -55,10 +55,10 @@ class MonitorFixture {
       // Rule 8g.6 states a time limit only for the default timeout.
       constexpr Clock::duration default_timeout = 3s;
       constexpr Clock::duration max_failover_time = 10s;
-      require(
-          config_.failover_timeout != default_timeout ||
-              now - unavailable_since_ <= max_failover_time,
-          "a majority has been sending heartbeats for 10 s, but none of them has a lease (8g.6)");
+      require(config_.failover_timeout != default_timeout ||
+                  now - unavailable_since_ <= max_failover_time,
+              "a majority has been sending heartbeats for 10 s, but none of them has a lease" +
+                  cite("8g.6"));
     }
   }
 
@@ -71,7 +71,8 @@ class MonitorFixture {
     require(2 * copies_of(last) > std::ssize(position) &&
                 2 * copies_of(last + 1) <= std::ssize(position),
             "acknowledged() must return the last write that a majority has, but it returned {}, "
-            "which {} of {} servers have, while {} have later writes (8g.7)",
+            "which {} of {} servers have, while {} have later writes" +
+                cite("8g.7"),
             last, copies_of(last), position.size(), copies_of(last + 1));
   }
 
@@ -106,20 +107,22 @@ class MonitorFixture {
     const Clock::time_point safe_at = last_lease->until + config_.max_clock_error;
     require(now >= safe_at,
             "the lease of server {} can last another {} ms if its clock is {} ms behind, but "
-            "server {} was already granted a lease (8g.5)",
+            "server {} was already granted a lease" +
+                cite("8g.5"),
             last_lease->server.value, (safe_at - now) / 1ms, config_.max_clock_error / 1ms,
             lease.server.value);
 
-    require(lease.epoch > last_lease->epoch, "a new primary needs a higher epoch (8g.5)");
+    require(lease.epoch > last_lease->epoch, "a new primary needs a higher epoch" + cite("8g.5"));
     require(may_fail_over_,
             "server {} must remain primary until it is silent for failover_timeout while a "
-            "majority is alive, but server {} replaces it (8g.6, safety)",
+            "majority is alive, but server {} replaces it" +
+                cite("8g.6").as(FailureKind::safety),
             last_lease->server.value, lease.server.value);
 
     const Position last = position[lease.server];
     for (auto& [server, count] : position) {
       require(!is_up[server] || count <= last,
-              "server {} is alive with {} writes, but server {} takes over with {} (8g.7)",
+              "server {} is alive with {} writes, but server {} takes over with {}" + cite("8g.7"),
               server.value, count, lease.server.value, last);
       count = std::min(count, last);  // writes beyond the new primary's are lost
     }
@@ -134,7 +137,7 @@ class MonitorFixture {
       check_failover(lease);
     } else if (primary()) {
       require(lease.epoch == last_lease->epoch,
-              "renewing a lease must keep its epoch {}, but the epoch changed to {} (8g.5)",
+              "renewing a lease must keep its epoch {}, but the epoch changed to {}" + cite("8g.5"),
               last_lease->epoch, lease.epoch);
     }
 
@@ -182,14 +185,15 @@ void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
 
   // A monitor that never fails over would pass every check above.
   constexpr int min_failovers = 2;
-  require(databases.failovers >= min_failovers,
-          "servers stopped and returned often, but the primary changed only {} times (8g.6)",
-          databases.failovers);
+  require(
+      databases.failovers >= min_failovers,
+      "servers stopped and returned often, but the primary changed only {} times" + cite("8g.6"),
+      databases.failovers);
 }
 
-GRADED_TEST(
-    Monitor, OnePrimaryAtATime, 3,
-    "two servers never hold a lease at the same time, whichever servers stop and restart (8g.5)") {
+GRADED_TEST(Monitor, OnePrimaryAtATime, 3,
+            "two servers never hold a lease at the same time, whichever servers stop and restart" +
+                cite("8g.5")) {
   crash_and_restart({.servers = {5, 2, 9}});
   crash_and_restart({.servers = {5, 2, 9, 7, 1}, .failover_timeout = 1s, .max_clock_error = 700ms});
   crash_and_restart(
@@ -197,9 +201,9 @@ GRADED_TEST(
   crash_and_restart({.servers = {5, 2, 9}, .failover_timeout = 700ms, .max_clock_error = 1'900ms});
 }
 
-GRADED_TEST(
-    Monitor, TheSuccessorStopsToo, 1,
-    "leases never overlap, even if the best successor stops during the failover (8g.5, 8g.6)") {
+GRADED_TEST(Monitor, TheSuccessorStopsToo, 1,
+            "leases never overlap, even if the best successor stops during the failover" +
+                cite("8g.5", "8g.6")) {
   for (Clock::duration time = 0s; time < 10s; time += 100ms) {  // delay between the two crashes
     MonitorFixture five({.servers = {5, 2, 9, 7, 1}});
     // Being one write ahead of the other replicas makes server 2 the best successor.
@@ -213,53 +217,60 @@ GRADED_TEST(
   }
 }
 
-GRADED_TEST(Monitor, FailoverOnlyAfterTheTimeout, 3,
-            "a primary keeps its role while it sends heartbeats, and is replaced soon after it "
-            "stops (8g.6)") {
+GRADED_TEST(
+    Monitor, FailoverOnlyAfterTheTimeout, 3,
+    "a primary keeps its role while it sends heartbeats, and is replaced soon after it stops" +
+        cite("8g.6")) {
   MonitorFixture databases;
   databases.run(10s);
-  databases.expect_primary(NodeId(5), "server 5 is the first primary (8g.6)");
+  databases.expect_primary(NodeId(5), "server 5 is the first primary" + cite("8g.6"));
 
   databases.is_up[5] = false;
   databases.run(10s);
   require(databases.primary() && databases.primary() != NodeId(5),
           "server 5 has stopped 10 s ago, and failover_timeout is 3 s, so another server must have "
-          "a lease (8g.6)");
+          "a lease" +
+              cite("8g.6"));
 
   const auto next = databases.primary();
   databases.is_up[5] = true;
   databases.run(60s);
-  databases.expect_primary(next, "the new primary is alive, and the old one has returned (8g.6)");
+  databases.expect_primary(next,
+                           "the new primary is alive, and the old one has returned" + cite("8g.6"));
   crash_and_restart({.servers = {5, 2, 9}, .failover_timeout = 7s});
 }
 
-GRADED_TEST(Monitor, TheFirstPrimaryGetsTime, 1,
-            "at startup, the first primary is replaced only after it has been silent for "
-            "failover_timeout (8g.6)") {
+GRADED_TEST(
+    Monitor, TheFirstPrimaryGetsTime, 1,
+    "at startup, the first primary is replaced only after it has been silent for failover_timeout" +
+        cite("8g.6")) {
   MonitorFixture late_primary;
   late_primary.is_up[5] = false;
   late_primary.run(1s);
   late_primary.is_up[5] = true;
   late_primary.run(10s);
-  late_primary.expect_primary(NodeId(5), "server 5 was silent for the first second only (8g.6)");
+  late_primary.expect_primary(NodeId(5),
+                              "server 5 was silent for the first second only" + cite("8g.6"));
 
   MonitorFixture dead_primary;
   dead_primary.is_up[5] = false;
   dead_primary.run(10s);
   require(dead_primary.primary() && dead_primary.primary() != NodeId(5),
-          "server 5 sent no heartbeat in 10 s, so another server must have a lease (8g.6)");
+          "server 5 sent no heartbeat in 10 s, so another server must have a lease" + cite("8g.6"));
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 3,
             "a write is acknowledged once a majority has it, and the next primary is the most up "
-            "to date of a majority (8g.7)") {
+            "to date of a majority" +
+                cite("8g.7")) {
   crash_and_restart({.servers = {5, 2, 9}}, /*unit=*/1);
   crash_and_restart({.servers = {5, 2, 9, 7}}, /*unit=*/3);
   crash_and_restart({.servers = {5, 2, 9, 7, 1}}, /*unit=*/1'000'000'007);
 }
 
 GRADED_TEST(Monitor, HeartbeatsMayBeReordered, 1,
-            "a delayed heartbeat with an old position does not lose an acknowledged write (8g.7)") {
+            "a delayed heartbeat with an old position does not lose an acknowledged write" +
+                cite("8g.7")) {
   Random random(grading::seed(), "positions");
   for (const auto& [ahead, behind] : {std::pair<NodeId, NodeId>(9, 2), {2, 9}}) {
     const Position last = 2 + random.below(1'000);
@@ -273,14 +284,16 @@ GRADED_TEST(Monitor, HeartbeatsMayBeReordered, 1,
     databases.is_up[5] = false;
     databases.run(10s);
 
-    databases.expect_primary(ahead, "only one replica has the last acknowledged write (8g.7)");
+    databases.expect_primary(ahead,
+                             "only one replica has the last acknowledged write" + cite("8g.7"));
     databases.expect_majority_position();
   }
 }
 
-GRADED_TEST(Monitor, SilentServersStillCount, 1,
-            "servers that are silent or have never reported still count when a majority is "
-            "computed (8g.7)") {
+GRADED_TEST(
+    Monitor, SilentServersStillCount, 1,
+    "servers that are silent or have never reported still count when a majority is computed" +
+        cite("8g.7")) {
   MonitorFixture five({.servers = {5, 2, 9, 7, 1}});
 
   // 1. Only servers 5 and 7 report, which is too few to acknowledge their writes.
@@ -294,7 +307,7 @@ GRADED_TEST(Monitor, SilentServersStillCount, 1,
   five.is_up[2] = true;
   five.run(30s);
   five.expect_primary(std::nullopt,
-                      "only 2 of 5 servers are alive, which is not a majority (8g.7)");
+                      "only 2 of 5 servers are alive, which is not a majority" + cite("8g.7"));
 
   // 3. Server 7 stops, and servers 9 and 1 later form a majority with server 2.
   five.position[2] = 30;

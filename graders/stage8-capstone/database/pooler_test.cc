@@ -16,7 +16,7 @@ constexpr std::size_t connections = 20;
 constexpr std::size_t staying_sessions = 400;  // the other 100 leave the queue and rejoin it
 
 void expect_acquire(AnyPooler& pooler, SessionId session, bool is_granted) {
-  require(pooler.acquire(session) == is_granted, "{}, so session {} must {} (8g.8)",
+  require(pooler.acquire(session) == is_granted, "{}, so session {} must {}" + cite("8g.8"),
           is_granted ? "a connection is free" : "all 20 connections are in use", session,
           is_granted ? "get one" : "wait");
 }
@@ -24,24 +24,26 @@ void expect_acquire(AnyPooler& pooler, SessionId session, bool is_granted) {
 void expect_release(AnyPooler& pooler, SessionId session, std::optional<SessionId> next) {
   const auto chosen = pooler.release(session);
   require(chosen == next,
-          "session {} leaves; its connection must go to {}, but it goes to {} (8g.8)", session,
-          next ? fmt::format("session {}, which has waited longest", *next) : "nobody",
+          "session {} leaves; its connection must go to {}, but it goes to {}" + cite("8g.8"),
+          session, next ? fmt::format("session {}, which has waited longest", *next) : "nobody",
           chosen ? fmt::format("session {}", *chosen) : "nobody");
 }
 
 GRADED_TEST(Pooler, AnIdleSessionReleasesNothing, 1,
-            "a session without a connection frees none when it leaves (8g.8)") {
+            "a session without a connection frees none when it leaves" + cite("8g.8")) {
   const auto small = make_pooler(1);
-  require(small->acquire(0) && !small->acquire(7),
-          "there is one connection, so the first session must get it, and the second one must wait "
-          "(8g.8)");
+  require(
+      small->acquire(0) && !small->acquire(7),
+      "there is one connection, so the first session must get it, and the second one must wait" +
+          cite("8g.8"));
 
   expect_release(*small, /*session=*/0, /*next=*/7);
   for (const SessionId idle : {0, 9}) {
     expect_release(*small, idle, std::nullopt);  // neither holds a connection
   }
 
-  require(!small->acquire(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
+  require(!small->acquire(0),
+          "session 7 has the only connection, so session 0 must wait" + cite("8g.8"));
   expect_release(*small, /*session=*/9, std::nullopt);
   expect_release(*small, /*session=*/7, /*next=*/0);
 }
@@ -80,7 +82,7 @@ void serve_all(AnyPooler& pooler, Random& random) {
 }
 
 GRADED_TEST(Pooler, ManySessionsAndFewConnections, 3,
-            "500 sessions share 20 connections in first-come, first-served order (8g.8)") {
+            "500 sessions share 20 connections in first-come, first-served order" + cite("8g.8")) {
   const auto pooler = make_pooler(connections);
   Random random(grading::seed(), "sessions");
   for (int round = 0; round < 20; ++round) serve_all(*pooler, random);

@@ -50,7 +50,7 @@ void expect_all_replicas_to_work(Statement statement, Position written) {
     // A round-robin cursor that also advanced on these writes would always pick the same replica.
     for (int i = 0; i < 3; ++i) {
       expect_route(*router, writer, Statement::write, NodeId(8),
-                   "only the primary takes writes (8g.1)");
+                   "only the primary takes writes" + cite("8g.1"));
     }
   }
 
@@ -62,7 +62,8 @@ void expect_all_replicas_to_work(Statement statement, Position written) {
   for (const NodeId replica : {3, 21, 5, 6}) {
     require(reads[replica] >= min_reads,
             "the reads of 1,000 sessions must be spread over 4 up-to-date replicas, but server {} "
-            "got only {} (8g.1)",
+            "got only {}" +
+                cite("8g.1"),
             replica.value, reads[replica]);
   }
 }
@@ -124,8 +125,8 @@ void run_random_workload(bool has_writes, bool has_failovers) {
       const bool ends = action % 4 == 0;
       expect_route(*router, id, ends ? Statement::end : Statement::read,
                    is_lost ? std::nullopt : session.server,
-                   is_lost ? "the transaction began in an earlier epoch (8g.4)"
-                           : "a transaction is pinned to one server (8g.3)");
+                   is_lost ? "the transaction began in an earlier epoch" + cite("8g.4")
+                           : "a transaction is pinned to one server" + cite("8g.3"));
       if (is_lost || ends) session.server.reset();
     } else {
       const auto statement = static_cast<Statement>(action % 4);
@@ -134,8 +135,9 @@ void run_random_workload(bool has_writes, bool has_failovers) {
       const bool can_read =
           server && contains(current.replicas, *server) && reports[*server] >= session.written;
       require(server == current.primary || (reads && can_read),
-              "session {} needs the primary{}, but its statement goes to {} (8g.2, 8g.1, 8g.4)", id,
-              reads ? " or a current replica that has the session's writes" : "",
+              "session {} needs the primary{}, but its statement goes to {}" +
+                  cite("8g.2", "8g.1", "8g.4"),
+              id, reads ? " or a current replica that has the session's writes" : "",
               to_string(server));
 
       const bool begins = statement == Statement::begin || statement == Statement::begin_read_only;
@@ -145,10 +147,11 @@ void run_random_workload(bool has_writes, bool has_failovers) {
 }
 
 GRADED_TEST(Router, ReadsAreSpread, 2,
-            "writes go to the primary, and reads are spread over all replicas (8g.1)") {
+            "writes go to the primary, and reads are spread over all replicas" + cite("8g.1")) {
   const auto router = make_router(roles);
   router->set_roles({.primary = 8, .replicas = {}, .epoch = 4});
-  expect_route(*router, /*session=*/1, Statement::read, NodeId(8), "there are no replicas (8g.1)");
+  expect_route(*router, /*session=*/1, Statement::read, NodeId(8),
+               "there are no replicas" + cite("8g.1"));
 
   for (const Statement statement : {Statement::read, Statement::begin_read_only}) {
     for (const Position written : {0, 7}) expect_all_replicas_to_work(statement, written);
@@ -156,17 +159,18 @@ GRADED_TEST(Router, ReadsAreSpread, 2,
 }
 
 GRADED_TEST(Router, SessionsReadTheirWrites, 4,
-            "a session only reads from servers that have its writes (8g.2)") {
+            "a session only reads from servers that have its writes" + cite("8g.2")) {
   run_random_workload(/*has_writes=*/true, /*has_failovers=*/false);
   run_random_workload(/*has_writes=*/true, /*has_failovers=*/true);
 }
 
 GRADED_TEST(Router, TransactionsArePinned, 2,
             "all statements of a transaction go to the same server, which is the primary unless it "
-            "is read-only (8g.3)") {
+            "is read-only" +
+                cite("8g.3")) {
   const auto router = make_router(roles);
   for (SessionId session = 1; session < 20; ++session) {
-    const std::string why = "the transaction began at the primary (8g.3)";
+    const std::string why = "the transaction began at the primary" + cite("8g.3");
     for (const Statement statement :
          {Statement::begin, Statement::read, Statement::write, Statement::read, Statement::end}) {
       expect_route(*router, session, statement, NodeId(8), why);
@@ -176,20 +180,20 @@ GRADED_TEST(Router, TransactionsArePinned, 2,
   run_random_workload(/*has_writes=*/false, /*has_failovers=*/false);
 }
 
-GRADED_TEST(
-    Router, NothingGoesToTheOldPrimary, 4,
-    "after a failover, no write reaches the old primary and open transactions are lost (8g.4)") {
+GRADED_TEST(Router, NothingGoesToTheOldPrimary, 4,
+            "after a failover, no write reaches the old primary and open transactions are lost" +
+                cite("8g.4")) {
   const auto router = make_router(roles);
   router->route(/*session=*/1, Statement::begin);
   router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 5});
   router->set_roles(roles);  // arrives late
 
   expect_route(*router, /*session=*/2, Statement::write, NodeId(21),
-               "server 21 is the primary of epoch 5 (8g.4)");
+               "server 21 is the primary of epoch 5" + cite("8g.4"));
   expect_route(*router, /*session=*/1, Statement::write, std::nullopt,
-               "the transaction began at a server that is no longer the primary (8g.4)");
+               "the transaction began at a server that is no longer the primary" + cite("8g.4"));
   expect_route(*router, /*session=*/1, Statement::write, NodeId(21),
-               "the session's lost transaction is over (8g.4)");
+               "the session's lost transaction is over" + cite("8g.4"));
 
   run_random_workload(/*has_writes=*/false, /*has_failovers=*/true);
 }

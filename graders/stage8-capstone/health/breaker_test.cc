@@ -31,7 +31,7 @@ class BreakerFixture {
   Ticket must_admit() {
     const auto ticket = breaker_->admit(now);
     require(ticket.has_value(),
-            "the breaker is closed and must admit the request, but it rejects it (8b.5)");
+            "the breaker is closed and must admit the request, but it rejects it" + cite("8b.5"));
     return *ticket;
   }
 
@@ -67,32 +67,36 @@ class BreakerFixture {
 };
 
 GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 4,
-            "the breaker opens once enough requests have failed, and no earlier (8b.5)") {
+            "the breaker opens once enough requests have failed, and no earlier" + cite("8b.5")) {
   BreakerFixture one;
   one.run("---------");
-  one.expect_admitted(100, "9 requests have failed, and min_requests is 10 (8b.5)");
+  one.expect_admitted(100, "9 requests have failed, and min_requests is 10" + cite("8b.5"));
   one.run("+");
   one.expect_admitted(
-      0, "9 requests failed, and then a success brought the total to min_requests = 10 (8b.5)");
+      0, "9 requests failed, and then a success brought the total to min_requests = 10" +
+             cite("8b.5"));
 
   BreakerFixture many;
   many.run("+-+-+-+-+-");
-  many.expect_admitted(0, "half of 10 requests have failed (8b.5)");
+  many.expect_admitted(0, "half of 10 requests have failed" + cite("8b.5"));
   many.now += 4s;
-  many.expect_admitted(0, "open_time is 5 s, and 4 s have passed (8b.6)");
+  many.expect_admitted(0, "open_time is 5 s, and 4 s have passed" + cite("8b.6"));
 
   BreakerFixture nearly;
   nearly.run("++++++----");
-  nearly.expect_admitted(100, "4 of 10 requests have failed, and failure_percent is 50 (8b.5)");
+  nearly.expect_admitted(100,
+                         "4 of 10 requests have failed, and failure_percent is 50" + cite("8b.5"));
   nearly.run(std::string(45, '+') + std::string(46, '-'));
-  nearly.expect_admitted(100, "50 of 101 requests have failed, and failure_percent is 50 (8b.5)");
+  nearly.expect_admitted(
+      100, "50 of 101 requests have failed, and failure_percent is 50" + cite("8b.5"));
   nearly.run("-");
-  nearly.expect_admitted(0, "51 of 102 requests have failed (8b.5)");
+  nearly.expect_admitted(0, "51 of 102 requests have failed" + cite("8b.5"));
 
   const auto least = static_cast<std::uint32_t>(2 + grading::seed() % 97);
   BreakerFixture drawn({.min_requests = least});
   drawn.run(std::string(least, '-'));
-  drawn.expect_admitted(0, fmt::format("min_requests = {} requests have failed (8b.5)", least));
+  drawn.expect_admitted(
+      0, fmt::format("min_requests = {} requests have failed", least) + cite("8b.5"));
 }
 
 /// Sends 100 requests per window, which succeed for over three windows and then all fail.
@@ -115,13 +119,14 @@ void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
   constexpr int max_failures = 57;
   require(failures >= min_failures && failures <= max_failures,
           "with 100 results per {} ms window, about 50 failures after a long run of successes must "
-          "open the breaker, but it let {} requests fail (8b.5)",
+          "open the breaker, but it let {} requests fail" +
+              cite("8b.5"),
           window / 1ms, failures);
   if (window == 1h) grading::log_cost("failures", failures);
 }
 
 GRADED_TEST(Breaker, OldResultsDoNotCount, 1,
-            "results older than the window no longer count after an idle period (8b.5)") {
+            "results older than the window no longer count after an idle period" + cite("8b.5")) {
   BreakerFixture idle({.min_requests = 2});
   for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
   const Ticket slow = idle.must_admit();
@@ -129,31 +134,34 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1,
   idle.now += 20s;
   idle.finish(slow, '-');
   idle.finish(idle.must_admit(), '-');
-  idle.expect_admitted(0,
-                       "min_requests is 2, and both results of the last 20 s are failures (8b.5)");
+  idle.expect_admitted(
+      0, "min_requests is 2, and both results of the last 20 s are failures" + cite("8b.5"));
 }
 
 GRADED_TEST(Breaker, TheWindowSlides, 1,
-            "under steady traffic, old results gradually drop out of the window (8b.5)") {
+            "under steady traffic, old results gradually drop out of the window" + cite("8b.5")) {
   for (const Clock::duration window : {700ms, 10'000ms, 3'600'000ms}) {
     expect_steady_traffic_to_be_forgotten(window);
   }
 }
 
 GRADED_TEST(Breaker, ClientErrorsDoNotCount, 1,
-            "client errors count neither as successes nor as failures (8b.5)") {
+            "client errors count neither as successes nor as failures" + cite("8b.5")) {
   BreakerFixture fixture;
   fixture.run(std::string(200, '4'));
   fixture.run("-----");
-  fixture.expect_admitted(100, "200 requests were client errors and 5 have failed (8b.5)");
+  fixture.expect_admitted(100, "200 requests were client errors and 5 have failed" + cite("8b.5"));
   fixture.run("44444----");
-  fixture.expect_admitted(100, "9 requests have failed, and all others were client errors (8b.5)");
+  fixture.expect_admitted(
+      100, "9 requests have failed, and all others were client errors" + cite("8b.5"));
   fixture.run("-");
-  fixture.expect_admitted(0, "10 requests have failed, and all others were client errors (8b.5)");
+  fixture.expect_admitted(
+      0, "10 requests have failed, and all others were client errors" + cite("8b.5"));
 }
 
 GRADED_TEST(Breaker, AClientErrorFreesATrial, 1,
-            "a trial request that ends in a client error makes room for another trial (8b.6)") {
+            "a trial request that ends in a client error makes room for another trial" +
+                cite("8b.6")) {
   BreakerFixture trial;
 
   trial.run("----------");
@@ -163,7 +171,7 @@ GRADED_TEST(Breaker, AClientErrorFreesATrial, 1,
     for (const Ticket ticket : trial.admit_100()) trial.finish(ticket, '4');
   }
   trial.expect_admitted(
-      2, "all trial requests were client errors, so the host must be tried again (8b.6)");
+      2, "all trial requests were client errors, so the host must be tried again" + cite("8b.6"));
 }
 
 /// Repeatedly opens and closes a breaker that should trip when `threshold` out of `min_requests`
@@ -194,10 +202,11 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
     std::vector<char> results(config.min_requests, '+');
     std::fill_n(results.begin(), opens ? threshold : threshold - 1, '-');
     grading::shuffle(results, random);
-    std::vector<Ticket> slow = expect(100, "the breaker is closed (8b.5 to 8b.7)");
+    std::vector<Ticket> slow = expect(100, "the breaker is closed" + cite("8b.5", "8b.6", "8b.7"));
     fixture.run({results.begin(), results.end() - 1});
     fixture.now += surely_within_window;
-    expect(100, "the breaker has seen one result fewer than min_requests (8b.5 to 8b.7)");
+    expect(100, "the breaker has seen one result fewer than min_requests" +
+                    cite("8b.5", "8b.6", "8b.7"));
     fixture.run({results.back()});
     if (!opens) fixture.now += surely_beyond_window;
 
@@ -205,21 +214,21 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
       // 2. While open, the breaker rejects everything until open_time has passed.
       slow.resize(std::min<std::size_t>(slow.size(), 20));
       old.insert(old.end(), slow.begin(), slow.end());
-      expect(0, "the failure threshold was reached, or a trial request failed (8b.5 to 8b.7)");
+      expect(0, "the failure threshold was reached, or a trial request failed" +
+                    cite("8b.5", "8b.6", "8b.7"));
       fixture.now += config.open_time - 1ms;
-      expect(0, "1 ms of open_time is left (8b.6, 8b.7)");
+      expect(0, "1 ms of open_time is left" + cite("8b.6", "8b.7"));
       fixture.now += 2ms + random.below(2) * 1h;
-      slow = expect(config.trial_requests, "open_time is over (8b.6, 8b.7)");
+      slow = expect(config.trial_requests, "open_time is over" + cite("8b.6", "8b.7"));
 
       // 3. Finish the trials one by one. A failure reopens the breaker and repeats step 2.
       for (is_open = false; !is_open && !slow.empty(); slow.pop_back()) {
         fixture.now += random.below(2) * 1h;
-        expect(
-            0,
-            "the breaker is half-open and its trial requests have not all finished (8b.6, 8b.7)");
+        expect(0, "the breaker is half-open and its trial requests have not all finished" +
+                      cite("8b.6", "8b.7"));
         if (random.below(3) == 0) {
           fixture.finish(slow.back(), '4');
-          slow.back() = expect(1, "a trial has ended with a client error (8b.6)")[0];
+          slow.back() = expect(1, "a trial has ended with a client error" + cite("8b.6"))[0];
         }
         is_open = random.below(2UL * config.trial_requests) == 0;
         fixture.finish(slow.back(), is_open ? '-' : '+');
@@ -228,40 +237,42 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
   }
 }
 
-GRADED_TEST(
-    Breaker, HalfOpen, 4,
-    "a half-open breaker admits a few trial requests, whose results close or reopen it (8b.6)") {
+GRADED_TEST(Breaker, HalfOpen, 4,
+            "a half-open breaker admits a few trial requests, whose results close or reopen it" +
+                cite("8b.6")) {
   const auto count = static_cast<std::uint32_t>(3 + (grading::seed() - 1) % 89);
   BreakerFixture fixture({.trial_requests = count});
   fixture.run("----------");
 
   fixture.now += 6s;
-  std::vector<Ticket> trials = fixture.expect_admitted(count, "open_time is over (8b.6)");
+  std::vector<Ticket> trials = fixture.expect_admitted(count, "open_time is over" + cite("8b.6"));
 
   fixture.finish(trials[0], '+');
   fixture.finish(trials[1], '-');
-  fixture.expect_admitted(0, "a trial request has failed, so the breaker is open again (8b.6)");
+  fixture.expect_admitted(
+      0, "a trial request has failed, so the breaker is open again" + cite("8b.6"));
 
   fixture.now += 6s;
   const Ticket late = trials[2];
-  trials = fixture.expect_admitted(count, "another open_time is over (8b.6)");
+  trials = fixture.expect_admitted(count, "another open_time is over" + cite("8b.6"));
 
   fixture.finish(late, '-');
   for (std::size_t i = 0; i + 1 < count; ++i) fixture.finish(trials[i], '+');
   fixture.expect_admitted(0,
                           "a late failure from the first round of trials changes nothing, and a "
-                          "trial of the second round is still in flight (8b.7)");
+                          "trial of the second round is still in flight" +
+                              cite("8b.7"));
 
   fixture.finish(trials.back(), '+');
-  fixture.expect_admitted(100,
-                          "all trial requests have succeeded, so the breaker is closed (8b.6)");
+  fixture.expect_admitted(
+      100, "all trial requests have succeeded, so the breaker is closed" + cite("8b.6"));
   fixture.run("---------");
-  fixture.expect_admitted(100, "9 requests have failed since the breaker closed (8b.6)");
+  fixture.expect_admitted(100, "9 requests have failed since the breaker closed" + cite("8b.6"));
 }
 
 GRADED_TEST(Breaker, StaleResults, 2,
-            "only the results of requests admitted in the current state open or close the breaker "
-            "(8b.5 to 8b.7)") {
+            "only the results of requests admitted in the current state open or close the breaker" +
+                cite("8b.5", "8b.6", "8b.7")) {
   expect_rounds({}, /*threshold=*/5);
   expect_rounds({.min_requests = 7,
                  .failure_percent = 30,

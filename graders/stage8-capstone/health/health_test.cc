@@ -123,7 +123,8 @@ struct FlappingHost {
 
 GRADED_TEST(Health, ConsecutiveFailures, 4,
             "a host is ejected after `fall` consecutive failures and returns after `rise` "
-            "consecutive passed checks (8b.1)") {
+            "consecutive passed checks" +
+                cite("8b.1")) {
   for (const auto& [fall, rise] : {std::pair(3U, 2U), {1, 1}, {2, 5}, {4, 1}, {1, 3}, {300, 260}}) {
     FlappingHost host{.config = {.fall = fall, .rise = rise, .min_healthy_percent = 0}};
     host.run(/*rounds=*/300 / (fall + rise) + 2);
@@ -131,7 +132,7 @@ GRADED_TEST(Health, ConsecutiveFailures, 4,
 }
 
 GRADED_TEST(Health, LateResults, 1,
-            "the result of a check is ignored if a newer one has already arrived (8b.2)") {
+            "the result of a check is ignored if a newer one has already arrived" + cite("8b.2")) {
   for (const auto& [fall, rise] : {std::pair(2U, 2U), {1, 1}, {3, 4}}) {
     FlappingHost host{.config = {.fall = fall, .rise = rise, .min_healthy_percent = 0},
                       .has_late_results = true};
@@ -140,7 +141,7 @@ GRADED_TEST(Health, LateResults, 1,
 }
 
 GRADED_TEST(Health, UnknownHostsAreIgnored, 1,
-            "results for a host that is not in the list change nothing (8b.2)") {
+            "results for a host that is not in the list change nothing" + cite("8b.2")) {
   const auto health = make_health({.fall = 1, .min_healthy_percent = 0, .slow_start = 0s});
   std::uint64_t number = 0;
   for (const std::vector<Host>& hosts :
@@ -155,14 +156,16 @@ GRADED_TEST(Health, UnknownHostsAreIgnored, 1,
     const auto full = std::ranges::count(health->usable(start), 100U, &Host::weight);
     require(full == std::ssize(hosts) && weight_of(*health, 5) == 0,
             "only a host that is not in the list has failed, so all {} hosts of the list must get "
-            "requests, but {} do (8b.2)",
+            "requests, but {} do" +
+                cite("8b.2"),
             hosts.size(), full);
   }
 
   health->set_hosts({{.id = 3}, {.id = 5}});
   require(std::ranges::count(health->usable(start), 100U, &Host::weight) == 2,
           "host 5 failed only before it joined the list, so usable() must report both hosts at "
-          "full weight, but it does not (8b.2)");
+          "full weight, but it does not" +
+              cite("8b.2"));
 }
 
 /// Ejects and restores hosts of unequal weights one by one, where `threshold` is the smallest
@@ -192,7 +195,8 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
       const bool is_healthy = recovers == (id.value <= index);
       require(healthy < threshold ? actual == 100 * weight : (actual > 0) == is_healthy,
               "{} of {} hosts are healthy, and the minimum is {}%; so {}, but host {} has weight "
-              "{} out of {} (8b.3)",
+              "{} out of {}" +
+                  cite("8b.3"),
               healthy, size, percent,
               healthy < threshold ? "all must have their full weights"
                                   : "exactly the healthy hosts must get requests",
@@ -202,7 +206,7 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
 }
 
 GRADED_TEST(Health, PanicThreshold, 4,
-            "when too few hosts are healthy, all hosts get requests (8b.3)") {
+            "when too few hosts are healthy, all hosts get requests" + cite("8b.3")) {
   expect_panic_threshold(/*size=*/10, /*percent=*/50, /*threshold=*/5);
   expect_panic_threshold(/*size=*/3, /*percent=*/50, /*threshold=*/2);
   expect_panic_threshold(/*size=*/1, /*percent=*/1, /*threshold=*/1);
@@ -214,7 +218,7 @@ GRADED_TEST(Health, PanicThreshold, 4,
   const auto health = make_health({.fall = 1, .min_healthy_percent = 100});
   health->set_hosts({{.id = 7}, {.id = 2, .weight = 0}});
   health->responded(7, Outcome::failure, start);
-  require(weight_of(*health, 2) == 0, "a host with weight 0 must get no requests (8a.1)");
+  require(weight_of(*health, 2) == 0, "a host with weight 0 must get no requests" + cite("8a.1"));
 }
 
 /// Checks three slow starts, ejecting the host in the middle of the first and after the end of the
@@ -252,10 +256,11 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
                                                                  : max_at_start;
       require(actual >= min_weight && actual <= max_weight,
               "{} ms into a slow start of {} ms, usable() must give a host of weight {} a scaled "
-              "weight of {} to {}, but it gives {} (8b.4)",
+              "weight of {} to {}, but it gives {}" +
+                  cite("8b.4"),
               time / ramp_steps * step / 1ms, time / 1ms, weight, min_weight, max_weight, actual);
       require(weight_of(*health, 2, now) == 100,
-              "a host that was never ejected must have its full weight (8b.4)");
+              "a host that was never ejected must have its full weight" + cite("8b.4"));
     }
   }
 }
@@ -275,7 +280,7 @@ void log_slow_start_costs() {
 }
 
 GRADED_TEST(Health, SlowStart, 4,
-            "a host that has recovered ramps up gradually to its full weight (8b.4)") {
+            "a host that has recovered ramps up gradually to its full weight" + cite("8b.4")) {
   for (const Clock::duration time : {10'000ms, 0ms, 300ms, 7'200'000ms}) {
     for (const std::uint32_t weight : {2U, 1U, 0U, drawn_weight(700)}) {
       expect_slow_starts(time, weight);

@@ -19,11 +19,11 @@ namespace {
 
 using namespace std::chrono_literals;
 
-GRADED_TEST(
-    Histogram, PercentilesOfAllServers, 2,
-    "the percentiles of merged histograms are at most 5% above the exact values (8i.1, 8i.2)") {
+GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
+            "the percentiles of merged histograms are at most 5% above the exact values" +
+                cite("8i.1", "8i.2")) {
   const auto all = make_histogram();
-  EXPECT_EQ(all->percentile(50), 0ns) << "the histogram is empty (8i.1)";
+  EXPECT_EQ(all->percentile(50), 0ns) << "the histogram is empty" << cite("8i.1");
 
   Random random(grading::seed(), "durations");
   std::vector<Clock::duration> exact;
@@ -42,7 +42,8 @@ GRADED_TEST(
   }
 
   require(all->count() == exact.size(),
-          "{} durations were added, but the merged count is {} (8i.1)", exact.size(), all->count());
+          "{} durations were added, but the merged count is {}" + cite("8i.1"), exact.size(),
+          all->count());
 
   constexpr double max_ratio = 1.05;  // an estimate may be 5% too high (8i.2)
   std::ranges::sort(exact);
@@ -52,15 +53,15 @@ GRADED_TEST(
     const Clock::duration estimate = all->percentile(percent);
     require(estimate >= expected && static_cast<double>(estimate.count()) <=
                                         static_cast<double>(expected.count()) * max_ratio + 1,
-            "{}% of all requests take at most {} us, but the histogram says {} us (8i.2)", percent,
-            expected / 1us, estimate / 1us);
+            "{}% of all requests take at most {} us, but the histogram says {} us" + cite("8i.2"),
+            percent, expected / 1us, estimate / 1us);
   }
 }
 
 /// Storing every duration would take 8 MB here, and a counter per distinct duration would take even
 /// more.
 GRADED_TEST(Histogram, MemoryIsBounded, 4,
-            "a histogram of a million durations takes less than a megabyte (8i.2)") {
+            "a histogram of a million durations takes less than a megabyte" + cite("8i.2")) {
   constexpr int max_bytes = 1'000'000;  // an eighth of what the durations themselves take
 
   const grading::SolutionMemory memory;
@@ -72,14 +73,15 @@ GRADED_TEST(Histogram, MemoryIsBounded, 4,
     histogram->add_all(batch);
   }
 
-  EXPECT_EQ(histogram->count(), count) << "a histogram counts all durations (8i.1)";
+  EXPECT_EQ(histogram->count(), count) << "a histogram counts all durations" << cite("8i.1");
   EXPECT_LT(memory.taken(), max_bytes + grading::SolutionMemory::tolerance)
-      << "a histogram must not keep all durations (8i.2)";
+      << "a histogram must not keep all durations" << cite("8i.2");
 }
 
-GRADED_TEST(Histogram, EveryDurationAndRank, 1,
-            "percentiles are accurate for every duration and rank, even with counts beyond 32 bits "
-            "(8i.1, 8i.2)") {
+GRADED_TEST(
+    Histogram, EveryDurationAndRank, 1,
+    "percentiles are accurate for every duration and rank, even with counts beyond 32 bits" +
+        cite("8i.1", "8i.2")) {
   constexpr int max_percent = 105;  // of the exact value (8i.2)
   // Steps of under 2% from a microsecond to an hour reach every bucket.
   for (Clock::duration next = 1us; next < 61min; next += next / 61) {
@@ -87,7 +89,7 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
     const auto one = make_histogram();
     one->add(only);
     require(one->percentile(50) >= only && one->percentile(50) <= only * max_percent / 100 + 1ns,
-            "the only request took {} ns, but the histogram says {} ns (8i.2)", only / 1ns,
+            "the only request took {} ns, but the histogram says {} ns" + cite("8i.2"), only / 1ns,
             one->percentile(50) / 1ns);
   }
 
@@ -100,7 +102,8 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
     const Clock::duration estimate = hundred->percentile(percent);
     require(estimate >= times[rank - 1] && estimate < times[rank - 1] * (max_percent + 1) / 100,
             "{} samples are spread evenly over 100 durations, so percentile {} is the duration of "
-            "rank {}, which is {} us, but the histogram returned {} us (8i.1, 8i.2)",
+            "rank {}, which is {} us, but the histogram returned {} us" +
+                cite("8i.1", "8i.2"),
             hundred->count(), percent, rank, times[rank - 1] / 1us, estimate / 1us);
   };
 
@@ -115,11 +118,13 @@ GRADED_TEST(Histogram, EveryDurationAndRank, 1,
     expect(/*percent=*/50.5, /*rank=*/51);
   }
   // The counts are 100 times successive Fibonacci numbers, and this is the 51st.
-  EXPECT_EQ(hundred->count(), 2'036'501'107'400U) << "merged histograms add their counts (8i.1)";
+  EXPECT_EQ(hundred->count(), 2'036'501'107'400U)
+      << "merged histograms add their counts" << cite("8i.1");
 }
 
 GRADED_TEST(Histogram, PercentilesStayCurrent, 1,
-            "a percentile reflects the durations added since the last query (8i.1, 8i.2)") {
+            "a percentile reflects the durations added since the last query" +
+                cite("8i.1", "8i.2")) {
   const auto few = make_histogram();
   for (const Clock::duration duration : {1ms, 10ms, 100ms}) few->add(duration);
   few->percentile(50);  // if the histogram caches this result, the next query exposes it
@@ -127,7 +132,8 @@ GRADED_TEST(Histogram, PercentilesStayCurrent, 1,
   few->merge(*make_histogram());
   require(few->count() == 7 && few->percentile(50) >= 1s,
           "after adding 3 short durations and 4 of 1 s and merging an empty histogram, count() "
-          "must be 7 and percentile(50) at least 1 s (8i.1, 8i.2)");
+          "must be 7 and percentile(50) at least 1 s" +
+              cite("8i.1", "8i.2"));
 }
 
 std::string drawn_trace() {
@@ -139,55 +145,60 @@ bool is_id(const std::string& text, std::size_t digits) {
          text.find_first_not_of('0') != std::string::npos;
 }
 
-GRADED_TEST(Tracing, OneTraceForARequest, 3,
-            "each request starts a trace, and each of its attempts is a separate span in that "
-            "trace (8i.3)") {
+GRADED_TEST(
+    Tracing, OneTraceForARequest, 3,
+    "each request starts a trace, and each of its attempts is a separate span in that trace" +
+        cite("8i.3")) {
   const Span first = call_begin_span(std::nullopt, 7);
   require(is_id(first.trace_id, 32) && is_id(first.span_id, 16) && first.parent_id.empty(),
           "a span without a traceparent needs a trace id of 32 hexadecimal digits, a span id of "
-          "16, and no parent; its ids are \"{}\" and \"{}\" (8i.3)",
+          "16, and no parent; its ids are \"{}\" and \"{}\"" +
+              cite("8i.3"),
           first.trace_id, first.span_id);
   EXPECT_EQ(call_traceparent(first), "00-" + first.trace_id + "-" + first.span_id + "-01")
-      << "a traceparent consists of the version, both ids and the flags (8i.3)";
+      << "a traceparent consists of the version, both ids and the flags" << cite("8i.3");
 
   std::set<std::string> spans{first.span_id};
   for (std::uint64_t attempt = 1'000; attempt < 1'100; ++attempt) {
     const Span span = call_begin_span(call_traceparent(first), mix(attempt));
     require(span.trace_id == first.trace_id && span.parent_id == first.span_id,
-            "an attempt belongs to the trace of its request, and its parent is the request's span "
-            "(8i.3)");
+            "an attempt belongs to the trace of its request, and its parent is the request's span" +
+                cite("8i.3"));
     require(spans.insert(span.span_id).second && is_id(span.span_id, 16),
-            "each attempt needs a span id of its own (8i.3)");
+            "each attempt needs a span id of its own" + cite("8i.3"));
   }
 
   const Span joined = call_begin_span("00-" + drawn_trace() + "-b7ad6b7169203331-01", 1);
-  EXPECT_EQ(joined.trace_id, drawn_trace()) << "a span continues the trace in its header (8i.3)";
+  EXPECT_EQ(joined.trace_id, drawn_trace())
+      << "a span continues the trace in its header" << cite("8i.3");
 
   const Span zero = call_begin_span(std::nullopt, 0);
-  EXPECT_TRUE(is_id(zero.trace_id, 32) && is_id(zero.span_id, 16)) << "no id may be 0 (8i.3)";
+  EXPECT_TRUE(is_id(zero.trace_id, 32) && is_id(zero.span_id, 16))
+      << "no id may be 0" << cite("8i.3");
 
   const Span next = call_begin_span(std::nullopt, mix(8));
   require(next.trace_id != first.trace_id,
-          "two requests without a traceparent must begin two traces (8i.3)");
+          "two requests without a traceparent must begin two traces" + cite("8i.3"));
 }
 
 GRADED_TEST(Tracing, TheSampledFlagIsPassedOn, 1,
             "the lowest bit of the flags says whether a trace is sampled, and the next header "
-            "preserves it (8i.3)") {
+            "preserves it" +
+                cite("8i.3")) {
   const std::string trace = drawn_trace();
   for (const char* const flags :
        {"00", "01", "02", "03", "0a", "0b", "10", "f1"}) {  // only the lowest bit matters
     const Span span = call_begin_span("00-" + trace + "-b7ad6b7169203331-" + flags, 1);
     EXPECT_EQ(span.is_sampled, std::stoi(flags, nullptr, 16) % 2 == 1)
-        << "the flags are " << flags << " (8i.3)";
+        << "the flags are " << flags << cite("8i.3");
     EXPECT_EQ(call_traceparent(span),
               "00-" + trace + "-" + span.span_id + (span.is_sampled ? "-01" : "-00"))
-        << "the next server must be told whether the trace is sampled (8i.3)";
+        << "the next server must be told whether the trace is sampled" << cite("8i.3");
   }
 }
 
 GRADED_TEST(Tracing, LaterVersionsAreAccepted, 1,
-            "a traceparent of a later version continues its trace (8i.3)") {
+            "a traceparent of a later version continues its trace" + cite("8i.3")) {
   const std::string trace = drawn_trace();
   for (const std::string version : {"01-", "cc-", "fe-"}) {
     for (const std::string rest : {"01", "00", "01-new", "01-00", "00-01-X1"}) {
@@ -196,14 +207,15 @@ GRADED_TEST(Tracing, LaterVersionsAreAccepted, 1,
                   call_traceparent(span) ==
                       "00-" + trace + "-" + span.span_id + "-" + rest.substr(0, 2),
               "a traceparent of version {} that ends with {} is valid, so the new span must keep "
-              "its trace id, parent id and flags, but the span's header is {} (8i.3)",
+              "its trace id, parent id and flags, but the span's header is {}" +
+                  cite("8i.3"),
               version.substr(0, 2), rest, call_traceparent(span));
     }
   }
 }
 
 GRADED_TEST(Tracing, InvalidHeadersStartANewTrace, 1,
-            "an invalid traceparent starts a new trace, which is sampled (8i.3)") {
+            "an invalid traceparent starts a new trace, which is sampled" + cite("8i.3")) {
   const std::string trace = "0af7651916cd43dd8448eb211c80319c";
   const std::string rest = "-" + trace + "-b7ad6b7169203331-00";
   std::vector<std::string> invalid{"ff" + rest,
@@ -225,11 +237,11 @@ GRADED_TEST(Tracing, InvalidHeadersStartANewTrace, 1,
 
   for (const std::string& wrong : invalid) {
     const Span span = call_begin_span(wrong, 1);
-    require(
-        span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty() &&
-            span.is_sampled,
-        "\"{}\" is not a valid traceparent, so it must begin a new trace, which is sampled (8i.3)",
-        wrong);
+    require(span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty() &&
+                span.is_sampled,
+            "\"{}\" is not a valid traceparent, so it must begin a new trace, which is sampled" +
+                cite("8i.3"),
+            wrong);
   }
 }
 

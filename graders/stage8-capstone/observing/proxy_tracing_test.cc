@@ -21,13 +21,13 @@ const std::string trace = "0af7651916cd43dd8448eb211c80319c";
 /// Returns the traceparent header that an upstream received, in the form "00-TRACE-SPAN-01".
 std::string traceparent_of(const Request& request) {
   const auto header = request.header("traceparent");
-  require(header.has_value(), "a request to an upstream must have a traceparent (8i.4)");
-  require(
-      request.header(time_left_header).has_value(),
-      "a request to an upstream has a traceparent, but its Time-Left-Ms header is missing (8d.10)");
-  require(
-      request.head.find(trace) == request.head.rfind(trace),
-      "the attempt's traceparent must replace the client's, but the upstream received both (8i.4)");
+  require(header.has_value(), "a request to an upstream must have a traceparent" + cite("8i.4"));
+  require(request.header(time_left_header).has_value(),
+          "a request to an upstream has a traceparent, but its Time-Left-Ms header is missing" +
+              cite("8d.10"));
+  require(request.head.find(trace) == request.head.rfind(trace),
+          "the attempt's traceparent must replace the client's, but the upstream received both" +
+              cite("8i.4"));
   return *header;
 }
 
@@ -47,46 +47,47 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
   expect_reply(served, client);
 
   const std::vector<Attempt> attempts = control.attempts(proxy);
-  require(
-      attempts.size() == 2,
-      "the proxy must report 2 attempts, one failed and one successful, but it reported {} (8i.4)",
-      attempts.size());
+  require(attempts.size() == 2,
+          "the proxy must report 2 attempts, one failed and one successful, but it reported {}" +
+              cite("8i.4"),
+          attempts.size());
   EXPECT_EQ(attempts[0].outcome, Outcome::failure)
-      << "the first upstream closed the connection without responding (8i.4)";
+      << "the first upstream closed the connection without responding" << cite("8i.4");
   EXPECT_EQ(attempts[1].outcome, Outcome::success)
-      << "the second upstream responded with 200 (8i.4)";
+      << "the second upstream responded with 200" << cite("8i.4");
 
   require(attempts[0].end - attempts[0].begin == 3s && attempts[1].end - attempts[1].begin <= 1s,
-          "the first attempt took 3 s and the second was instant, but the reported times differ "
-          "(8i.4)");
+          "the first attempt took 3 s and the second was instant, but the reported times differ" +
+              cite("8i.4"));
   require(attempts[0].host == lost.upstream->address.host.id &&
               attempts[1].host == served.upstream->address.host.id,
-          "each attempt must report the upstream that it was sent to (8i.4)");
+          "each attempt must report the upstream that it was sent to" + cite("8i.4"));
 
   for (const Attempt& attempt : attempts) {
     const std::string sent = traceparent_of(attempt.outcome == Outcome::failure ? lost : served);
     const std::string own = call_traceparent(attempt.span);
     require(sent == own,
-            "the upstream must receive its attempt's traceparent, {}, but it received {} (8i.4)",
+            "the upstream must receive its attempt's traceparent, {}, but it received {}" +
+                cite("8i.4"),
             own, sent);
   }
 
   require(attempts[0].span.span_id != attempts[1].span.span_id,
-          "each attempt needs a span of its own (8i.4)");
+          "each attempt needs a span of its own" + cite("8i.4"));
   require(attempts[0].span.trace_id == attempts[1].span.trace_id,
-          "both attempts serve one request, so they must belong to one trace (8i.4)");
+          "both attempts serve one request, so they must belong to one trace" + cite("8i.4"));
   return attempts;
 }
 
-GRADED_TEST(
-    Tracing, AttemptsOfAProxy, 3,
-    "each attempt of the proxy is a span, whose traceparent is sent to the upstream (8i.4)") {
+GRADED_TEST(Tracing, AttemptsOfAProxy, 3,
+            "each attempt of the proxy is a span, whose traceparent is sent to the upstream" +
+                cite("8i.4")) {
   const std::string parent = fmt::format("b7ad6b716920{:04x}", grading::seed() % 0x10000);
   for (const Attempt& attempt :
        two_attempts("Traceparent: 00-" + trace + "-" + parent + "-01\r\n")) {
     require(attempt.span.trace_id == trace && attempt.span.parent_id == parent,
-            "an attempt belongs to the trace of its request, and its parent is the client's span "
-            "(8i.4)");
+            "an attempt belongs to the trace of its request, and its parent is the client's span" +
+                cite("8i.4"));
   }
 
   for (const char* const lines : {"", "traceparent: invalid\r\n"}) two_attempts(lines);
@@ -96,7 +97,8 @@ GRADED_TEST(
 /// second request waits.
 GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
             "an attempt includes the time spent waiting for a connection, and is reported even if "
-            "it is not sampled (8i.4)") {
+            "it is not sampled" +
+                cite("8i.4")) {
   ScriptedUpstream upstream("the upstream");
   ProxyControl control;
   const ProxyConfig config{.check_interval = 1h, .max_connections = 1};
@@ -107,7 +109,7 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
   const Request request =
       proxy.forward_get(first, "/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n");
   require(traceparent_of(request).ends_with("-00"),
-          "the client's trace is not sampled, but the upstream is told that it is (8i.4)");
+          "the client's trace is not sampled, but the upstream is told that it is" + cite("8i.4"));
 
   second.send(get("/second"));
   proxy.advance(5s);
@@ -116,12 +118,13 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
 
   const std::vector<Attempt> attempts = control.attempts(proxy);
   require(attempts.size() == 2,
-          "the proxy must report 2 attempts, sampled or not, but it reports {} (8i.4)",
+          "the proxy must report 2 attempts, sampled or not, but it reports {}" + cite("8i.4"),
           attempts.size());
   for (const Attempt& attempt : attempts) {
     require(attempt.end - attempt.begin >= 5s,
             "both attempts took 5 s, including any wait for a connection, but one was reported as "
-            "shorter (8i.4)");
+            "shorter" +
+                cite("8i.4"));
   }
 
   const auto next_trace = [&] {
@@ -129,11 +132,12 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
     return traceparent_of(proxy.expect_served(second, "/")).substr(0, up_to_span_id);
   };
   require(next_trace() != next_trace(),
-          "two requests without a traceparent must begin two traces, but they share one (8i.3)");
+          "two requests without a traceparent must begin two traces, but they share one" +
+              cite("8i.3"));
 }
 
 GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
-            "the proxy reports each attempt exactly once, however it ends (8i.4)") {
+            "the proxy reports each attempt exactly once, however it ends" + cite("8i.4")) {
   ScriptedUpstream upstream("the upstream");
   ScriptedUpstream down("the upstream that is down", /*is_down=*/true);
   ProxyControl control;
@@ -147,9 +151,11 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
     require(attempts.size() == 1 && call_traceparent(attempts[0].span) == traceparent_of(request) &&
                 spans.insert(attempts[0].span.span_id).second,
             "{}, so the proxy must report this attempt once, with a span of its own; it has "
-            "reported {} attempts (8i.4)",
+            "reported {} attempts" +
+                cite("8i.4"),
             end, attempts.size());
-    require(!outcome || attempts[0].outcome == outcome, "{}, but the outcome is wrong (8i.4)", end);
+    require(!outcome || attempts[0].outcome == outcome,
+            "{}, but the outcome is wrong" + cite("8i.4"), end);
   };
 
   Wire client(proxy);
@@ -189,7 +195,7 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
   expect_report(old, "an upstream has responded after it left the list", Outcome::success);
   last.send(get("/"));
   require(!control.attempts(proxy).empty(),
-          "a connection was refused, but no attempt is reported (8i.4)");
+          "a connection was refused, but no attempt is reported" + cite("8i.4"));
 }
 
 }  // namespace

@@ -78,10 +78,10 @@ void LoadedServer::carry_out(const Admissions& admissions) {
   for (const auto* const list : {&admissions.start, &admissions.reject}) {
     for (const std::uint64_t number : *list) {
       if (undecided_.erase(number) == 1) continue;
-      grading::fail(fmt::format(
-          "the controller {} request {}, which has not arrived or was already started or rejected "
-          "(8j.1)",
-          list == &admissions.start ? "starts" : "rejects", number));
+      grading::fail(fmt::format("the controller {} request {}, which has not arrived or was "
+                                "already started or rejected",
+                                list == &admissions.start ? "starts" : "rejects", number) +
+                    cite("8j.1"));
     }
   }
 
@@ -92,12 +92,14 @@ void LoadedServer::carry_out(const Admissions& admissions) {
   const std::uint64_t oldest = *undecided_.begin();
   require(busy_ > 0,
           "request {} is waiting although all workers are idle, so no call to finished() will come "
-          "to start it (8j.6)",
+          "to start it" +
+              cite("8j.6"),
           oldest);
   constexpr int max_timeouts_waited = 2;  // 8j.6
   require(now_ - requests_[oldest - 1].arrival <= max_timeouts_waited * setup_.timeout,
           "request {} has waited for more than twice its timeout of {} ms, but was neither started "
-          "nor rejected (8j.6)",
+          "nor rejected" +
+              cite("8j.6"),
           oldest, in_ms(setup_.timeout));
 }
 

@@ -102,8 +102,8 @@ class DrawnServer {
 };
 
 GRADED_TEST(Admission, RandomWorkloads, 1,
-            "a server of any size gets over overloads, stalls and changes of speed, in any order "
-            "(8j.3, 8j.5)") {
+            "a server of any size gets over overloads, stalls and changes of speed, in any order" +
+                cite("8j.3", "8j.5")) {
   constexpr int servers = 8;
   Random random(grading::seed(), "workloads");
   for (int i = 0; i < servers; ++i) {

@@ -21,8 +21,9 @@ using namespace std::chrono_literals;
 void expect_state(ProxyProcess& proxy, ProxyControl& control, const std::string& expected,
                   const std::string& why) {
   const std::string state = control.state(proxy);
-  require(state == expected, "{}, so upstreams() must say \"{}\", but it says \"{}\" (8d.8)", why,
-          expected, state);
+  require(state == expected,
+          "{}, so upstreams() must say \"{}\", but it says \"{}\"" + cite("8d.8"), why, expected,
+          state);
 }
 
 /// Checks that three requests reach exactly the upstreams in `usable`. With least_connections, we
@@ -33,18 +34,20 @@ void expect_round_robin(ProxyProcess& proxy, Wire& client,
   std::set<ScriptedUpstream*> used;
   for (int i = 0; i < 3; ++i) {
     const Request request = proxy.forward_get(client, "/turn");
-    require(usable.contains(request.upstream), "{}, but {} gets a request (8d.8)", why,
+    require(usable.contains(request.upstream), "{}, but {} gets a request" + cite("8d.8"), why,
             request.upstream->name());
     used.insert(request.upstream);
     expect_reply(request, client);
     if (algorithm == Algorithm::least_connections) proxy.settle();
   }
-  require(used == usable, "{}, but one of the usable upstreams gets no requests (8d.8)", why);
+  require(used == usable, "{}, but one of the usable upstreams gets no requests" + cite("8d.8"),
+          why);
 }
 
 GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
             "requests in progress complete when their upstream is removed, while new ones go to "
-            "the new upstream (8d.8)") {
+            "the new upstream" +
+                cite("8d.8")) {
   ScriptedUpstream old("the old upstream");
   ScriptedUpstream next("the new upstream");
   ProxyControl control;
@@ -63,7 +66,8 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
   proxy.requests();  // lets the upstream notice closed connections
   require(old.open() == 0,
           "the old upstream has left and has no requests, but the proxy keeps {} connections to it "
-          "open (8d.8)",
+          "open" +
+              cite("8d.8"),
           old.open());
 
   for (Wire* const client : {&first, &second}) {
@@ -76,7 +80,7 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
 /// We can tell the algorithms apart because least_connections avoids a busy upstream, whereas round
 /// robin does not.
 GRADED_TEST(Proxy, TheAlgorithmCanChange, 1,
-            "set_upstreams() switches the balancing algorithm (8d.8)") {
+            "set_upstreams() switches the balancing algorithm" + cite("8d.8")) {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   const Upstreams both{&left, &right};
@@ -98,9 +102,9 @@ GRADED_TEST(Proxy, TheAlgorithmCanChange, 1,
 }
 
 /// Both hosts remain in the list, but one drops to weight 0 and the other moves to a new address.
-GRADED_TEST(
-    Proxy, HostsCanChange, 1,
-    "set_upstreams() updates the weight and the address of a host that stays in the list (8d.8)") {
+GRADED_TEST(Proxy, HostsCanChange, 1,
+            "set_upstreams() updates the weight and the address of a host that stays in the list" +
+                cite("8d.8")) {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   ScriptedUpstream drained("the left upstream without weight");
@@ -121,12 +125,14 @@ GRADED_TEST(
     proxy.advance(1s);
     proxy.expect_no_request("no client has sent a request");
   }
-  require(moved.checks > 0, "the proxy must also send /health checks to a new upstream (8d.8)");
+  require(moved.checks > 0,
+          "the proxy must also send /health checks to a new upstream" + cite("8d.8"));
 }
 
 /// At a draining host, a request remains in progress until the last byte of the response.
 GRADED_TEST(Proxy, HostsDrain, 1,
-            "a host whose weight drops to 0 finishes its request but gets no new ones (8d.8)") {
+            "a host whose weight drops to 0 finishes its request but gets no new ones" +
+                cite("8d.8")) {
   ScriptedUpstream upstream("the upstream");
   ScriptedUpstream drained("the upstream without weight");
   drained.address = upstream.address;
@@ -186,7 +192,8 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyControl& control) {
 
 GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
             "upstreams() reports which upstreams are usable and how many requests they have, "
-            "however those requests end (8d.8)") {
+            "however those requests end" +
+                cite("8d.8")) {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   const ProxyConfig config{.algorithm = Algorithm::least_connections,
@@ -199,7 +206,8 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
   fail_in_every_way(proxy, control);
   left.poll();
   require(left.checks <= 1,
-          "check_interval is 1 h, but the upstream has already received {} health checks (8d.8)",
+          "check_interval is 1 h, but the upstream has already received {} health checks" +
+              cite("8d.8"),
           left.checks);
   control.change(proxy);
 
@@ -211,7 +219,8 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
   const auto at_left = std::ranges::count(requests, &left, &Request::upstream);
   require(at_left == 4,
           "two idle upstreams get 8 requests, so each must have 4 with the algorithm "
-          "least_connections, but the left one has {} (8d.8)",
+          "least_connections, but the left one has {}" +
+              cite("8d.8"),
           at_left);
 
   const auto state = [&](const char* of_left, int count) {
@@ -231,7 +240,8 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
 
 GRADED_TEST(Proxy, HealthChecks, 4,
             "the proxy polls /health, ejects upstreams that fail or stay silent, and readmits "
-            "those that recover (8d.8)") {
+            "those that recover" +
+                cite("8d.8")) {
   ScriptedUpstream healthy("the healthy upstream");
   ScriptedUpstream unhealthy("the unhealthy upstream");
   ScriptedUpstream silent("the silent upstream");
@@ -255,7 +265,8 @@ GRADED_TEST(Proxy, HealthChecks, 4,
   pass_time();
   require(unhealthy.checks >= 2,
           "the proxy must ask each upstream for /health every second, but in 5 s it has asked {} "
-          "times (8d.8)",
+          "times" +
+              cite("8d.8"),
           unhealthy.checks);
 
   Wire client(proxy);
@@ -269,9 +280,10 @@ GRADED_TEST(Proxy, HealthChecks, 4,
   proxy.stop();  // with a check pending at the silent upstream
 }
 
-GRADED_TEST(Proxy, HealthChecksKeepTheirInterval, 1,
-            "health checks continue on schedule while all connections are busy and the list is set "
-            "again (8d.8)") {
+GRADED_TEST(
+    Proxy, HealthChecksKeepTheirInterval, 1,
+    "health checks continue on schedule while all connections are busy and the list is set again" +
+        cite("8d.8")) {
   ScriptedUpstream upstream("the upstream");
   ProxyControl control;
   const ProxyConfig config{.health = {.fall = 1, .rise = 9, .min_healthy_percent = 0},
@@ -291,7 +303,7 @@ GRADED_TEST(Proxy, HealthChecksKeepTheirInterval, 1,
   }
 
   require(upstream.checks >= 2,
-          "check_interval is 4 s, but in 12 s the upstream has had {} checks (8d.8)",
+          "check_interval is 4 s, but in 12 s the upstream has had {} checks" + cite("8d.8"),
           upstream.checks);
 
   expect_reply(slow, client);
@@ -302,7 +314,8 @@ GRADED_TEST(Proxy, HealthChecksKeepTheirInterval, 1,
 /// the disconnects that follow are not successes, which makes the third failure eject the upstream.
 GRADED_TEST(Proxy, ClientErrorsDoNotAffectHealth, 1,
             "a success resets an upstream's failure count, but a 4xx response or a client's "
-            "disconnect does not (8d.8)") {
+            "disconnect does not" +
+                cite("8d.8")) {
   ProxyWith<OneUpstream> proxy({.health = {.fall = 2, .min_healthy_percent = 0},
                                 .retries = {.max_attempts = 1},
                                 .check_interval = 1h});
@@ -337,8 +350,8 @@ GRADED_TEST(Proxy, ClientErrorsDoNotAffectHealth, 1,
   Wire last(proxy, {.name = "the last client"});
   proxy.settle();
   last.send(get("/last"));
-  proxy.expect_no_request(
-      "the upstream has failed twice in a row, so it must get no request (8d.8)");
+  proxy.expect_no_request("the upstream has failed twice in a row, so it must get no request" +
+                          cite("8d.8"));
   expect_response(last, 503);
 }
 

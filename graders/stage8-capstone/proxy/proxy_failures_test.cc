@@ -21,22 +21,24 @@ void expect_three_attempts(ProxyProcess& proxy) {
   std::set<const ScriptedUpstream*> tried;
   for (int attempt = 1; attempt <= 3; ++attempt) {
     const Request lost = proxy.expect_request("/lost");
-    require(tried.insert(lost.upstream).second,
-            "the request is retried at {} although another upstream has not been tried (8d.9)",
-            lost.upstream->name());
+    require(
+        tried.insert(lost.upstream).second,
+        "the request is retried at {} although another upstream has not been tried" + cite("8d.9"),
+        lost.upstream->name());
     lost.close();
     proxy.advance(1s);  // allow for retry backoff
   }
 
-  proxy.expect_no_request("3 attempts have failed, and max_attempts is 3 (8c.1)");
+  proxy.expect_no_request("3 attempts have failed, and max_attempts is 3" + cite("8c.1"));
   expect_response(client, 502);
 }
 
 /// We use bounded_hash because it would keep picking the same upstream unless the proxy excluded
 /// that one.
-GRADED_TEST(Proxy, RetriesGoToAnotherUpstream, 5,
-            "a failed request is retried at an upstream that has not had it yet, up to "
-            "max_attempts (8d.9)") {
+GRADED_TEST(
+    Proxy, RetriesGoToAnotherUpstream, 5,
+    "a failed request is retried at an upstream that has not had it yet, up to max_attempts" +
+        cite("8d.9")) {
   ScriptedUpstream first("the first upstream");
   ScriptedUpstream second("the second upstream");
   ScriptedUpstream third("the third upstream");
@@ -60,7 +62,7 @@ GRADED_TEST(Proxy, RetriesGoToAnotherUpstream, 5,
       next = proxy.expect_request("/page");
     }
     require(next.upstream != failed.upstream,
-            "{} has failed this request, so the next attempt must go to another one (8d.9)",
+            "{} has failed this request, so the next attempt must go to another one" + cite("8d.9"),
             failed.upstream->name());
     expect_reply(next, client);
   }
@@ -68,7 +70,8 @@ GRADED_TEST(Proxy, RetriesGoToAnotherUpstream, 5,
 
 GRADED_TEST(Proxy, ARetryDoesNotRepeatATurn, 1,
             "after a retry, round robin does not send the next request to the upstream that has "
-            "just failed (8d.9)") {
+            "just failed" +
+                cite("8d.9")) {
   ScriptedUpstream first("the first upstream");
   ScriptedUpstream second("the second upstream");
   ScriptedUpstream third("the third upstream");
@@ -83,7 +86,8 @@ GRADED_TEST(Proxy, ARetryDoesNotRepeatATurn, 1,
     const Request request = proxy.forward_get(client, "/page");
     require(request.upstream != failed,
             "{} failed the previous request, and after the retry it gets the next one too, "
-            "although it is another upstream's turn (8d.9)",
+            "although it is another upstream's turn" +
+                cite("8d.9"),
             request.upstream->name());
     failed = request.upstream;
 
@@ -97,7 +101,7 @@ GRADED_TEST(Proxy, ARetryDoesNotRepeatATurn, 1,
 
 /// If the connection was refused, no upstream has seen the request, which makes a retry safe.
 GRADED_TEST(Proxy, AnUnsentPostIsRetried, 2,
-            "a POST whose connection was refused is retried at another upstream (8d.3)") {
+            "a POST whose connection was refused is retried at another upstream" + cite("8d.3")) {
   ScriptedUpstream down("the upstream that is down", /*is_down=*/true);
   ScriptedUpstream up("the other upstream");
   ProxyProcess proxy({&down, &up}, {.check_interval = 1h});
@@ -106,15 +110,17 @@ GRADED_TEST(Proxy, AnUnsentPostIsRetried, 2,
     client.send(post(target, 4) + "body");
     proxy.advance(1s);  // allow for retry backoff
     const Request request = proxy.expect_request(target);
-    EXPECT_EQ(request.body(), "body") << "a retried request must include its whole body (8d.3)";
+    EXPECT_EQ(request.body(), "body")
+        << "a retried request must include its whole body" << cite("8d.3");
     expect_reply(request, client);
   }
 }
 
 /// All retries go to the only upstream with a nonzero weight, after a backoff of up to an hour.
-GRADED_TEST(Proxy, RetriesWaitForTheirDelay, 1,
-            "a retry waits for its backoff delay, and is dropped if the client leaves in the "
-            "meantime (8d.9, 8d.10)") {
+GRADED_TEST(
+    Proxy, RetriesWaitForTheirDelay, 1,
+    "a retry waits for its backoff delay, and is dropped if the client leaves in the meantime" +
+        cite("8d.9", "8d.10")) {
   ScriptedUpstream upstream("the upstream");
   ScriptedUpstream drained("the upstream without weight");
   drained.address.host.weight = 0;
@@ -133,13 +139,14 @@ GRADED_TEST(Proxy, RetriesWaitForTheirDelay, 1,
   // 1. Every first attempt fails.
   for (const Request& request : proxy.requests()) request.close();
   require(proxy.requests().size() < clients.size(),
-          "retries must wait for their backoff delays, but all 20 were sent immediately (8c.3)");
+          "retries must wait for their backoff delays, but all 20 were sent immediately" +
+              cite("8c.3"));
 
   // 2. After the longest possible backoff, the retries arrive and fail too.
   proxy.advance(1h);
   const std::vector<Request> retries = proxy.requests(1);
   require(!retries.empty(),
-          "the only usable upstream must get the retries, but it gets none (8d.9)");
+          "the only usable upstream must get the retries, but it gets none" + cite("8d.9"));
   for (const Request& request : retries) request.close();
 
   // 3. Half of the clients leave during the second backoff.
@@ -151,7 +158,7 @@ GRADED_TEST(Proxy, RetriesWaitForTheirDelay, 1,
   proxy.advance(30min);
   for (const Request& request : proxy.requests(0)) {
     require(request.head.starts_with("GET /stays"),
-            "a request is sent again although its client has left (8d.10)");
+            "a request is sent again although its client has left" + cite("8d.10"));
   }
 
   proxy.stop();  // with retries still in their backoff
@@ -182,7 +189,8 @@ std::vector<Wire> warm_up_latencies(ProxyProcess& proxy, const std::string& line
 /// The budget is enough for two hedged requests.
 GRADED_TEST(Proxy, SlowAttemptsAreHedged, 3,
             "a slow idempotent request is hedged within the retry budget, and the slower attempt "
-            "is canceled (8d.9)") {
+            "is canceled" +
+                cite("8d.9")) {
   ProxyWith<TwoUpstreams> proxy({.health = {.fall = 1},
                                  .retries = {.max_attempts = 2,
                                              .budget_percent = 0,
@@ -196,15 +204,15 @@ GRADED_TEST(Proxy, SlowAttemptsAreHedged, 3,
   const Request quick = proxy.forward_get(clients[1], "/quick");
   for (int i = 0; i < 2; ++i) proxy.advance(5ms);
   proxy.expect_no_request(
-      "an attempt has taken 10 ms, and the usual latency is 20 ms, so it must not be hedged "
-      "(8c.6)");
+      "an attempt has taken 10 ms, and the usual latency is 20 ms, so it must not be hedged" +
+      cite("8c.6"));
   expect_reply(quick, clients[1]);
 
   // 2. Neither is a POST, however slow.
   clients[1].send(post("/order"));
   const Request order = proxy.expect_request("/order");
   for (int i = 0; i < 2; ++i) proxy.advance(100ms);
-  proxy.expect_no_request("a POST is not idempotent, so it must not be sent twice (8c.1)");
+  proxy.expect_no_request("a POST is not idempotent, so it must not be sent twice" + cite("8c.1"));
   expect_reply(order, clients[1]);
 
   for (const bool hedge_wins : {true, false}) {
@@ -215,27 +223,30 @@ GRADED_TEST(Proxy, SlowAttemptsAreHedged, 3,
     const Request& loser = hedge_wins ? slow : hedge;
     expect_reply(hedge_wins ? hedge : slow, client, "first");
     proxy.settle();
-    require(loser.is_closed(), "the client has its response, so the other attempt must end (8d.9)");
+    require(loser.is_closed(),
+            "the client has its response, so the other attempt must end" + cite("8d.9"));
 
     const auto is_next = [&] {
       return proxy.expect_served(clients[2], "/next").upstream == loser.upstream;
     };
     require(is_next() || is_next(),
             "{} only lost a race between hedged attempts, which is not a failure, but it no longer "
-            "gets requests (8d.8)",
+            "gets requests" +
+                cite("8d.8"),
             loser.upstream->name());
   }
 
   // 4. With the budget spent, the next slow GET is not hedged.
   const Request last = start_slow_request(proxy, clients[0]);
   proxy.expect_no_request(
-      "two hedged requests have used up the budget, so this one must not be hedged (8c.6)");
+      "two hedged requests have used up the budget, so this one must not be hedged" + cite("8c.6"));
   expect_reply(last, clients[0]);
 }
 
-GRADED_TEST(Proxy, OnlyOneHedgedResponseCounts, 1,
-            "the client gets the whole of the response that starts first, and nothing of the other "
-            "(8d.9)") {
+GRADED_TEST(
+    Proxy, OnlyOneHedgedResponseCounts, 1,
+    "the client gets the whole of the response that starts first, and nothing of the other" +
+        cite("8d.9")) {
   ProxyWith<TwoUpstreams> proxy({.health = {.fall = 1},
                                  .retries = {.max_attempts = 2, .hedge_percentile = 50},
                                  .check_interval = 1h});
@@ -246,10 +257,11 @@ GRADED_TEST(Proxy, OnlyOneHedgedResponseCounts, 1,
     proxy.settle();
     meanwhile();
     for (int i = 0; i < 2; ++i) proxy.advance(100ms);
-    proxy.expect_no_request("the response has begun, so no other attempt must begin (8c.6)");
+    proxy.expect_no_request("the response has begun, so no other attempt must begin" +
+                            cite("8c.6"));
     winner.send("half");
     EXPECT_EQ(expect_response(client, 200), "halfhalf")
-        << "the client must get the response that started first (8d.9)";
+        << "the client must get the response that started first" << cite("8d.9");
   };
 
   // 1. Once a response has started, it is not hedged.
@@ -278,7 +290,8 @@ GRADED_TEST(Proxy, OnlyOneHedgedResponseCounts, 1,
 /// hedge would go to the same upstream unless the proxy excluded that one.
 GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
             "hedged attempts count toward max_attempts, fail independently, and both end when "
-            "their request does (8d.9, 8d.10)") {
+            "their request does" +
+                cite("8d.9", "8d.10")) {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   left.address.host.weight = 50;
@@ -301,7 +314,8 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
     }
 
     for (int i = 0; i < 3; ++i) proxy.advance(100ms);
-    proxy.expect_no_request("max_attempts is 2, and a hedged request is an attempt, too (8c.6)");
+    proxy.expect_no_request("max_attempts is 2, and a hedged request is an attempt, too" +
+                            cite("8c.6"));
     expect_response(client, 502);
   }
 
@@ -310,10 +324,11 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
     Wire client(proxy);
     const Request slow = start_slow_request(proxy, client);
     const Request hedge = proxy.expect_request("/slow");
-    require(hedge.upstream != slow.upstream, "a hedged request must go to another upstream (8d.9)");
+    require(hedge.upstream != slow.upstream,
+            "a hedged request must go to another upstream" + cite("8d.9"));
     if (leaves) client.reset();
     proxy.advance(leaves ? 1s : 30s);
-    require(slow.is_closed() && hedge.is_closed(), "{}, so both attempts must end (8d.10)",
+    require(slow.is_closed() && hedge.is_closed(), "{}, so both attempts must end" + cite("8d.10"),
             leaves ? "the client has left" : "the deadline has passed");
     if (!leaves) expect_response(client, 504);
   }
@@ -326,7 +341,8 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
   proxy.settle();
   require(!hedge.is_closed(),
           "the hedged attempt must continue after the original attempt fails, but the proxy "
-          "canceled it (8d.9)");
+          "canceled it" +
+              cite("8d.9"));
   expect_reply(hedge, client);
 
   start_slow_request(proxy, client);
@@ -351,12 +367,13 @@ void expect_a_slow_attempt_to_survive(const Upstreams& later) {
 
   slow.send("half");
   EXPECT_EQ(expect_response(client, 200), "halfhalf")
-      << "requests in progress must continue (8d.8)";
+      << "requests in progress must continue" << cite("8d.8");
 }
 
-GRADED_TEST(Proxy, HedgingSurvivesUpstreamChanges, 1,
-            "a slow attempt still completes if the upstreams change while its hedged request is "
-            "pending (8d.8, 8d.9)") {
+GRADED_TEST(
+    Proxy, HedgingSurvivesUpstreamChanges, 1,
+    "a slow attempt still completes if the upstreams change while its hedged request is pending" +
+        cite("8d.8", "8d.9")) {
   ScriptedUpstream down("an upstream that is down", /*is_down=*/true);
   for (const auto& later : {Upstreams{&down}, Upstreams{}}) expect_a_slow_attempt_to_survive(later);
 }

@@ -84,7 +84,7 @@ Request ProxyProcess::expect_request(std::string_view target) {
 
   require(all.size() == 1 &&
               request_lines.find(fmt::format(" {} HTTP/1.1", target)) != std::string::npos,
-          "{} must receive one request for {}, but it has received{} (8d.1)",
+          "{} must receive one request for {}, but it has received{}" + cite("8d.1"),
           upstreams_.size() == 1 ? upstreams_[0]->name() : "one of the upstreams", target,
           request_lines.empty() ? " nothing" : request_lines);
   return all[0];
@@ -125,8 +125,8 @@ std::string expect_response(Wire& client, unsigned status) {
     reader.feed(head);
   } while (reader.has_head() && reader.head().status < 200);
   require(reader.has_head() && reader.head().status == status,
-          "{} must get a response with status {}, but it gets \"{}\" (8d.1)", client.name(), status,
-          head.substr(0, head.find('\r')));
+          "{} must get a response with status {}, but it gets \"{}\"" + cite("8d.1"), client.name(),
+          status, head.substr(0, head.find('\r')));
 
   if (reader.head().ends_with_connection) return client.receive_all();
   if (const std::string_view* const length = reader.head().find("Content-Length")) {
@@ -144,7 +144,7 @@ std::string expect_response(Wire& client, unsigned status) {
 void expect_reply(const Request& request, Wire& client, const std::string& content) {
   request.reply(content);
   EXPECT_EQ(expect_response(client, 200), content)
-      << "the client must get the body of the response to its request (8d.1)";
+      << "the client must get the body of the response to its request" << cite("8d.1");
 }
 
 }  // namespace octet::service::grader

@@ -30,7 +30,8 @@ constexpr std::size_t max_proxy_memory = 16 * megabyte;
 /// open and that no request waits while a connection is available.
 GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
             "an upstream never has more than max_connections connections, and waiting requests get "
-            "their turn (8d.4)") {
+            "their turn" +
+                cite("8d.4")) {
   enum Action {
     send_get,       // from a new client
     send_post,      // from a new client
@@ -81,7 +82,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
                                      target.size(), target));
         if (action == reply_and_close) busy.back().close();
         EXPECT_EQ(expect_response(client, 200), target)
-            << "each client must get the response to its own request (8d.1)";
+            << "each client must get the response to its own request" << cite("8d.1");
       }
 
       clients.erase(target);
@@ -92,10 +93,11 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
     for (const Request& request : proxy.requests(due - busy.size())) busy.push_back(request);
     if (upstream.open() > 2) proxy.requests();  // a close might still be in flight
     require(upstream.open() <= 2,
-            "an upstream with max_connections = 2 has {} connections at a time (8d.4)",
+            "an upstream with max_connections = 2 has {} connections at a time" + cite("8d.4"),
             upstream.open());
     require(busy.size() == due,
-            "{} clients wait, and max_connections is 2, but the upstream has {} requests (8d.4)",
+            "{} clients wait, and max_connections is 2, but the upstream has {} requests" +
+                cite("8d.4"),
             clients.size(), busy.size());
   };
 
@@ -131,7 +133,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
 }
 
 GRADED_TEST(Proxy, RefusedConnectionsDoNotCount, 1,
-            "a connection that was refused does not count toward max_connections (8d.4)") {
+            "a connection that was refused does not count toward max_connections" + cite("8d.4")) {
   ScriptedUpstream upstream("the upstream", /*is_down=*/true);
   ProxyProcess proxy({&upstream}, {.retries = {.max_attempts = 1}, .max_connections = 2});
   for (int i = 0; i < 5; ++i) {
@@ -146,7 +148,7 @@ GRADED_TEST(Proxy, RefusedConnectionsDoNotCount, 1,
 }
 
 GRADED_TEST(Proxy, EachUpstreamHasItsOwnLimit, 1,
-            "max_connections applies to each upstream separately (8d.4)") {
+            "max_connections applies to each upstream separately" + cite("8d.4")) {
   ProxyWith<TwoUpstreams> proxy({.max_connections = 1});
   Wire one(proxy, {.name = "the first client"});
   Wire other(proxy, {.name = "the second client"});
@@ -155,14 +157,15 @@ GRADED_TEST(Proxy, EachUpstreamHasItsOwnLimit, 1,
   const std::size_t busy = proxy.requests(2).size();
   require(busy == 2,
           "two upstreams can have a connection each, so both must get a request at the same time, "
-          "but only {} does (8d.4)",
+          "but only {} does" +
+              cite("8d.4"),
           busy);
   proxy.stop();  // both upstreams are busy
 }
 
-GRADED_TEST(
-    Proxy, AClientCanLeaveTheQueue, 1,
-    "a request that is waiting for a connection is dropped when its client leaves (8d.10)") {
+GRADED_TEST(Proxy, AClientCanLeaveTheQueue, 1,
+            "a request that is waiting for a connection is dropped when its client leaves" +
+                cite("8d.10")) {
   ScriptedUpstream upstream("the upstream");
   ProxyControl control;
   ProxyProcess proxy(control.start({&upstream}, {}, {.max_connections = 1}), {&upstream});
@@ -181,8 +184,8 @@ GRADED_TEST(
   proxy.advance(1s);
   const std::string state = control.state(proxy);  // might or might not include queued requests
   require(!state.ends_with(" 3 in progress"),
-          "one of three clients has left, so its request must end, but upstreams() says \"{}\" "
-          "(8d.10)",
+          "one of three clients has left, so its request must end, but upstreams() says \"{}\"" +
+              cite("8d.10"),
           state);
 
   expect_reply(request, busy);
@@ -210,9 +213,10 @@ std::size_t send_until_full(ProxyProcess& proxy, const Request& request, std::st
   return size - rest.size();
 }
 
-GRADED_TEST(Proxy, UploadsAreStreamed, 4,
-            "the proxy reads an upload no faster than the upstream does, and passes on an early "
-            "response (8d.6)") {
+GRADED_TEST(
+    Proxy, UploadsAreStreamed, 4,
+    "the proxy reads an upload no faster than the upstream does, and passes on an early response" +
+        cite("8d.6")) {
   ProxyWith<OneUpstream> proxy;
   const std::string body = large_body();
   const std::string length = "Content-Length: 67108864\r\n\r\n";
@@ -231,22 +235,23 @@ GRADED_TEST(Proxy, UploadsAreStreamed, 4,
     const std::size_t memory = proxy.memory();
     require(memory <= max_proxy_memory,
             "the proxy must stop reading an upload that the upstream is not reading, but its "
-            "memory use grew to {} MB (8d.6)",
+            "memory use grew to {} MB" +
+                cite("8d.6"),
             memory / megabyte);
     require(sent + first_bytes.size() < body.size(),
-            "the proxy buffers a whole upload that the upstream does not read (8d.6)");
+            "the proxy buffers a whole upload that the upstream does not read" + cite("8d.6"));
 
     // The upstream rejects the upload without reading the rest.
     upload.send("HTTP/1.1 413 Payload Too Large\r\nContent-Length: 3\r\n\r\nbig");
     EXPECT_EQ(expect_response(client, 413), "big")
-        << "the client must get a response that comes during its upload (8d.6)";
+        << "the client must get a response that comes during its upload" << cite("8d.6");
     upload.close();
   }
   proxy.stop();
 }
 
 GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
-            "the proxy reads a response no faster than its client does (8d.6)") {
+            "the proxy reads a response no faster than its client does" + cite("8d.6")) {
   ProxyWith<OneUpstream> proxy;
   const std::string body = large_body();
   const std::string length = "Content-Length: 67108864\r\n\r\n";
@@ -258,7 +263,7 @@ GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
     download.send("HTTP/1.1 200 OK\r\n" + rest);
     const std::size_t taken = send_until_full(proxy, download, body);
     require(taken < body.size(),
-            "the proxy buffers a whole download that its client does not read (8d.6)");
+            "the proxy buffers a whole download that its client does not read" + cite("8d.6"));
 
     // While one download is stalled, other clients are served, and the download can resume.
     if (rest != length) continue;
@@ -266,16 +271,16 @@ GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
     proxy.expect_served(other, "/other");
     reader.receive_until("\r\n\r\n");
     require(body.starts_with(reader.receive(taken)),
-            "a download must continue unchanged when its client reads (8d.6)");
+            "a download must continue unchanged when its client reads" + cite("8d.6"));
   }
   proxy.stop();
 }
 
 /// The upstream responds before receiving the whole body, the rest of which looks like another
 /// request.
-GRADED_TEST(
-    Proxy, ARejectedUploadEndsItsConnections, 1,
-    "after an early response, the rest of an upload is never mistaken for another request (8d.6)") {
+GRADED_TEST(Proxy, ARejectedUploadEndsItsConnections, 1,
+            "after an early response, the rest of an upload is never mistaken for another request" +
+                cite("8d.6")) {
   ProxyWith<OneUpstream> proxy;
   Wire client(proxy, {.name = "a client whose upload is rejected"});
   client.send(post("/upload", 64 * megabyte) + "body");
@@ -286,20 +291,23 @@ GRADED_TEST(
   const Request next = proxy.forward_get(other, "/other");
   require(next.connection != upload.connection,
           "the proxy reuses a connection with an incomplete upload, so the upstream would read the "
-          "next request as part of the body (8d.6)");
+          "next request as part of the body" +
+              cite("8d.6"));
   expect_reply(next, other);
 
   client.send_until_full(get("/hidden"));
   for (const Request& request : proxy.requests()) {
-    require(request.connection == upload.connection,  // there, the bytes are still part of the body
-            "the rest of an upload is not a request, but the proxy passes it on as one (8d.6)");
+    require(
+        request.connection == upload.connection,  // there, the bytes are still part of the body
+        "the rest of an upload is not a request, but the proxy passes it on as one" + cite("8d.6"));
   }
 }
 
 /// The client requests 30 MB of header-only responses without reading any.
-GRADED_TEST(Proxy, UnreadResponsesTakeLittleMemory, 1,
-            "the proxy stops serving a client that pipelines requests without reading the "
-            "responses (8d.7)") {
+GRADED_TEST(
+    Proxy, UnreadResponsesTakeLittleMemory, 1,
+    "the proxy stops serving a client that pipelines requests without reading the responses" +
+        cite("8d.7")) {
   ProxyWith<OneUpstream> proxy;
   Wire client(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
   std::string requests;
@@ -314,7 +322,8 @@ GRADED_TEST(Proxy, UnreadResponsesTakeLittleMemory, 1,
     const std::size_t memory = proxy.memory();
     require(memory <= max_proxy_memory,
             "the proxy must stop serving a client that does not read its responses, but the "
-            "proxy's memory use grew to {} MB (8d.7)",
+            "proxy's memory use grew to {} MB" +
+                cite("8d.7"),
             memory / megabyte);
   }
 }
@@ -322,9 +331,9 @@ GRADED_TEST(Proxy, UnreadResponsesTakeLittleMemory, 1,
 /// Since the POST either reuses or replaces the GET's connection, no connection remains after each
 /// iteration.
 GRADED_TEST(Proxy, ClosedConnectionsDoNotLeak, 1,
-            "a connection that has ended leaves no memory behind (8d.7)") {
+            "a connection that has ended leaves no memory behind" + cite("8d.7")) {
   ProxyWith<OneUpstream> proxy({.check_interval = 1h, .max_connections = 1});
-  grading::expect_no_leak(proxy, "ended connections (8d.7)", [&] {
+  grading::expect_no_leak(proxy, "ended connections" + cite("8d.7"), [&] {
     Wire client(proxy);
     const Request first = proxy.expect_served(client, "/first");
     client.send(post("/last"));
@@ -338,9 +347,10 @@ GRADED_TEST(Proxy, ClosedConnectionsDoNotLeak, 1,
 }
 
 GRADED_TEST(Proxy, ClosedIdleConnectionsDoNotLeak, 1,
-            "an idle connection that its upstream has closed leaves no memory behind (8d.7)") {
+            "an idle connection that its upstream has closed leaves no memory behind" +
+                cite("8d.7")) {
   ProxyWith<OneUpstream> proxy({.retries = {.budget_percent = 200}, .check_interval = 1h});
-  grading::expect_no_leak(proxy, "idle connections that were closed (8d.7)", [&] {
+  grading::expect_no_leak(proxy, "idle connections that were closed" + cite("8d.7"), [&] {
     Wire client(proxy);
     client.send(get("/"));
     const std::vector<Request> prompt = proxy.requests(0);
@@ -353,14 +363,15 @@ GRADED_TEST(Proxy, ClosedIdleConnectionsDoNotLeak, 1,
 }
 
 GRADED_TEST(Proxy, InterimResponsesAreStreamed, 1,
-            "the proxy reads interim responses no faster than its client does (8d.7)") {
+            "the proxy reads interim responses no faster than its client does" + cite("8d.7")) {
   ProxyWith<OneUpstream> proxy;
   Wire client(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
   std::string hints = "HTTP/1.1 103 Early Hints\r\nLink: " + std::string(4'000, 'x') + "\r\n\r\n";
   while (hints.size() < 60 * megabyte) hints += hints;
   require(send_until_full(proxy, proxy.forward_get(client, "/"), hints) < hints.size(),
           "the proxy must stop reading interim responses when the client does not read them, but "
-          "it accepted 60 MB (8d.7)");
+          "it accepted 60 MB" +
+              cite("8d.7"));
 }
 
 }  // namespace

@@ -25,9 +25,9 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
                           is_last ? "connection: X-Hop, Close\r\n" : ""));
   const Request request = proxy.expect_request("/a%20b?c=D");
   EXPECT_TRUE(request.head.starts_with(exchange.method))
-      << "the method must reach the upstream unchanged (8d.5)";
+      << "the method must reach the upstream unchanged" << cite("8d.5");
   EXPECT_EQ(request.header("Host"), "notes")
-      << "the Host header must reach the upstream unchanged (8d.5)";
+      << "the Host header must reach the upstream unchanged" << cite("8d.5");
 
   std::string head;
   for (const std::string& each : {std::string("103 Hints\r\n"), exchange.head}) {
@@ -36,10 +36,10 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
     constexpr std::size_t status_digits = 3;
     EXPECT_EQ(head.substr(std::string_view("HTTP/1.1 ").size(), status_digits),
               each.substr(0, status_digits))
-        << "the status must reach the client unchanged (8d.5)";
+        << "the status must reach the client unchanged" << cite("8d.5");
   }
   EXPECT_EQ(head.find(": 1000\r\n") != head.npos, exchange.head.find(": 1000\r\n") != head.npos)
-      << "a response without a body keeps its Content-Length (8d.5)";
+      << "a response without a body keeps its Content-Length" << cite("8d.5");
 
   // Each piece is either the last chunk or contains a marker such as "x1".
   for (const std::string& piece : exchange.body) {
@@ -51,15 +51,17 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
     client.expect_close();
     return;
   }
-  proxy.expect_no_request("the only request has already been answered (8d.1)");
+  proxy.expect_no_request("the only request has already been answered" + cite("8d.1"));
   require(exchange.method == "POST" || !request.is_closed(),
           "the proxy must keep the upstream connection open for reuse after a complete response, "
-          "but it closed the connection (8d.2)");
+          "but it closed the connection" +
+              cite("8d.2"));
 }
 
-GRADED_TEST(Proxy, LengthsFollowTheRules, 3,
-            "responses pass through intact, whether they have a length, are chunked, or have no "
-            "body (8d.5)") {
+GRADED_TEST(
+    Proxy, LengthsFollowTheRules, 3,
+    "responses pass through intact, whether they have a length, are chunked, or have no body" +
+        cite("8d.5")) {
   ProxyWith<OneUpstream> proxy;
   const std::string chunked = "Transfer-Encoding: chunked\r\n";
   Wire client(proxy);
@@ -81,9 +83,9 @@ GRADED_TEST(Proxy, LengthsFollowTheRules, 3,
 
 /// We send the same headers in both directions, with values indicating whether the proxy must
 /// remove ("stops") or forward ("stays") each one.
-GRADED_TEST(
-    Proxy, HopByHopHeadersAreRemoved, 1,
-    "hop-by-hop headers are removed in both directions, while all others pass through (8d.5)") {
+GRADED_TEST(Proxy, HopByHopHeadersAreRemoved, 1,
+            "hop-by-hop headers are removed in both directions, while all others pass through" +
+                cite("8d.5")) {
   ProxyWith<OneUpstream> proxy;
   const std::string lines =
       "X-First: stops\r\nConnection: x-listed , X-First, \tX-Token-Id\t,keep-alive\r\n"
@@ -94,13 +96,13 @@ GRADED_TEST(
 
   const auto expect = [](const std::string& head, const char* who, int end_to_end_count) {
     for (const char* const gone : {"stops", "x-listed ,", ": X-Secret"}) {
-      require(head.find(gone) == head.npos, "{} receives a hop-by-hop header (8d.5):\n{}", who,
-              head);
+      require(head.find(gone) == head.npos,
+              "{} receives a hop-by-hop header" + cite("8d.5") + ":\n{}", who, head);
     }
     for (int i = 0; i < end_to_end_count; ++i) {
       require(head.find(fmt::format("stays-{}", i)) != head.npos,
-              "{} must receive the end-to-end header containing \"stays-{}\", but it is missing "
-              "(8d.5):\n{}",
+              "{} must receive the end-to-end header containing \"stays-{}\", but it is missing" +
+                  cite("8d.5") + ":\n{}",
               who, i, head);
     }
   };
@@ -120,9 +122,10 @@ GRADED_TEST(
 /// Attempts request smuggling by declaring the framing header hop-by-hop, since without that header
 /// the upstream would parse the body as another request. Rejecting the request with 400 is also
 /// acceptable.
-GRADED_TEST(Proxy, LengthHeadersCannotBeHidden, 1,
-            "naming Content-Length or Transfer-Encoding in Connection does not strip it from a "
-            "message (8d.5)") {
+GRADED_TEST(
+    Proxy, LengthHeadersCannotBeHidden, 1,
+    "naming Content-Length or Transfer-Encoding in Connection does not strip it from a message" +
+        cite("8d.5")) {
   ProxyWith<OneUpstream> proxy;
   for (const std::string name :
        {"Content-Length", "Transfer-Encoding", "content-length", "TRANSFER-ENCODING"}) {
@@ -141,19 +144,20 @@ GRADED_TEST(Proxy, LengthHeadersCannotBeHidden, 1,
     }
     require(requests[0].header("Content-Length") || requests[0].header("Transfer-Encoding"),
             "the client's Connection header names {}, but the upstream must still be told where "
-            "the body ends (8d.5)",
+            "the body ends" +
+                cite("8d.5"),
             name);
 
     requests[0].body().clear();
     requests[0].send(fmt::format("HTTP/1.1 200 OK\r\n{}", rest));
     EXPECT_NE(expect_response(client, 200).find("body"), std::string::npos)
-        << "the client must get the body of the response (8d.5)";
+        << "the client must get the body of the response" << cite("8d.5");
   }
 }
 
-GRADED_TEST(
-    Proxy, InterimResponsesPassThrough, 1,
-    "100 Continue and 103 Early Hints reach the client ahead of the final response (8d.5)") {
+GRADED_TEST(Proxy, InterimResponsesPassThrough, 1,
+            "100 Continue and 103 Early Hints reach the client ahead of the final response" +
+                cite("8d.5")) {
   ProxyWith<OneUpstream> proxy;
   Wire client(proxy);
   client.send(
@@ -164,7 +168,8 @@ GRADED_TEST(
   client.receive_until("\r\n\r\n");
   client.send("body");
   proxy.requests();
-  EXPECT_EQ(request.body(), "body") << "the upstream must get the body after 100 Continue (8d.5)";
+  EXPECT_EQ(request.body(), "body")
+      << "the upstream must get the body after 100 Continue" << cite("8d.5");
 
   request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
   client.receive_until("\r\n\r\n");
@@ -173,7 +178,8 @@ GRADED_TEST(
 
 GRADED_TEST(Proxy, ClientConnectionsCloseWhenTheyMust, 1,
             "the client's connection closes after an HTTP/1.0 request or a response that is "
-            "delimited by a close (8d.5)") {
+            "delimited by a close" +
+                cite("8d.5")) {
   ProxyWith<OneUpstream> proxy;
   for (const char* const line : {"", "Connection: keep-alive\r\n"}) {
     Wire old(proxy, {.name = "an HTTP/1.0 client"});
@@ -199,25 +205,28 @@ GRADED_TEST(Proxy, ClientConnectionsCloseWhenTheyMust, 1,
 
 /// The upstream announces that it will close the connection, but has not done so yet.
 GRADED_TEST(Proxy, AClosingConnectionIsNotReused, 1,
-            "an upstream connection is not reused after a response with Connection: close (8d.2)") {
+            "an upstream connection is not reused after a response with Connection: close" +
+                cite("8d.2")) {
   ProxyWith<OneUpstream> proxy;
   for (const char* const close_header : {"Connection: close", "connection: X-Hop, Close"}) {
     Wire client(proxy);
     const Request last = proxy.forward_get(client, "/last");
     last.send(fmt::format("HTTP/1.1 200 OK\r\n{}\r\nContent-Length: 4\r\n\r\ndone", close_header));
     EXPECT_EQ(expect_response(client, 200), "done")
-        << "the client must get the whole body before a connection closes (8d.5)";
+        << "the client must get the whole body before a connection closes" << cite("8d.5");
     Wire next(proxy);
-    require(proxy.expect_served(next, "/next").connection != last.connection,
-            "the upstream has said \"{}\", but the proxy sends the next request on that connection "
-            "(8d.2)",
-            close_header);
+    require(
+        proxy.expect_served(next, "/next").connection != last.connection,
+        "the upstream has said \"{}\", but the proxy sends the next request on that connection" +
+            cite("8d.2"),
+        close_header);
   }
 }
 
 GRADED_TEST(Proxy, InvalidRequestsAreRejected, 2,
             "a request with an invalid head gets 400, reaches no upstream, and does not affect "
-            "other requests (8d.11)") {
+            "other requests" +
+                cite("8d.11")) {
   ProxyWith<OneUpstream> proxy;
   Wire honest(proxy, {.name = "an honest client"});
   for (const std::string lines :
@@ -228,7 +237,7 @@ GRADED_TEST(Proxy, InvalidRequestsAreRejected, 2,
     client.send("POST /hidden HTTP/1.1\r\nHost: notes\r\n" + lines + "\r\n0\r\n\r\n" +
                 get("/behind"));
     expect_response(client, 400);
-    proxy.expect_no_request("an invalid request must not reach an upstream (8d.11)");
+    proxy.expect_no_request("an invalid request must not reach an upstream" + cite("8d.11"));
     proxy.expect_served(honest, "/other");
   }
 
@@ -238,8 +247,8 @@ GRADED_TEST(Proxy, InvalidRequestsAreRejected, 2,
 }
 
 GRADED_TEST(Proxy, AnInvalidChunkEndsTheRequest, 1,
-            "an invalid chunk ends the request with 400, unless its response has already started "
-            "(8d.1, 8d.11)") {
+            "an invalid chunk ends the request with 400, unless its response has already started" +
+                cite("8d.1", "8d.11")) {
   ProxyWith<OneUpstream> proxy;
   Wire late(proxy, {.name = "a client with an invalid chunk"});
   late.send("POST /late HTTP/1.1\r\nHost: notes\r\nTransfer-Encoding: chunked\r\n\r\n");
@@ -249,7 +258,8 @@ GRADED_TEST(Proxy, AnInvalidChunkEndsTheRequest, 1,
   expect_response(late, 400);
   proxy.settle();
   require(request.is_closed(),
-          "a request has turned out invalid, so its connection to the upstream must end (8d.11)");
+          "a request has turned out invalid, so its connection to the upstream must end" +
+              cite("8d.11"));
 
   // Once the response has begun, it is too late for a 400.
   Wire last(proxy, {.name = "a client whose response has begun"});
@@ -260,8 +270,9 @@ GRADED_TEST(Proxy, AnInvalidChunkEndsTheRequest, 1,
   last.send("no number\r\n");
   proxy.settle();
   begun.close();
-  require(last.receive_all().find("HTTP/") == std::string::npos,
-          "the proxy sent a second response in the middle of the first response's body (8d.1)");
+  require(
+      last.receive_all().find("HTTP/") == std::string::npos,
+      "the proxy sent a second response in the middle of the first response's body" + cite("8d.1"));
 }
 
 }  // namespace

@@ -23,9 +23,10 @@ using namespace std::chrono_literals;
 /// A proxy that re-chunks a body may still send the CRLF that ends its last chunk.
 constexpr std::size_t max_trailing_bytes = 2;
 
-GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 2,
-            "each response reaches the client that asked for it, whatever order the upstreams "
-            "respond in (8d.1)") {
+GRADED_TEST(
+    Proxy, EachClientGetsItsOwnResponse, 2,
+    "each response reaches the client that asked for it, whatever order the upstreams respond in" +
+        cite("8d.1")) {
   ProxyWith<TwoUpstreams> proxy;
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
@@ -33,24 +34,24 @@ GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 2,
     const Request earlier = proxy.forward_get(first, fmt::format("/one/{}", round));
     const Request later = proxy.forward_get(second, fmt::format("/two/{}", round));
     require(later.upstream != earlier.upstream,
-            "two upstreams take turns, but {} gets two requests in a row (8a.2)",
+            "two upstreams take turns, but {} gets two requests in a row" + cite("8a.2"),
             later.upstream->name());
 
     later.reply("for the second");
     earlier.reply("for the first");
     EXPECT_EQ(expect_response(second, 200), "for the second")
-        << "the client must get the body of the response to its request (8d.1)";
+        << "the client must get the body of the response to its request" << cite("8d.1");
     EXPECT_EQ(expect_response(first, 200), "for the first")
-        << "the client must get the body of the response to its request (8d.1)";
+        << "the client must get the body of the response to its request" << cite("8d.1");
   }
 
   proxy.expect_idle();
   proxy.stop();
 }
 
-GRADED_TEST(
-    Proxy, ATruncatedResponseIsNoticed, 1,
-    "the client's connection ends if the upstream closes in the middle of a response (8d.1)") {
+GRADED_TEST(Proxy, ATruncatedResponseIsNoticed, 1,
+            "the client's connection ends if the upstream closes in the middle of a response" +
+                cite("8d.1")) {
   ProxyWith<OneUpstream> proxy;
   Wire client(proxy);
 
@@ -66,7 +67,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
-            "pipelined requests get their responses in order (8d.1)") {
+            "pipelined requests get their responses in order" + cite("8d.1")) {
   ProxyWith<TwoUpstreams> proxy;
   Wire client(proxy);
   const std::string put = "PUT /2 HTTP/1.1\r\nHost: notes\r\nContent-Length: 4\r\n\r\nbody";
@@ -75,7 +76,7 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
   // The proxy can forward the requests one by one or together.
   for (std::size_t replied = 0; replied < 3;) {
     std::vector<Request> requests = proxy.requests();
-    require(!requests.empty(), "only {} of 3 requests reach an upstream (8d.1)", replied);
+    require(!requests.empty(), "only {} of 3 requests reach an upstream" + cite("8d.1"), replied);
     // We reply in an order that differs from that of the requests, echoing each target.
     std::ranges::stable_partition(requests,
                                   [&](const Request& one) { return one.upstream == &proxy.right; });
@@ -88,12 +89,12 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
 
   for (const char* const body : {"/1", "/2", "/3"}) {
     EXPECT_EQ(expect_response(client, 200), body)
-        << "responses must come in the order of their requests (8d.1)";
+        << "responses must come in the order of their requests" << cite("8d.1");
   }
 }
 
 GRADED_TEST(Proxy, MessagesMayArriveInPieces, 1,
-            "requests and responses pass through however TCP splits them (8d.1)") {
+            "requests and responses pass through however TCP splits them" + cite("8d.1")) {
   ProxyWith<OneUpstream> proxy;
   Wire client(proxy);
   client.send_in_pieces(get("/cut"), 10);  // TCP can split a message anywhere
@@ -103,12 +104,12 @@ GRADED_TEST(Proxy, MessagesMayArriveInPieces, 1,
     proxy.settle();
   }
   EXPECT_EQ(expect_response(client, 200), "halfhalf")
-      << "a response that arrives in pieces must reach the client intact (8d.1)";
+      << "a response that arrives in pieces must reach the client intact" << cite("8d.1");
 }
 
-GRADED_TEST(
-    Proxy, ExtraBytesReachNobody, 2,
-    "bytes that an upstream sends after the end of a response never reach a client (8d.1)") {
+GRADED_TEST(Proxy, ExtraBytesReachNobody, 2,
+            "bytes that an upstream sends after the end of a response never reach a client" +
+                cite("8d.1")) {
   ProxyWith<OneUpstream> proxy({.check_interval = 1h});
   for (int round = 0; round < 2; ++round) {
     Wire client(proxy, {.name = fmt::format("client {}", round + 1)});
@@ -117,11 +118,12 @@ GRADED_TEST(
         "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"
         "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nwrong");
     EXPECT_EQ(expect_response(client, 200), "ok")
-        << "bytes after the end of a response must be discarded (8d.1)";
+        << "bytes after the end of a response must be discarded" << cite("8d.1");
 
     const Request second = proxy.expect_served(client, "/second");
     require(second.connection != first.connection,
-            "the proxy must close a connection on which extra bytes arrived, but reuses it (8d.1)");
+            "the proxy must close a connection on which extra bytes arrived, but reuses it" +
+                cite("8d.1"));
 
     // Some servers send an unsolicited 408 before closing an idle connection.
     second.send("HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\n\r\n");
@@ -135,7 +137,7 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Proxy, AStartedResponseIsNotRetried, 1,
-            "a response that breaks off is followed by neither a retry nor a 502 (8d.1)") {
+            "a response that breaks off is followed by neither a retry nor a 502" + cite("8d.1")) {
   ProxyWith<OneUpstream> proxy({.check_interval = 1h});
   Wire earlier(proxy);
   proxy.expect_served(earlier, "/first");  // leaves an idle connection
@@ -149,17 +151,20 @@ GRADED_TEST(Proxy, AStartedResponseIsNotRetried, 1,
 
     broken.close();
     proxy.advance(1s);
-    proxy.expect_no_request("a response has begun, so its request must not be sent again (8d.1)");
+    proxy.expect_no_request("a response has begun, so its request must not be sent again" +
+                            cite("8d.1"));
     require(client.receive_all().size() <= max_trailing_bytes,
             "after a truncated response, the proxy must close the client's connection, but it sent "
-            "more bytes (8d.1)");
+            "more bytes" +
+                cite("8d.1"));
   }
 }
 
 /// Without a length or chunked encoding, only a reset distinguishes a truncated body from a
 /// complete one (RFC 9112, §8).
 GRADED_TEST(Proxy, AResetIsPassedOn, 1,
-            "a client can tell that a response without a length was cut off by a reset (8d.1)") {
+            "a client can tell that a response without a length was cut off by a reset" +
+                cite("8d.1")) {
   ProxyWith<OneUpstream> proxy({.check_interval = 1h});
   Wire client(proxy, {.name = "a client whose upstream resets"});
   const Request broken = proxy.forward_get(client, "/endless");
@@ -171,11 +176,12 @@ GRADED_TEST(Proxy, AResetIsPassedOn, 1,
   const std::string rest = client.receive_all();
   require(has_chunks ? rest.size() <= max_trailing_bytes : client.was_reset(),
           "the upstream reset its connection mid-response, but the proxy ended the response "
-          "normally, so the client cannot tell that it is truncated (8d.1)");
+          "normally, so the client cannot tell that it is truncated" +
+              cite("8d.1"));
 }
 
 GRADED_TEST(Proxy, ConnectionsAreReused, 5,
-            "an idle connection to an upstream is reused for the next request (8d.2)") {
+            "an idle connection to an upstream is reused for the next request" + cite("8d.2")) {
   ProxyWith<OneUpstream> proxy;
   for (int i = 0; i < 20; ++i) {
     Wire client(proxy);
@@ -188,7 +194,8 @@ GRADED_TEST(Proxy, ConnectionsAreReused, 5,
   constexpr std::size_t max_accepted = 4;
   require(proxy.upstream.accepted() <= max_accepted,
           "20 requests, one after the other, need one connection to the upstream; the proxy has "
-          "opened {} (8d.2)",
+          "opened {}" +
+              cite("8d.2"),
           proxy.upstream.accepted());
 
   Wire last(proxy);
@@ -198,7 +205,7 @@ GRADED_TEST(Proxy, ConnectionsAreReused, 5,
 }
 
 GRADED_TEST(Proxy, AnIdleConnectionMayEnd, 3,
-            "clients do not notice when an upstream closes an idle connection (8d.2)") {
+            "clients do not notice when an upstream closes an idle connection" + cite("8d.2")) {
   ProxyWith<OneUpstream> proxy({.check_interval = 1h});
   Wire client(proxy);
   for (int round = 0; round < 3; ++round) {
@@ -220,7 +227,8 @@ GRADED_TEST(Proxy, AnIdleConnectionMayEnd, 3,
 }
 
 GRADED_TEST(Proxy, OnlyOneResendIsFree, 1,
-            "a request that breaks every idle connection gets at most one extra attempt (8d.2)") {
+            "a request that breaks every idle connection gets at most one extra attempt" +
+                cite("8d.2")) {
   ProxyWith<OneUpstream> proxy({.retries = {.max_attempts = 1}, .check_interval = 1h});
   Wire client(proxy);
   Wire other(proxy, {.name = "another client"});
@@ -235,7 +243,8 @@ GRADED_TEST(Proxy, OnlyOneResendIsFree, 1,
   for (const Request& again : proxy.requests()) again.close();
   proxy.advance(1s);
 
-  proxy.expect_no_request("max_attempts is 1, and only one resend is exempt from it (8d.2)");
+  proxy.expect_no_request("max_attempts is 1, and only one resend is exempt from it" +
+                          cite("8d.2"));
   expect_response(client, 502);
 }
 
@@ -259,12 +268,12 @@ void expect_long_body(ProxyProcess& proxy, const Request& request) {
     request.upstream->poll();
   } while (request.body().size() > before);
   require(before == long_body,
-          "{} must receive the whole body of a PUT, {} bytes, but it receives {} (8d.3)",
+          "{} must receive the whole body of a PUT, {} bytes, but it receives {}" + cite("8d.3"),
           request.upstream->name(), long_body, before);
 }
 
 GRADED_TEST(Proxy, APostIsNotRetried, 2,
-            "a POST that an upstream may have executed is not retried (8d.3)") {
+            "a POST that an upstream may have executed is not retried" + cite("8d.3")) {
   WarmProxy proxy;
   Wire client(proxy);
 
@@ -273,12 +282,13 @@ GRADED_TEST(Proxy, APostIsNotRetried, 2,
   proxy.advance(1s);  // allow for retry backoff
   proxy.expect_no_request(
       "an upstream has read a POST and closed, so the order may have been executed; the proxy must "
-      "not send it again (8d.3)");
+      "not send it again" +
+      cite("8d.3"));
   expect_response(client, 502);
 }
 
 GRADED_TEST(Proxy, IdempotentMethodsAreRetried, 2,
-            "HEAD, OPTIONS, PUT, DELETE and TRACE are retried, but PATCH is not (8d.3)") {
+            "HEAD, OPTIONS, PUT, DELETE and TRACE are retried, but PATCH is not" + cite("8d.3")) {
   ProxyWith<TwoUpstreams> proxy({.health = {.fall = 100}, .check_interval = 1h});
   Wire client(proxy);
 
@@ -291,18 +301,20 @@ GRADED_TEST(Proxy, IdempotentMethodsAreRetried, 2,
   for (const char* const method : {"HEAD", "OPTIONS", "PUT", "DELETE", "TRACE"}) {
     fail_once(method);
     const std::vector<Request> again = proxy.requests(1);
-    require(again.size() == 1, "{} is idempotent, so the proxy must send it again (8d.2, 8d.3)",
-            method);
+    require(again.size() == 1,
+            "{} is idempotent, so the proxy must send it again" + cite("8d.2", "8d.3"), method);
     expect_reply(again[0], client, "");
   }
 
   fail_once("PATCH");
-  proxy.expect_no_request("PATCH is not idempotent, so the proxy must not send it again (8d.3)");
+  proxy.expect_no_request("PATCH is not idempotent, so the proxy must not send it again" +
+                          cite("8d.3"));
   expect_response(client, 502);
 }
 
 GRADED_TEST(Proxy, APutIsOnlyRetriedInFull, 1,
-            "a PUT with a long body is either retried with its whole body or not at all (8d.3)") {
+            "a PUT with a long body is either retried with its whole body or not at all" +
+                cite("8d.3")) {
   WarmProxy proxy;
   Wire client(proxy, {.name = "a client that uploads"});
 
@@ -323,9 +335,9 @@ GRADED_TEST(Proxy, APutIsOnlyRetriedInFull, 1,
   expect_response(client, 502);
 }
 
-GRADED_TEST(
-    Proxy, AFailureAfterEarlyHintsGets502, 1,
-    "a client gets 502 if the upstream closes after sending only an interim response (8d.1)") {
+GRADED_TEST(Proxy, AFailureAfterEarlyHintsGets502, 1,
+            "a client gets 502 if the upstream closes after sending only an interim response" +
+                cite("8d.1")) {
   WarmProxy proxy;
   Wire hinted(proxy, {.name = "a client that gets no final response"});
   hinted.send(post("/hints"));
@@ -336,12 +348,14 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Proxy, AFailureDuringAnUploadGets502, 1,
-            "a client gets 502 if the upstream closes in the middle of an upload (8d.1, 8d.6)") {
+            "a client gets 502 if the upstream closes in the middle of an upload" +
+                cite("8d.1", "8d.6")) {
   WarmProxy proxy;
   Wire uploader(proxy, {.name = "a client in the middle of an upload"});
   uploader.send(post("/upload", 8) + "half");
   const Request upload = proxy.expect_request("/upload");
-  EXPECT_EQ(upload.body(), "half") << "the proxy must not wait for the rest of a body (8d.6)";
+  EXPECT_EQ(upload.body(), "half")
+      << "the proxy must not wait for the rest of a body" << cite("8d.6");
   upload.close();
   expect_response(uploader, 502);
 }

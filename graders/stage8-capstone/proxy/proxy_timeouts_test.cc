@@ -26,13 +26,14 @@ void expect_time_left(const Request& request, long max_ms) {
   const std::string left = request.header(time_left_header).value_or("nothing");
   const long number = std::strtol(left.c_str(), nullptr, 10);
   require(number > max_ms - tolerance_ms && number <= max_ms,
-          "a request has {} ms left, but the upstream is told \"{}: {}\" (8d.10)", max_ms,
+          "a request has {} ms left, but the upstream is told \"{}: {}\"" + cite("8d.10"), max_ms,
           time_left_header, left);
 }
 
 GRADED_TEST(Proxy, RequestsEndAtTheirDeadline, 5,
             "a request gets 504 at its deadline, and each attempt tells its upstream how much time "
-            "is left (8d.10)") {
+            "is left" +
+                cite("8d.10")) {
   ProxyWith<TwoUpstreams> proxy(ten_second_deadline);
   // Clients can shorten the deadline but cannot extend it beyond response_timeout.
   for (const auto& [requested_ms, seconds] :
@@ -50,27 +51,28 @@ GRADED_TEST(Proxy, RequestsEndAtTheirDeadline, 5,
 
     proxy.advance(seconds * 1s - 2s);  // one second past the deadline
     expect_response(client, 504);
-    require(second.is_closed(), "the deadline has passed, so the attempt must end (8d.10)");
+    require(second.is_closed(), "the deadline has passed, so the attempt must end" + cite("8d.10"));
   }
 }
 
-GRADED_TEST(Proxy, AClientCanShortenTheDeadline, 1,
-            "a client's short deadline is enforced, and its header is replaced rather than "
-            "repeated (8d.10)") {
+GRADED_TEST(
+    Proxy, AClientCanShortenTheDeadline, 1,
+    "a client's short deadline is enforced, and its header is replaced rather than repeated" +
+        cite("8d.10")) {
   ProxyWith<TwoUpstreams> proxy(ten_second_deadline);
   Wire urgent(proxy, {.name = "a client with little time"});
   for (int i = 0; i < 2; ++i) proxy.expect_served(urgent, "/first");
 
   const Request brief = proxy.forward_get(urgent, "/brief", "time-left-ms: 100\r\n");
   require(brief.head.find(": 100\r\n") == brief.head.rfind(": 100\r\n"),
-          "the upstream must receive one Time-Left-Ms header, but it received two (8d.10)");
+          "the upstream must receive one Time-Left-Ms header, but it received two" + cite("8d.10"));
 
   proxy.advance(500ms);
   expect_response(urgent, 504);
 }
 
 GRADED_TEST(Proxy, ADownloadOutlivesTheDeadline, 1,
-            "the deadline no longer applies once the response has started (8d.10)") {
+            "the deadline no longer applies once the response has started" + cite("8d.10")) {
   ProxyWith<TwoUpstreams> proxy(ten_second_deadline);
   Wire reader(proxy, {.name = "a client with a long download"});
   const Request download = proxy.forward_get(reader, "/long");
@@ -81,12 +83,13 @@ GRADED_TEST(Proxy, ADownloadOutlivesTheDeadline, 1,
     download.send("part");
   }
   EXPECT_EQ(expect_response(reader, 200), "partpartpart")
-      << "a response that started in time must not be cut off at the deadline (8d.10)";
+      << "a response that started in time must not be cut off at the deadline" << cite("8d.10");
 }
 
-GRADED_TEST(Proxy, AClientThatLeavesCancelsItsRequest, 2,
-            "the proxy abandons an attempt when its client disconnects, before or during the "
-            "response (8d.10)") {
+GRADED_TEST(
+    Proxy, AClientThatLeavesCancelsItsRequest, 2,
+    "the proxy abandons an attempt when its client disconnects, before or during the response" +
+        cite("8d.10")) {
   ProxyWith<TwoUpstreams> proxy(ten_second_deadline);
   Wire reader(proxy, {.name = "a client with a long download"});
   const Request unread = proxy.forward_get(reader, "/unread");
@@ -95,9 +98,10 @@ GRADED_TEST(Proxy, AClientThatLeavesCancelsItsRequest, 2,
 
   reader.reset();
   proxy.advance(1s);
-  require(unread.is_closed(),
-          "the client disconnected during a download, but the proxy kept the upstream connection "
-          "open (8d.10)");
+  require(
+      unread.is_closed(),
+      "the client disconnected during a download, but the proxy kept the upstream connection open" +
+          cite("8d.10"));
 
   Wire client(proxy, {.name = "a client that leaves"});
   const Request request = proxy.forward_get(client, "/left");
@@ -105,15 +109,16 @@ GRADED_TEST(Proxy, AClientThatLeavesCancelsItsRequest, 2,
   proxy.advance(1s);
   require(request.is_closed(),
           "the client disconnected while waiting for a response, but the proxy kept the upstream "
-          "connection open (8d.10)");
+          "connection open" +
+              cite("8d.10"));
   proxy.advance(1s);
-  proxy.expect_no_request("the client has abandoned this request (8d.10)");
+  proxy.expect_no_request("the client has abandoned this request" + cite("8d.10"));
 }
 
 /// While /busy holds the only connection for 2 s, /hurried has to time out in the queue and
 /// /patient is left with 8 of its 10 s.
 GRADED_TEST(Proxy, QueuedRequestsTimeOut, 2,
-            "time spent waiting for a connection counts toward the deadline (8d.10)") {
+            "time spent waiting for a connection counts toward the deadline" + cite("8d.10")) {
   ProxyWith<OneUpstream> proxy(
       {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
   Wire busy(proxy, {.name = "the first client"});
@@ -136,9 +141,10 @@ GRADED_TEST(Proxy, QueuedRequestsTimeOut, 2,
   proxy.stop();  // with one request in flight and another queued
 }
 
-GRADED_TEST(Proxy, ATimeoutIsAFailure, 2,
-            "a request on a reused connection also times out, which counts as a failure of its "
-            "upstream (8d.10, 8b.1)") {
+GRADED_TEST(
+    Proxy, ATimeoutIsAFailure, 2,
+    "a request on a reused connection also times out, which counts as a failure of its upstream" +
+        cite("8d.10", "8b.1")) {
   ProxyWith<OneUpstream> proxy({.health = {.fall = 1, .min_healthy_percent = 0},
                                 .check_interval = 1h,
                                 .response_timeout = 3s});
@@ -152,14 +158,15 @@ GRADED_TEST(Proxy, ATimeoutIsAFailure, 2,
   Wire next(proxy, {.name = "the next client"});
   proxy.settle();
   next.send(get("/next"));
-  proxy.expect_no_request("the upstream has timed out, so it must get no request (8b.1)");
+  proxy.expect_no_request("the upstream has timed out, so it must get no request" + cite("8b.1"));
 }
 
 /// The 2,300 ms timeout runs from the request's head to the final response's head. We expect
 /// silence 10 ms before the deadline, then cause some activity, and expect a 504 by 100 ms after
 /// the deadline.
 GRADED_TEST(Proxy, DeadlinesAreExact, 1,
-            "neither an interim response nor a slow upload postpones the deadline (8d.10)") {
+            "neither an interim response nor a slow upload postpones the deadline" +
+                cite("8d.10")) {
   ProxyWith<OneUpstream> proxy(
       {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 2'300ms});
   for (const bool uploads : {false, true}) {
@@ -188,9 +195,9 @@ GRADED_TEST(Proxy, DeadlinesAreExact, 1,
 }
 
 /// Because the upstream never accepts, connection attempts hang once its backlog is full.
-GRADED_TEST(
-    Proxy, HangingConnectsTimeOut, 1,
-    "a connection attempt that hangs ends at the deadline, or when the proxy stops (8d.7, 8d.10)") {
+GRADED_TEST(Proxy, HangingConnectsTimeOut, 1,
+            "a connection attempt that hangs ends at the deadline, or when the proxy stops" +
+                cite("8d.7", "8d.10")) {
   ScriptedUpstream upstream("the upstream", /*is_down=*/true);
   upstream.listen(/*backlog=*/0);
   ProxyProcess proxy({&upstream}, {.health = {.fall = 100}, .check_interval = 1h});

@@ -32,14 +32,15 @@ int drawn_up_to(int most) {
 
 GRADED_TEST(Retries, OnlyIdempotentOrUnsent, 4,
             "a request is retried only if it is idempotent or no host has received it, and only up "
-            "to max_attempts (8c.1)") {
+            "to max_attempts" +
+                cite("8c.1")) {
   auto policy = make_retry_policy({.max_attempts = 3}, grading::seed());
   const auto expect = [&](FailedAttempt attempt, bool is_repeated, const std::string& why) {
     policy->begin(now);
     attempt.deadline = later;
     require(policy->retry(attempt, now).has_value() == is_repeated, "{}, so it must {}", why,
-            is_repeated ? "be sent again, but it is not (8c.2, 8c.1)"
-                        : "not be sent again, but it is (8c.1)");
+            is_repeated ? "be sent again, but it is not" + cite("8c.2", "8c.1")
+                        : "not be sent again, but it is" + cite("8c.1"));
   };
 
   expect({.is_idempotent = true, .was_sent = true}, /*is_repeated=*/true,
@@ -76,20 +77,23 @@ void expect_budget(std::uint32_t percent, std::uint32_t least) {
     FailedAttempt attempt{
         .number = 1, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later + i * 1s};
     for (; policy->retry(attempt, now + i * 1s); ++retries) {
-      require(++attempt.number <= 5, "a request has more than max_attempts = 5 attempts (8c.1)");
+      require(++attempt.number <= 5,
+              "a request has more than max_attempts = 5 attempts" + cite("8c.1"));
     }
 
     budget = least + percent * i / 100;
     require(retries <= budget,
-            "after {} requests, the budget allows at most {} retries, but {} were granted (8c.2)",
+            "after {} requests, the budget allows at most {} retries, but {} were granted" +
+                cite("8c.2"),
             i, budget, retries);
   }
 
   // A policy may lose a little of its budget by rounding, or by capping what it saves up (8c.2).
   constexpr std::uint32_t min_used_percent = 90;
-  require(retries >= budget * min_used_percent / 100,
-          "2,000 failing requests earn a budget of {} retries, but only {} were granted (8c.2)",
-          budget, retries);
+  require(
+      retries >= budget * min_used_percent / 100,
+      "2,000 failing requests earn a budget of {} retries, but only {} were granted" + cite("8c.2"),
+      budget, retries);
 }
 
 RetryConfig draw_config(Random& random) {
@@ -120,26 +124,29 @@ void expect_drawn_retries_to_be_allowed(Random& random) {
       const std::optional<Clock::duration> delay = policy->retry(attempt, at);
       if (!delay) break;
 
-      require(
-          attempt.is_idempotent || !attempt.was_sent,
-          "a host may have executed a request that is not idempotent, but it is retried (8c.1)");
+      require(attempt.is_idempotent || !attempt.was_sent,
+              "a host may have executed a request that is not idempotent, but it is retried" +
+                  cite("8c.1"));
       require(attempt.number < config.max_attempts,
-              "a request has more than max_attempts = {} attempts (8c.1)", config.max_attempts);
+              "a request has more than max_attempts = {} attempts" + cite("8c.1"),
+              config.max_attempts);
       require(*delay < left,
-              "a request has {} ms left, so it must not be sent again after {} ms (8c.4)",
+              "a request has {} ms left, so it must not be sent again after {} ms" + cite("8c.4"),
               left / 1ms, *delay / 1ms);
 
       const std::uint32_t budget = config.min_budget + config.budget_percent * requests / 100;
       require(++retries <= budget,
               "with min_budget = {} and budget_percent = {}, {} requests earn {} retries, but {} "
-              "were granted (8c.2)",
+              "were granted" +
+                  cite("8c.2"),
               config.min_budget, config.budget_percent, requests, budget, retries);
     }
   }
 }
 
 GRADED_TEST(Retries, RetriesHaveABudget, 4,
-            "when every attempt fails, retries use up their budget but never exceed it (8c.2)") {
+            "when every attempt fails, retries use up their budget but never exceed it" +
+                cite("8c.2")) {
   for (const std::uint32_t percent : {20, 0, 1, 35, 150, 200}) {
     for (const std::uint32_t least : {10, 3, drawn_up_to(500)}) expect_budget(percent, least);
   }
@@ -150,7 +157,8 @@ GRADED_TEST(Retries, RetriesHaveABudget, 4,
     if (i % 2 == 0) large_budget->begin(now);
     require(large_budget->retry({.number = 1 + i % 2, .deadline = later}, now).has_value(),
             "with a budget of 200 %, each request must have two retries, but retry {} of request "
-            "{} is denied (8c.2)",
+            "{} is denied" +
+                cite("8c.2"),
             1 + i % 2, 1 + i / 2);
   }
 
@@ -160,7 +168,8 @@ GRADED_TEST(Retries, RetriesHaveABudget, 4,
 
 GRADED_TEST(Retries, RareFailuresAreRetried, 2,
             "rare failures are always retried, since denied retries cost nothing and min_budget "
-            "builds up again (8c.2)") {
+            "builds up again" +
+                cite("8c.2")) {
   const auto rarely_failing =
       make_retry_policy({.max_attempts = 5, .min_budget = 150}, grading::seed());
 
@@ -173,20 +182,22 @@ GRADED_TEST(Retries, RareFailuresAreRetried, 2,
     if (i % 20 != 0) continue;
     require(rarely_failing->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
             "a retry was denied, although only 1 in 20 requests can be retried and the budget is "
-            "20%; denied retries must not use up the budget (8c.2)");
+            "20%; denied retries must not use up the budget" +
+                cite("8c.2"));
   }
 
   for (int i = 1; i <= 150; ++i) {
     rarely_failing->begin(now);
     require(rarely_failing->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
             "after a period with few failures, min_budget = 150 retries in a row must be granted, "
-            "but only {} were (8c.2)",
+            "but only {} were" +
+                cite("8c.2"),
             i - 1);
   }
 }
 
 GRADED_TEST(Retries, JitterDependsOnTheSeed, 1,
-            "proxies with different seeds choose different delays (8c.3)") {
+            "proxies with different seeds choose different delays" + cite("8c.3")) {
   std::set<std::optional<Clock::duration>> delays;
   for (std::uint64_t proxy = 0; proxy < 100; ++proxy) {
     const auto policy = make_retry_policy({}, mix(grading::seed() + proxy));
@@ -195,7 +206,8 @@ GRADED_TEST(Retries, JitterDependsOnTheSeed, 1,
   }
   require(delays.size() > 1,
           "100 proxies with different seeds fail together, so they must retry at different times, "
-          "but all wait equally long (8c.3)");
+          "but all wait equally long" +
+              cite("8c.3"));
 }
 
 void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
@@ -217,39 +229,41 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
       const auto delay = policy->retry(
           {.number = number, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later},
           now);
-      require(delay.has_value(), "the budget is large, so the request must be sent again (8c.2)");
+      require(delay.has_value(),
+              "the budget is large, so the request must be sent again" + cite("8c.2"));
       delays.push_back(*delay);
       sum += *delay;
     }
 
     const auto [least, greatest] = std::ranges::minmax(delays);
     require(greatest <= limit && least >= 0s,
-            "the delay after attempt {} must be at most {} ms, but it is {} ms (8c.3)", number,
-            limit / 1ms, greatest / 1ms);
+            "the delay after attempt {} must be at most {} ms, but it is {} ms" + cite("8c.3"),
+            number, limit / 1ms, greatest / 1ms);
 
     // The probability that 1,000 uniform samples from [0, limit] average less than limit / 3 is
     // below exp(-2 * 1000 * (1/6)^2) = 1e-24 (Hoeffding).
     const Clock::duration min_mean = limit / 3;  // 8c.3
-    require(
-        sum / 1'000 >= min_mean,
-        "delays after attempt {} must range up to {} ms, but their average is only {} ms (8c.3)",
-        number, limit / 1ms, sum / 1'000 / 1ms);
+    require(sum / 1'000 >= min_mean,
+            "delays after attempt {} must range up to {} ms, but their average is only {} ms" +
+                cite("8c.3"),
+            number, limit / 1ms, sum / 1'000 / 1ms);
 
     const Clock::duration min_spread = limit / 4;  // 8c.3
     constexpr std::size_t min_distinct = 10;       // coarse enough for whole milliseconds
     require(std::set(delays.begin(), delays.end()).size() >= min_distinct &&
                 greatest - least >= min_spread,
             "1,000 clients that fail together must come back at different times, but after attempt "
-            "{} all wait {} to {} ms (8c.3)",
+            "{} all wait {} to {} ms" +
+                cite("8c.3"),
             number, least / 1ms, greatest / 1ms);
 
     limit = std::min<Clock::duration>(2 * limit, config.max_delay);
   }
 }
 
-GRADED_TEST(
-    Retries, BackoffWithJitter, 3,
-    "the delay before a retry is random, with a limit that doubles up to max_delay (8c.3)") {
+GRADED_TEST(Retries, BackoffWithJitter, 3,
+            "the delay before a retry is random, with a limit that doubles up to max_delay" +
+                cite("8c.3")) {
   expect_delays(/*first_delay=*/25ms, /*max_delay=*/1s);
   expect_delays(/*first_delay=*/drawn_up_to(700) * 1ms, /*max_delay=*/1min);
   expect_delays(/*first_delay=*/3s, /*max_delay=*/2s);
@@ -266,11 +280,12 @@ void expect_no_retry_at_the_deadline() {
   const Clock::duration left = same_seed->retry({.deadline = later}, now).value_or(0s);
   const auto delay = policy->retry({.deadline = now + left}, now);
   require(!delay || *delay < left,
-          "a request has {} us left, so it must not be sent again after {} us (8c.4)", left / 1us,
-          delay.value_or(0s) / 1us);
+          "a request has {} us left, so it must not be sent again after {} us" + cite("8c.4"),
+          left / 1us, delay.value_or(0s) / 1us);
 
   require(!policy->retry({.deadline = now - 1s}, now),
-          "the deadline has passed, so the request must be given up, but it is sent again (8c.4)");
+          "the deadline has passed, so the request must be given up, but it is sent again" +
+              cite("8c.4"));
 }
 
 /// Checks that a deadline denies the retries whose delays are too long, without changing the
@@ -291,8 +306,8 @@ void expect_deadline_preserves_delays(std::uint32_t number, Clock::duration left
     attempt.deadline = now + left;
     const auto delay = policy->retry(attempt, now);
     require(!delay || *delay < left,
-            "a request has {} ms left, so it must not be sent again after {} ms (8c.4)", left / 1ms,
-            delay.value_or(0s) / 1ms);
+            "a request has {} ms left, so it must not be sent again after {} ms" + cite("8c.4"),
+            left / 1ms, delay.value_or(0s) / 1ms);
     repeated += delay.has_value();
   }
 
@@ -301,12 +316,13 @@ void expect_deadline_preserves_delays(std::uint32_t number, Clock::duration left
   constexpr int tolerance = 250;
   require(std::abs(repeated - short_enough) <= tolerance,
           "{} of 2,000 backoff delays are shorter than {} ms, so about as many of 2,000 requests "
-          "with that much time left must be retried, but {} were (8c.3, 8c.4)",
+          "with that much time left must be retried, but {} were" +
+              cite("8c.3", "8c.4"),
           short_enough, left / 1ms, repeated);
 }
 
 GRADED_TEST(Retries, NothingAfterTheDeadline, 4,
-            "no attempt starts at or after the deadline of its request (8c.4)") {
+            "no attempt starts at or after the deadline of its request" + cite("8c.4")) {
   for (const Clock::duration left :
        {1ms, 30ms, 70ms, 101ms, drawn_up_to(400) * 1ms, 600ms, 801ms}) {
     for (const std::uint32_t number : {1, 4}) expect_deadline_preserves_delays(number, left);

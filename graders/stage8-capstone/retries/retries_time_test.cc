@@ -18,13 +18,15 @@ void expect_hedge_after(const AnyRetryPolicy& policy, int percentile, Clock::dur
   const Clock::duration after = policy.hedge_after().value_or(0s);
   require(after >= (percentile - tolerance) * unit && after <= (percentile + tolerance) * unit,
           "recent latencies are uniform up to {} us, and hedge_percentile is {}; an attempt must "
-          "be hedged after about {} us, not {} (8c.6)",
+          "be hedged after about {} us, not {}" +
+              cite("8c.6"),
           100 * unit / 1us, percentile, percentile * unit / 1us, after / 1us);
 }
 
-GRADED_TEST(Retries, SlowAttemptsAreHedged, 2,
-            "an attempt is hedged once it takes longer than the configured percentile of latencies "
-            "(8c.6)") {
+GRADED_TEST(
+    Retries, SlowAttemptsAreHedged, 2,
+    "an attempt is hedged once it takes longer than the configured percentile of latencies" +
+        cite("8c.6")) {
   const auto policy = make_retry_policy({.hedge_percentile = 95}, grading::seed());
   const auto median = make_retry_policy({.hedge_percentile = 50}, grading::seed());
   const auto never = make_retry_policy({}, grading::seed());
@@ -40,23 +42,24 @@ GRADED_TEST(Retries, SlowAttemptsAreHedged, 2,
 
   respond(/*times=*/99, /*unit=*/1ms);
   require(!policy->hedge_after(),
-          "hedge_after() must return nullopt after only 99 responses (8c.6)");
+          "hedge_after() must return nullopt after only 99 responses" + cite("8c.6"));
   respond(/*times=*/1, /*unit=*/1ms);
   require(policy->hedge_after().has_value(),
-          "hedge_after() must return a delay after 100 responses (8c.6)");
+          "hedge_after() must return a delay after 100 responses" + cite("8c.6"));
 
   for (const Clock::duration unit : {1'000us, 10'000us, 1'000us, 7us, 300'000us}) {
     respond(/*times=*/1'000, unit);
     expect_hedge_after(*policy, /*percentile=*/95, unit);
     expect_hedge_after(*median, /*percentile=*/50, unit);
   }
-  require(!never->hedge_after(), "hedge_percentile is 0, so no attempt must be hedged (8c.6)");
+  require(!never->hedge_after(),
+          "hedge_percentile is 0, so no attempt must be hedged" + cite("8c.6"));
 }
 
 /// Whether a policy remembers the last 100 responses or the last 1,000, 60 slow responses are over
 /// 5% of them and must raise the 95th percentile, whereas 3 must not.
 GRADED_TEST(Retries, HedgingFollowsRecentLatency, 1,
-            "the hedging delay reflects the most recent responses (8c.6)") {
+            "the hedging delay reflects the most recent responses" + cite("8c.6")) {
   const auto policy = make_retry_policy({.hedge_percentile = 95}, grading::seed());
   for (int round = 0; round < 10; ++round) {
     for (int i = 0; i < 1'013; ++i) policy->responded(10ms);
@@ -64,7 +67,8 @@ GRADED_TEST(Retries, HedgingFollowsRecentLatency, 1,
       for (int i = 0; i < slow; ++i) policy->responded(500ms);
       require((policy->hedge_after() > 400ms) == (slow > 3),
               "after 1,013 responses of 10 ms, the last {} took 500 ms; so percentile 95 is {} ms, "
-              "but hedge_after() says otherwise (8c.6)",
+              "but hedge_after() says otherwise" +
+                  cite("8c.6"),
               slow > 3 ? 60 : 3, slow > 3 ? 500 : 10);
     }
   }
@@ -81,25 +85,26 @@ void expect_rare_times_to_count(std::uint32_t percentile) {
     const Clock::duration after = policy->hedge_after().value_or(0s);
     require(after >= 1s - tolerance && after <= 1s + tolerance,
             "5% of {} responses took 1 s, and hedge_percentile is {}; an attempt must be hedged "
-            "after about 1,000 ms, not {} (8c.6)",
+            "after about 1,000 ms, not {}" +
+                cite("8c.6"),
             i + 1, percentile, after / 1ms);
   }
 }
 
-GRADED_TEST(
-    Retries, HedgingAtHighPercentiles, 1,
-    "at percentiles 99 and 100, the hedging delay reflects the rare slow responses (8c.6)") {
+GRADED_TEST(Retries, HedgingAtHighPercentiles, 1,
+            "at percentiles 99 and 100, the hedging delay reflects the rare slow responses" +
+                cite("8c.6")) {
   expect_rare_times_to_count(99);
   expect_rare_times_to_count(100);
 }
 
-GRADED_TEST(
-    Deadlines, Propagation, 2,
-    "the header tells the next tier how much time is left, rounded down to milliseconds (8c.5)") {
+GRADED_TEST(Deadlines, Propagation, 2,
+            "the header tells the next tier how much time is left, rounded down to milliseconds" +
+                cite("8c.5")) {
   static constexpr Clock::time_point start = Clock::time_point(1h + 900us);
   const auto expect_header = [](Clock::duration left, const std::string& header) {
     const std::string actual = call_time_left(start + left, start).value_or("missing");
-    require(actual == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
+    require(actual == header, "with {} us left, the header must be {}, but it is {}" + cite("8c.5"),
             left / 1us, header, actual);
   };
 
@@ -115,16 +120,17 @@ GRADED_TEST(
   }
 }
 
-GRADED_TEST(
-    Deadlines, HeadersCannotExtendTheDeadline, 2,
-    "a valid header sets the deadline, up to max_time, and any other header is ignored (8c.5)") {
+GRADED_TEST(Deadlines, HeadersCannotExtendTheDeadline, 2,
+            "a valid header sets the deadline, up to max_time, and any other header is ignored" +
+                cite("8c.5")) {
   static constexpr Clock::time_point start = Clock::time_point(1h + 900us);
   const auto expect = [](const std::optional<std::string>& header, Clock::duration left) {
     const Clock::time_point deadline = call_deadline_of(header, 2s, start);
-    require(deadline == start + left,
-            "with the header {} and a max_time of 2,000 ms, the deadline must be {} ms away, not "
-            "{} (8c.5)",
-            header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - start) / 1ms);
+    require(
+        deadline == start + left,
+        "with the header {} and a max_time of 2,000 ms, the deadline must be {} ms away, not {}" +
+            cite("8c.5"),
+        header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - start) / 1ms);
   };
 
   expect("1250", 1250ms);
@@ -144,15 +150,16 @@ GRADED_TEST(
   for (const char* const header : {"2", "soon"}) {
     require(call_deadline_of(header, 1'500us, start) == start + 1'500us,
             "with the header \"{}\" and a max_time of 1.5 ms, the deadline must be exactly 1.5 ms "
-            "away (8c.5)",
+            "away" +
+                cite("8c.5"),
             header);
   }
 
   require(call_deadline_of("4294967295", 2'000h, start) == start + 4'294'967'295ms,
-          "a header of 4294967295 ms must be honored if max_time is long enough (8c.5)");
-  require(
-      call_deadline_of("4294967296", 2'000h, start) == start + 2'000h,
-      "a header of 4294967296 is out of range, so the deadline must fall back to max_time (8c.5)");
+          "a header of 4294967295 ms must be honored if max_time is long enough" + cite("8c.5"));
+  require(call_deadline_of("4294967296", 2'000h, start) == start + 2'000h,
+          "a header of 4294967296 is out of range, so the deadline must fall back to max_time" +
+              cite("8c.5"));
 }
 
 }  // namespace

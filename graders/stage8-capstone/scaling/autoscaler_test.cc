@@ -84,7 +84,8 @@ void expect_to_grow(Tier& tier, std::uint32_t needed) {
   require(tier.running + max_shortage >= needed && tier.running <= needed + max_surplus &&
               tier.max_seen <= needed + max_overshoot,
           "the load needs {} servers{}; the tier must settle near that size without overshooting "
-          "much, but it ended at {} servers and peaked at {} (8h.2)",
+          "much, but it ended at {} servers and peaked at {}" +
+              cite("8h.2"),
           needed, tier.lossy ? ", and half of the servers do not report" : "", tier.running,
           tier.max_seen);
 }
@@ -107,8 +108,8 @@ void expect_to_settle(std::uint32_t from, double load, std::uint32_t target, std
     const bool is_tolerated =
         std::abs(100 * load / tier.running - target) <= dead_band * target + rounding_error;
     require(tier.running == needed || is_tolerated,
-            "a load of {:.2f} needs {} servers that are {}% busy, but there are {} (8h.2)", load,
-            needed, target, tier.running);
+            "a load of {:.2f} needs {} servers that are {}% busy, but there are {}" + cite("8h.2"),
+            load, needed, target, tier.running);
   }
 }
 
@@ -121,14 +122,16 @@ void expect_silent_servers_to_count(std::uint32_t silent, std::uint32_t busy, st
     report.starting = std::max(desired, report.running) - report.running;
     require(desired >= (time < 2h ? silent + 1 : least),
             "3 servers report {}% utilization, and {} others may be too busy to report, so a "
-            "target of 50% needs at least {} servers, but the autoscaler asks for {} (8h.3)",
+            "target of 50% needs at least {} servers, but the autoscaler asks for {}" +
+                cite("8h.3"),
             busy, silent, least, desired);
   }
 }
 
-GRADED_TEST(Autoscaler, TargetUtilization, 3,
-            "the number of servers follows the load between its limits, even if reports are "
-            "missing (8h.2, 8h.3)") {
+GRADED_TEST(
+    Autoscaler, TargetUtilization, 3,
+    "the number of servers follows the load between its limits, even if reports are missing" +
+        cite("8h.2", "8h.3")) {
   Random random(grading::seed(), "sizes");
   for (int round = 0; round < rounds; ++round) {
     const std::uint32_t min = between(random, 1, 4);
@@ -142,20 +145,21 @@ GRADED_TEST(Autoscaler, TargetUtilization, 3,
     tier.run(30min, [](auto) { return 4.9; });
     require(tier.running == settled,
             "the tier must keep its size while no server reports its load, but it went from {} to "
-            "{} servers (8h.3)",
+            "{} servers" +
+                cite("8h.3"),
             settled, tier.running);
 
     tier.silent = false;
     tier.run(1h, [](auto) { return 19.0; });
     require(tier.running == max,
-            "the load needs 38 servers, so max_servers = {} must run, but {} do (8h.2)", max,
-            tier.running);
+            "the load needs 38 servers, so max_servers = {} must run, but {} do" + cite("8h.2"),
+            max, tier.running);
 
     tier.lossy = false;
     tier.run(3h, [](auto) { return 0.1; });  // long enough to remove servers one by one
     require(tier.running == min,
-            "there is nearly no load, so min_servers = {} must be left, but {} are (8h.2)", min,
-            tier.running);
+            "there is nearly no load, so min_servers = {} must be left, but {} are" + cite("8h.2"),
+            min, tier.running);
   }
 
   const std::uint32_t silent = between(random, 7, 12);
@@ -163,9 +167,10 @@ GRADED_TEST(Autoscaler, TargetUtilization, 3,
   expect_silent_servers_to_count(silent, /*busy=*/90, /*least=*/(silent + 3) * 3 / 2);
 }
 
-GRADED_TEST(Autoscaler, SettlesAtTheNeededSize, 1,
-            "under a constant load, the tier settles at the size that meets the target utilization "
-            "(8h.2)") {
+GRADED_TEST(
+    Autoscaler, SettlesAtTheNeededSize, 1,
+    "under a constant load, the tier settles at the size that meets the target utilization" +
+        cite("8h.2")) {
   expect_to_settle(/*from=*/4, /*load=*/1.9, /*target=*/25, /*needed=*/8);
   expect_to_settle(/*from=*/2, /*load=*/1.48, /*target=*/60, /*needed=*/3);
   expect_to_settle(/*from=*/4, /*load=*/2.36, /*target=*/60, /*needed=*/4);
@@ -184,7 +189,8 @@ GRADED_TEST(Autoscaler, SettlesAtTheNeededSize, 1,
 
 /// Servers take an hour to start here, so the load rises and falls before any new one is ready.
 GRADED_TEST(Autoscaler, StartingServersCount, 1,
-            "servers that are still starting count toward the size of the tier (8h.2, 8h.4)") {
+            "servers that are still starting count toward the size of the tier" +
+                cite("8h.2", "8h.4")) {
   Random random(grading::seed(), "sizes");
   for (int round = 0; round < rounds; ++round) {
     const std::uint32_t low = between(random, 6, 8);
@@ -198,7 +204,8 @@ GRADED_TEST(Autoscaler, StartingServersCount, 1,
       const std::size_t current = tier.running + tier.starting.size();
       require(current + 1 >= needed && current <= needed + 1,
               "the peak load within stabilization_window needed {} servers, but {} are running or "
-              "starting (8h.2, 8h.4)",
+              "starting" +
+                  cite("8h.2", "8h.4"),
               needed, current);
     }
   }
@@ -206,7 +213,8 @@ GRADED_TEST(Autoscaler, StartingServersCount, 1,
 
 GRADED_TEST(Autoscaler, SilenceKeepsStartingServers, 1,
             "when no server reports its load, the autoscaler keeps all running and starting "
-            "servers and adds none (8h.3)") {
+            "servers and adds none" +
+                cite("8h.3")) {
   Random random(grading::seed(), "sizes");
   for (int round = 0; round < rounds; ++round) {
     Tier growing({.target_percent = 25});
@@ -217,23 +225,24 @@ GRADED_TEST(Autoscaler, SilenceKeepsStartingServers, 1,
     const auto load = [&](auto) { return before * 0.5; };
     const Clock::time_point deadline = growing.now + max_reaction_time;
     while (growing.starting.empty() && growing.now < deadline) growing.run(15s, load);
-    require(
-        !growing.starting.empty() && growing.starting.size() <= before + 1,
-        "the load needs {} servers, but the autoscaler added {} to the {} already running (8h.2)",
-        2 * before, growing.starting.size(), before);
+    require(!growing.starting.empty() && growing.starting.size() <= before + 1,
+            "the load needs {} servers, but the autoscaler added {} to the {} already running" +
+                cite("8h.2"),
+            2 * before, growing.starting.size(), before);
 
     growing.changes = 0;
     growing.silent = true;
     growing.run(10min, load);
     require(growing.changes == 0,
             "the number of running plus starting servers changed, although no server reported its "
-            "load (8h.3)");
+            "load" +
+                cite("8h.3"));
   }
 }
 
-GRADED_TEST(
-    Autoscaler, NoFlapping, 2,
-    "a fluctuating load does not cause servers to be started and stopped over and over (8h.4)") {
+GRADED_TEST(Autoscaler, NoFlapping, 2,
+            "a fluctuating load does not cause servers to be started and stopped over and over" +
+                cite("8h.4")) {
   Random random(grading::seed(), "sizes");
   for (int round = 0; round < rounds; ++round) {
     Tier tier(
@@ -247,17 +256,18 @@ GRADED_TEST(
     constexpr std::uint32_t max_changes = 6;
     require(tier.changes <= max_changes,
             "the number of servers must stay steady while the load alternates every minute, but it "
-            "changed {} times in three hours (8h.4)",
+            "changed {} times in three hours" +
+                cite("8h.4"),
             tier.changes);
 
     expect_to_grow(tier, between(random, 7, 14));
     const std::uint32_t needed = tier.running;
     tier.run(285s, [](auto) { return 0.1; });
-    require(
-        tier.running == needed,
-        "the load was high for an hour and low for less than stabilization_window, so {} servers "
-        "must stay, but {} do (8h.4)",
-        needed, tier.running);
+    require(tier.running == needed,
+            "the load was high for an hour and low for less than stabilization_window, so {} "
+            "servers must stay, but {} do" +
+                cite("8h.4"),
+            needed, tier.running);
 
     tier.run(1h, [](auto) { return 4.9; });
     tier.run(30s, [](auto) { return 0.1; });
@@ -266,14 +276,16 @@ GRADED_TEST(
     tier.run(30min, [](auto) { return 0.1; });
     require(tier.changes == 0,
             "the number of servers changed, although the load was low for only 30 s before all "
-            "reports stopped (8h.3)");
+            "reports stopped" +
+                cite("8h.3"));
   }
 }
 
 /// The stabilization window has to restart after high load and after a removal.
 GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
             "servers are removed only after a full stabilization_window of low load, whatever came "
-            "before it (8h.4)") {
+            "before it" +
+                cite("8h.4")) {
   Random random(grading::seed(), "sizes");
   for (int round = 0; round < rounds; ++round) {
     const std::uint32_t min = between(random, 1, 3);
@@ -288,7 +300,8 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
       tier.run(15min, [](auto) { return 0.1; });
       require(tier.running >= needed,
               "stabilization_window is 20 minutes, and the load was low for 15 minutes {}; so {} "
-              "servers must stay, but {} do (8h.4)",
+              "servers must stay, but {} do" +
+                  cite("8h.4"),
               before, needed, tier.running);
     };
 
@@ -297,7 +310,8 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
     tier.run(15min, [](auto) { return 19.0; });
     require(tier.running > 4 && tier.max_seen <= max,
             "the load has needed 38 servers for 15 minutes and max_servers is {0}, so the tier "
-            "must have 5 to {0} servers, but it has {1} and peaked at {2} (8h.2, 8h.4)",
+            "must have 5 to {0} servers, but it has {1} and peaked at {2}" +
+                cite("8h.2", "8h.4"),
             max, tier.running, tier.max_seen);
     expect_to_stay("after servers were added");
 
@@ -314,14 +328,16 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
       tier.run(15min, [](auto) { return 0.1; });
       require(tier.min_seen >= 8,
               "the load needed 8 servers 15 minutes ago, within the stabilization_window of 20 "
-              "minutes, but the tier has already shrunk to {} (8h.4)",
+              "minutes, but the tier has already shrunk to {}" +
+                  cite("8h.4"),
               tier.min_seen);
     }
 
     tier.run(8h, [](auto) { return 0.1; });
     require(tier.running == min,
             "after 8 nearly idle hours, the tier must shrink to min_servers = {}, but it has {} "
-            "servers (8h.2)",
+            "servers" +
+                cite("8h.2"),
             min, tier.running);
   }
 }

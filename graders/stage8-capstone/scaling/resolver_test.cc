@@ -21,7 +21,8 @@ using namespace std::chrono_literals;
 
 GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
             "a name is looked up again once its TTL has expired, and the old addresses are served "
-            "in the meantime (8h.1)") {
+            "in the meantime" +
+                cite("8h.1")) {
   const std::string name = "backends.notes.example";
   auto resolver = make_resolver(5s);
   Clock::time_point now = Clock::time_point(1h);
@@ -31,10 +32,11 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
     Resolved resolved = resolver->resolve(name, now);
     std::ranges::sort(resolved.addresses);  // any order is allowed
     require(resolved.addresses == addresses,
-            "{}, the name must have the addresses {}, but it has {} (8h.1)", when, addresses,
-            resolved.addresses);
+            "{}, the name must have the addresses {}, but it has {}" + cite("8h.1"), when,
+            addresses, resolved.addresses);
     require(resolved.should_query == should_query,
-            "{}, the proxy must {}ask the name server (8h.1)", when, should_query ? "" : "not ");
+            "{}, the proxy must {}ask the name server" + cite("8h.1"), when,
+            should_query ? "" : "not ");
   };
 
   const std::vector<std::string> old = {"10.0.0.1", "10.0.0.2"};
@@ -48,7 +50,8 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
   const Resolved other = resolver->resolve("notes.example", now);
   require(other.addresses.empty() && other.should_query,
           "for a name that it has not seen before, resolve() must return no addresses and request "
-          "a query (8h.1)");
+          "a query" +
+              cite("8h.1"));
 
   now += 31s;
   expect(old, /*should_query=*/true, "31 s into a TTL of 30 s");

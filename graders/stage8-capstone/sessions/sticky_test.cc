@@ -45,9 +45,9 @@ void expect_host(const AnySessions& sessions, const std::string& cookie, std::op
           to_string(host), to_string(found), rule);
 }
 
-GRADED_TEST(
-    Sticky, SessionsStay, 1,
-    "at every balancer, a session stays with its host while other hosts come and go (8e.1)") {
+GRADED_TEST(Sticky, SessionsStay, 1,
+            "at every balancer, a session stays with its host while other hosts come and go" +
+                cite("8e.1")) {
   const auto one = make_sessions(config());
   one->set_hosts(hosts(3, 6));
   const std::string cookie = one->cookie_for(5);
@@ -71,7 +71,8 @@ GRADED_TEST(
 }
 
 GRADED_TEST(Sticky, ASessionMovesOnce, 1,
-            "when its host is gone, a session moves to another host and stays there (8e.2)") {
+            "when its host is gone, a session moves to another host and stays there" +
+                cite("8e.2")) {
   const auto sessions = make_sessions(config());
   sessions->set_hosts(hosts(3, 6));
   const std::string old = sessions->cookie_for(5);
@@ -95,7 +96,7 @@ GRADED_TEST(Sticky, ASessionMovesOnce, 1,
 }
 
 GRADED_TEST(Sticky, ForgedCookies, 4,
-            "a cookie that was not issued by a balancer leads to no host (8e.3)") {
+            "a cookie that was not issued by a balancer leads to no host" + cite("8e.3")) {
   const auto sessions = make_sessions(config());
   sessions->set_hosts(hosts(1, 9));
   const std::string cookie = sessions->cookie_for(5);
@@ -106,7 +107,8 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
   });
   require(is_text && !cookie.empty() && cookie.size() <= max_cookie_size,
           "a cookie must have 1 to 1,000 printable ASCII characters, with no spaces, quotes, "
-          "commas, semicolons or backslashes (8e.3)");
+          "commas, semicolons or backslashes" +
+              cite("8e.3"));
 
   const auto expect_rejected = [&](const std::string& forged, const std::string& what) {
     expect_host(*sessions, forged, std::nullopt, what, "8e.3");
@@ -157,7 +159,7 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
 
 /// The attacker knows the code, so she can see how the host affects a cookie under her own secret.
 GRADED_TEST(Sticky, OneCookieRevealsNoOther, 2,
-            "a client cannot derive the cookie for another host from its own (8e.3)") {
+            "a client cannot derive the cookie for another host from its own" + cite("8e.3")) {
   const auto sessions = make_sessions(config());
   const auto attacker = make_sessions({.secret = std::string(config().secret.size(), 'x')});
   sessions->set_hosts(hosts(1, 9));
@@ -178,19 +180,21 @@ GRADED_TEST(Sticky, OneCookieRevealsNoOther, 2,
 
     require(sessions->host_of(forged) != host.id,
             "a client edits its cookie {:?} into {:?} without knowing the secret; this must lead "
-            "to no host, but it leads to host {} (8e.3)",
+            "to no host, but it leads to host {}" +
+                cite("8e.3"),
             own, forged, host.id.value);
     most_changes = std::max(most_changes, changes);
   }
 
   require(most_changes >= min_cookie_difference,
           "to be hard to guess, the cookies of different hosts must differ in at least 6 "
-          "characters, but they differ in at most {} (8e.3)",
+          "characters, but they differ in at most {}" +
+              cite("8e.3"),
           most_changes);
 }
 
 GRADED_TEST(Sticky, TheSecretStaysSecret, 1,
-            "a cookie depends on the secret without containing it (8e.3)") {
+            "a cookie depends on the secret without containing it" + cite("8e.3")) {
   std::string secret;
   while (secret.size() < 2'000) secret += static_cast<char>(mix(grading::seed() + secret.size()));
 
@@ -202,7 +206,8 @@ GRADED_TEST(Sticky, TheSecretStaysSecret, 1,
   const std::string cookie = sessions->cookie_for(5);
   require(cookie.size() <= max_cookie_size,
           "a cookie may have 1,000 characters, but it has {} with a secret of 2,000 bytes; does it "
-          "contain the secret? (8e.3)",
+          "contain the secret?" +
+              cite("8e.3"),
           cookie.size());
 
   expect_host(*sessions, cookie, NodeId(5), "when unmodified", "8e.1");

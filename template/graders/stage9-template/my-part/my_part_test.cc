@@ -38,12 +38,13 @@ std::ptrdiff_t deliveries(const World& world, const std::string& text) {
 /// Failure messages use describe(), because a NodeId can't be written to a stream with <<.
 void expect_delivered(World& world, const std::string& text) {
   if (deliveries(world, text) > 0) return;
-  world.fail(
-      "every text is delivered",
-      describe("node {} has not delivered \"{}\" after 1s without faults (9z.1)", receiver, text));
+  world.fail("every text is delivered",
+             describe("node {} has not delivered \"{}\" after 1s without faults", receiver, text) +
+                 cite("9z.1"));
 }
 
-GRADED_TEST(MyPart, DeliversEveryText, 1, "without faults, every text is delivered (9z.1)") {
+GRADED_TEST(MyPart, DeliversEveryText, 1,
+            "without faults, every text is delivered" + cite("9z.1")) {
   simulate({}, [](World& world) {
     add_nodes(world);
     for (const char* text : {"a", "b"}) send(world, text);
@@ -52,7 +53,8 @@ GRADED_TEST(MyPart, DeliversEveryText, 1, "without faults, every text is deliver
   });
 }
 
-GRADED_TEST(MyPart, SurvivesAPartition, 2, "a text is delivered after a partition heals (9z.1)") {
+GRADED_TEST(MyPart, SurvivesAPartition, 2,
+            "a text is delivered after a partition heals" + cite("9z.1")) {
   simulate({}, [](World& world) {
     add_nodes(world);
 
@@ -67,7 +69,7 @@ GRADED_TEST(MyPart, SurvivesAPartition, 2, "a text is delivered after a partitio
   });
 }
 
-GRADED_TEST(MyPart, IgnoresDuplicates, 2, "each Send is delivered at most once (9z.2)") {
+GRADED_TEST(MyPart, IgnoresDuplicates, 2, "each Send is delivered at most once" + cite("9z.2")) {
   const sim::NetworkOptions network{.duplication = 100_percent};
   simulate({.options = {.network = network, .max_events = 100'000}, .runs = 10}, [](World& world) {
     add_nodes(world);
@@ -77,9 +79,10 @@ GRADED_TEST(MyPart, IgnoresDuplicates, 2, "each Send is delivered at most once (
 
     expect_delivered(world, "a");  // otherwise a node that does nothing would pass
     if (const auto count = deliveries(world, "a"); count > 1) {
-      world.fail("no text is delivered twice",
-                 describe("node {} delivered \"a\" {} times, but it was sent once (9z.2)", receiver,
-                          count));
+      world.fail(
+          "no text is delivered twice",
+          describe("node {} delivered \"a\" {} times, but it was sent once", receiver, count) +
+              cite("9z.2"));
     }
   });
 }
