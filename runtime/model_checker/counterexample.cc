@@ -119,7 +119,7 @@ bool Result::reached(std::string_view goal) const {
 
 std::string Result::report() const {
   std::string text;
-  if (!violation.text.empty()) text += violation + "\n";
+  if (!violation.empty()) text += violation.text + "\n";
   for (std::size_t i = 0; i < trace_lines.size(); ++i) {
     const std::string number = std::to_string(i + 1);
     text += std::string(number.size() < 4 ? 4 - number.size() : 0, ' ');
