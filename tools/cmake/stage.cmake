@@ -84,6 +84,11 @@ function(add_stage)
     add_solution(stage${n}_reference_plain WHOSE reference/plain EARLIER reference ${how})
     add_graders(grade_${n}_reference_plain ${n} SOLUTION stage${n}_reference_plain PARTS ${plain_parts} WITH absent${n})
   endif()
+  if(plain_parts AND requested_targets MATCHES ${n}_reference_plain_address)
+    add_solution(stage${n}_reference_plain_address WHOSE reference/plain EARLIER reference SANITIZER address ${how})
+    add_graders(grade_${n}_reference_plain_address ${n} SOLUTION stage${n}_reference_plain_address SANITIZER address
+                PARTS ${plain_parts} WITH absent${n})
+  endif()
 
   find_files(drill_headers ${here}/drill/*/*.h ${here}/drill/*/*/*.h)
   if(drill_headers)

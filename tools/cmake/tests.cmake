@@ -89,13 +89,16 @@ function(add_part_tests n id has_nodes)
 
   existing(plain grade_${n}_reference_plain.${id})
   if(plain)
-    add_suite(reference.plain.${id} grades ${id} --only plain BUILDS runner${n} ${plain} ${labels})
+    add_suite(reference.plain.${id} grades ${id} --only plain --seeds 10 BUILDS runner${n} ${plain} ${labels}
+              PROPERTIES COST 40)
+    add_suite(asan.plain.${id} grades ${id} --only plain --sanitizer address SUITE asan ${labels} PROPERTIES COST 30
+              SHARES runner${n}_address grade_${n}_reference_plain_address.${id} READS ${plain})
   endif()
 
   add_suite(sealed.${id} grades ${id} --sealed SUITE sealed ${labels} PROPERTIES COST 20
             BUILDS runner${n} ${reference} READS grade_${n}_starter.${id} ${sealing}
             SHARES grade_${n}_judge.${id} worker_${n}_starter.${id} worker_${n}_reference.${id})
-  add_suite(asan.${id} grades ${id} --sanitizer address SUITE asan ${labels} PROPERTIES COST 30
+  add_suite(asan.${id} grades ${id} --only reference --sanitizer address SUITE asan ${labels} PROPERTIES COST 30
             SHARES runner${n}_address grade_${n}_reference_address.${id} READS ${reference})
 
   set(variants SHARES grade_${n}_variants READS ${reference} write_schemata octet_chosen_variant
@@ -118,10 +121,11 @@ function(add_part_tests n id has_nodes)
   endif()
   if(has_nodes OR id STREQUAL 8k)
     add_suite(pictures.${id} tours figures puzzles ${id} SUITE pictures ${labels} PROPERTIES COST 40
-              BUILDS grade_${n}_reference grade_${n}_variants READS lab_staff puzzles_${n} */lessons/${id}-*)
+              ${variants} lab_staff puzzles_main graders/stage${n}-*/mutants.md */lessons/${id}-*
+              SHARES grade_${n}_reference)
   endif()
   if(NOT has_nodes)
-    add_suite(tsan.${id} grades ${id} --sanitizer thread SUITE tsan ${labels} PROPERTIES COST 40
+    add_suite(tsan.${id} grades ${id} --only reference --sanitizer thread SUITE tsan ${labels} PROPERTIES COST 40
               SHARES runner${n}_thread grade_${n}_reference_thread.${id} READS ${reference} octet_tcp)
   endif()
 endfunction()

@@ -18,10 +18,10 @@ Stage valid_stage() {
 }
 
 std::vector<GradedTest> valid_tests() {
-  return {{"C", "Last", 60, ""},
-          {"B", "Second", 15, ""},
-          {"A", "First", 25, ""},
-          {"D", "Bonus", 7, ""}};
+  return {{"C", "Last", 60, {""}},
+          {"B", "Second", 15, {""}},
+          {"A", "First", 25, {""}},
+          {"D", "Bonus", 7, {""}}};
 }
 
 TEST(Registry, TestsAreInStageOrder) {

@@ -3,16 +3,16 @@
 #include <bitset>
 
 #include "graders/harness/results/scorecard.h"
-#include "runtime/support/builtin_properties.h"
 
 namespace octet::grading {
 namespace {
 
-const std::vector<GradedTest> five_tests = {{"A", "SafeReads", 1, "reads (7a.3)"},
-                                            {"A", "SafeWrites", 4, "writes"},
-                                            {"A", "Fast", 1, "speed"},
-                                            {"A", "Live", 2, "progress"},
-                                            {"A", "Small", 2, "size"}};
+const std::vector<GradedTest> five_tests = {
+    {"A", "SafeReads", 1, Claim::from("reads" + cite("7a.3"))},
+    {"A", "SafeWrites", 4, {"writes"}},
+    {"A", "Fast", 1, {"speed"}},
+    {"A", "Live", 2, {"progress"}},
+    {"A", "Small", 2, {"size"}}};
 using TestSet = std::bitset<5>;  // bit i stands for five_tests[i]
 
 const Stage capped_stage{.number = 7,
@@ -22,17 +22,29 @@ const Stage capped_stage{.number = 7,
                                     .points = 10,
                                     .suites = {"A"},
                                     .weights = {{"all", 10}},
-                                    .safety = {"A.Safe*", "2", "6b.1"}}}};
+                                    .safety = {"A.Safe*", "2", "6b.1"},
+                                    .cost = {"5"}}}};
 
-/// Builds results in which the tests in `failing` end with `outcome` and the others pass.
-Results failing_with(TestSet failing, const Outcome& outcome = {}) {
+/// Returns the outcome of a test that has found these violations.
+Outcome outcome_with(std::vector<Violation> found, const RegisteredTest& test) {
+  for (Violation& violation : found) violation.kind = test.rule_kinds().kind_of(violation);
+  return {.violation = found.front(), .later_violations = {found.begin() + 1, found.end()}};
+}
+
+/// Builds results in which the tests in `failing` find the violations and the others pass.
+Results failing_with(TestSet failing, const std::vector<Violation>& found = {Violation("wrong")}) {
   Results results{&capped_stage, {}, {}};
   for (const RegisteredTest& test : assign_to_parts(capped_stage, five_tests)) {
     const bool fails = failing[results.tests.size()];
     results.tests.push_back(
-        {.registered = test, .outcome = fails ? outcome : Outcome{.passed = true}});
+        {.registered = test,
+         .outcome = fails ? outcome_with(found, test) : Outcome{.passed = true}});
   }
   return results;
+}
+
+Points score_with(TestSet failing, const Violation& violation) {
+  return failing_with(failing, {violation}).core().score;
 }
 
 constexpr TestSet safety_test = 0b00001;
@@ -53,46 +65,60 @@ TEST(SafetyCap, ALowerScoreStaysAsItIs) {
 }
 
 TEST(SafetyCap, AViolationCapsInAnyTest) {
-  for (const char* message : {"lost (7a.2)", "lost (7a.2, 7a.1)", "lost (6b.1)", "(7a.4, safety)"})
-    EXPECT_EQ(failing_with(other_test, {.messages = {message}}).core().score, 7) << message;
+  EXPECT_EQ(score_with(other_test, "lost" + cite("7a.2")), 7);
+  EXPECT_EQ(score_with(other_test, "lost" + cite("7a.2", "7a.1")), 7);
+  EXPECT_EQ(score_with(other_test, "lost" + cite("6b.1")), 7);
+  EXPECT_EQ(score_with(other_test, "lost" + cite("7a.4").as(FailureKind::safety)), 7);
 }
 
-TEST(SafetyCap, AnEarlierMessageDoesNotHideAViolation) {
-  EXPECT_EQ(failing_with(other_test, {.messages = {"(7a.1)", "(7a.2)"}}).core().score, 7);
+TEST(SafetyCap, TheTextOfAFailureDoesNotMatter) {
+  EXPECT_EQ(score_with(other_test, "it returned \"large (7a.1)\"" + cite("7a.2")), 7);
+  EXPECT_EQ(score_with(other_test, "it returned \"(7a.1, safety)\"" + cite("7a.1")), 9);
+  EXPECT_EQ(score_with(other_test, "it returned \"not written yet: a.cc:1\"" + cite("7a.1")), 9);
+}
+
+TEST(SafetyCap, AnEarlierFailureDoesNotHideAViolation) {
+  EXPECT_EQ(failing_with(other_test, {"late" + cite("7a.1"), "lost" + cite("7a.2")}).core().score,
+            7);
 }
 
 TEST(SafetyCap, OtherRulesCostOnlyTheTestsWeight) {
   for (const TestSet test : {safety_test, other_test}) {
-    for (const char* message : {"too many (7a.1)", "too many (7a.1, 7a.2)"})
-      EXPECT_EQ(failing_with(test, {.messages = {message}}).core().score, 9) << message;
+    EXPECT_EQ(score_with(test, "too many" + cite("7a.5")), 9);
+    EXPECT_EQ(score_with(test, "late" + cite("7a.1", "7a.2")), 9);
   }
 }
 
-TEST(SafetyCap, AMissedLimitNeverCaps) {
-  const Outcome late{.messages = {"no reply (7a.2)"}, .failure_kind = FailureKind::missed_limit};
-  EXPECT_EQ(failing_with(safety_test, late).core().score, 9);
+TEST(SafetyCap, ATimeoutNeverCaps) {
+  EXPECT_EQ(score_with(safety_test, "no reply" + cite("7a.2").as_timeout()), 9);
 }
 
 TEST(SafetyCap, AMachineFaultIsNoViolation) {
-  EXPECT_FALSE(failing_with(safety_test, no_result("the disk is full")).tests[0].triggers_cap());
+  TestResult result = failing_with(safety_test).tests[0];
+  result.outcome = no_result("the disk is full");
+  EXPECT_FALSE(result.triggers_cap());
 }
 
 TEST(SafetyCap, ACrashCapsInAnyTest) {
-  for (const Outcome& crash : {Outcome{.failure_kind = FailureKind::crash},
-                               Outcome{.violation = {.property = handler_property}},
-                               Outcome{.messages = {"not written yet: raft.cc:12"}}}) {
-    EXPECT_EQ(failing_with(other_test, crash).core().score, 7);
-  }
+  Violation crash = "killed by SIGSEGV";
+  crash.kind = FailureKind::crash;
+  EXPECT_EQ(score_with(other_test, crash), 7);
 }
 
-TEST(SafetyCap, TheClaimDecidesIfAMessageCitesNoRule) {
-  EXPECT_EQ(failing_with(safety_test, {.messages = {"wrong"}}).core().score, 7);
-  EXPECT_EQ(failing_with(other_test, {.messages = {"wrong"}}).core().score, 9);
+TEST(SafetyCap, TheClaimDecidesIfAFailureCitesNoRule) {
+  EXPECT_EQ(score_with(safety_test, "wrong"), 7);
+  EXPECT_EQ(score_with(other_test, "wrong"), 9);
 }
 
 TEST(SafetyCap, NamingATestAddsItsRulesOnlyThere) {
-  EXPECT_EQ(failing_with(safety_test, {.messages = {"stale (7a.3)"}}).core().score, 7);
-  EXPECT_EQ(failing_with(other_test, {.messages = {"stale (7a.3)"}}).core().score, 9);
+  EXPECT_EQ(score_with(safety_test, "stale" + cite("7a.3")), 7);
+  EXPECT_EQ(score_with(other_test, "stale" + cite("7a.3")), 9);
+}
+
+TEST(SafetyCap, APartDeclaresWhichRulesLimitACost) {
+  const RuleKinds kinds = assign_to_parts(capped_stage, five_tests).back().rule_kinds();
+  EXPECT_EQ(kinds.kind_of("too many" + cite("7a.5")), FailureKind::cost);
+  EXPECT_EQ(kinds.kind_of("late" + cite("7a.1")), FailureKind::progress);
 }
 
 TEST(SafetyCap, PassingAnotherTestNeverLowersTheScore) {
@@ -126,13 +152,14 @@ TEST(SafetyCap, APatternMustMatchATestUnlessSomeAreHidden) {
 TEST(SafetyCap, ARuleDesignatesTheTestsThatCiteIt) {
   Part part = capped_stage.parts[0];
   part.safety = {"2", "L1"};
-  const auto is_designated = [&](const char* claim) {
-    return RegisteredTest{{"A", "B", 1, claim}, &part}.is_safety_test();
+  const auto is_designated = [&](const Citation& citation) {
+    return RegisteredTest{{"A", "B", 1, Claim::from("works" + citation)}, &part}.is_safety_test();
   };
-  for (const char* claim : {"(7a.2)", "(7a.1, 7a.2)", "(7a.1 to 7a.3)", "(L1)"})
-    EXPECT_TRUE(is_designated(claim)) << claim;
-  for (const char* claim : {"2 nodes (7a.1)", "(7a.21)", "(7b.2)", "(7a.3 to 7a.5)", "(L2)"})
-    EXPECT_FALSE(is_designated(claim)) << claim;
+
+  for (const Citation& citation : {cite("7a.2"), cite("7a.1", "7a.2"), cite("L1")})
+    EXPECT_TRUE(is_designated(citation)) << citation.text();
+  for (const Citation& citation : {cite("7a.21"), cite("7b.2"), cite("L2")})
+    EXPECT_FALSE(is_designated(citation)) << citation.text();
 }
 
 TEST(SafetyCap, ARuleNeedNotBeCited) {

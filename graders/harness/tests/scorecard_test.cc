@@ -29,9 +29,9 @@ std::string scorecard_of_a_challenge(bool with_core) {
       "demo",
       {part_of("7a", "Core", 40, "A"), part_of("7b", "More", 5, "B", /*challenge=*/true)}};
   std::vector<TestResult> results(2);
-  results[0].registered = {{"A", "First", 40, "claim"}, &stage.parts[0], 1};
+  results[0].registered = {{"A", "First", 40, {"claim"}}, &stage.parts[0], 1};
   results[0].outcome.passed = true;
-  results[1].registered = {{"B", "Second", 5, "harder claim"}, &stage.parts[1], 1};
+  results[1].registered = {{"B", "Second", 5, {"harder claim"}}, &stage.parts[1], 1};
   if (!with_core) results.erase(results.begin());
   return scorecard({&stage, {}, results}, {});
 }
@@ -53,7 +53,7 @@ TEST(Scorecard, ChallengeFailuresAreShownOnlyOnRequest) {
 std::string scorecard_for(const GradedCode& solution, const std::string& message = "wrong") {
   const Stage stage = small_stage();
   const TestResult result{
-      .registered = {{"A", "First", 40, "claim"}, &stage.parts[0], 1},
+      .registered = {{"A", "First", 40, {"claim"}}, &stage.parts[0], 1},
       .seed = 3,
       .outcome = {.messages = {message}, .trace_file = "a.trace", .can_be_played = true}};
   return scorecard({&stage, solution, {result}}, {});
@@ -110,7 +110,7 @@ std::string scorecard_of(const std::vector<Outcome>& outcomes) {
 TEST(Scorecard, FullMarksWithOneSeedAskForMore) {
   const Stage stage = small_stage();
   TestResult result;
-  result.registered = {{"A", "First", 40, "claim"}, &stage.parts[0], 1};
+  result.registered = {{"A", "First", 40, {"claim"}}, &stage.parts[0], 1};
   result.seeds_run = 1;
   const auto asks = [&](const GradedCode& solution) {
     return scorecard({&stage, solution, {result}}, {}).find("add --seeds 20") != std::string::npos;

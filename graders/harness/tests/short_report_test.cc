@@ -12,7 +12,7 @@ std::string on_screen(const Outcome& outcome, Screen screen = {}) {
   return scorecard(
       {&stage,
        {},
-       {{.registered = {{"A", "Fails", 1, "claim"}, &stage.parts[0]}, .outcome = outcome}}},
+       {{.registered = {{"A", "Fails", 1, {"claim"}}, &stage.parts[0]}, .outcome = outcome}}},
       {.screen = screen});
 }
 

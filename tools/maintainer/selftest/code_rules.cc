@@ -111,6 +111,18 @@ std::vector<std::string_view> assertions_without_sentence(std::string_view code)
   return found;
 }
 
+std::vector<std::string_view> citations_in_text(std::string_view code) {
+  static const std::regex citation(R"([( ]([1-9][a-z]\.\d+|L\d)[,)])");
+
+  std::vector<std::string_view> found;
+  for (const source::Token& token : source::tokens_of(code)) {
+    const std::string_view text = token.text;
+    if (text.starts_with('"') && std::regex_search(text.begin(), text.end(), citation))
+      found.push_back(text);
+  }
+  return found;
+}
+
 std::vector<std::string_view> unsequenced_draws(std::string_view code) {
   std::vector<std::string_view> found;
   find_draws(source::tokens_of(code), found);

@@ -11,6 +11,10 @@ namespace octet::selftest {
 /// Finds EXPECT_* and ASSERT_* calls without a `<<` message to explain the failure.
 std::vector<std::string_view> assertions_without_sentence(std::string_view code);
 
+/// Finds string literals that spell out a citation such as "(4b.3)", which would look like one but
+/// wouldn't count. Tests have to call cite() instead.
+std::vector<std::string_view> citations_in_text(std::string_view code);
+
 /// Finds expressions that draw two random numbers in unspecified order, such as in the arguments of
 /// one call. We only recognize choose() and generators named `random` or `random_`, and miss draws
 /// hidden inside other functions.

@@ -83,11 +83,22 @@ Check check_assertions(const CodeFiles& files) {
     for (const std::string_view assertion : assertions_without_sentence(code)) {
       const auto line = 1 + std::count(&code.front(), &assertion.front(), '\n');
       problems += fmt::format(
-          "{}:{}: this assertion has no message; add << \"what must hold (rule number)\"\n", name,
+          "{}:{}: this assertion has no message; add << \"what must hold\" << cite(RULE)\n", name,
           line);
     }
   }
   return {"every graded assertion has a message", problems};
+}
+
+Check check_citations(const CodeFiles& files) {
+  std::string problems;
+  for (const auto& [name, code] : files) {
+    if (!name.starts_with("graders/stage") && !name.starts_with("template/graders/")) continue;
+    for (const std::string_view text : citations_in_text(code)) {
+      problems += fmt::format("{}: cite the rule with cite() instead of text: {}\n", name, text);
+    }
+  }
+  return {"graded tests cite rules as values", problems};
 }
 
 /// Returns true if `file` is where ./lab release expects to find `test` when hiding it.
@@ -149,11 +160,9 @@ Checks check_sources(const Request& request) {
   for (const fs::path& file : lab::tree_files(root, {".cc", ".h"}))
     files[file.lexically_relative(root)] = read_file(file);
 
-  Checks checks = {check_names(files),
-                   check_includes(files),
-                   check_draws(files),
-                   check_assertions(files),
-                   check_test_files(request.project),
+  Checks checks = {check_names(files),       check_includes(files),
+                   check_draws(files),       check_assertions(files),
+                   check_citations(files),   check_test_files(request.project),
                    check_shell_scripts(root)};
   if (!lab::is_installed(clang_format)) {
     checks.push_back(skipped(fmt::format("{} is missing", clang_format)));

@@ -32,7 +32,7 @@ struct Settings {
   bool rewrite = false;     // write generated files instead of comparing them
 
   bool operator==(const Settings&) const = default;
-  bool is_plain() const { return sanitizer.empty() && !sealed; }
+  bool is_ordinary() const { return sanitizer.empty() && !sealed; }
 
   /// True if --only selects `name`. The option matches any substring, or an exact path when written
   /// like "./docs/START.md".

@@ -6,6 +6,7 @@
 #include <cctype>
 #include <fstream>
 #include <iterator>
+#include <regex>
 #include <stdexcept>
 
 #include "tools/shared/catalog/code_lines.h"
@@ -19,6 +20,7 @@ using Kind = EditLine::Kind;
 
 constexpr std::string_view heading = "## ";
 constexpr std::string_view must_fail = "Must fail:";
+constexpr std::string_view capped = "Capped:";
 constexpr int first_alternative_number = 10'000;  // above the number of every mutant
 
 EditLine parse_edit_line(const std::string& line) {
@@ -44,12 +46,16 @@ void read_diff(const std::string& line, Variant& variant) {
   }
 }
 
-/// Parses one line of a variant's description or "Must fail:" list.
+/// Parses one line of a variant's description or claims.
 void read_text(std::string_view line, Variant& variant) {
   if (line.starts_with(must_fail)) {
     for (const std::string& name : split(line.substr(must_fail.size()), ',')) {
       variant.must_fail.emplace_back(trim(name));
     }
+  } else if (line.starts_with(capped)) {
+    const std::string_view answer = trim(line.substr(capped.size()));
+    if (answer != "yes" && answer != "no") throw std::runtime_error("Capped must be yes or no");
+    variant.is_capped = answer == "yes";
   } else if (!line.empty()) {
     if (!variant.description.empty()) variant.description += ' ';
     variant.description += line;
@@ -57,6 +63,19 @@ void read_text(std::string_view line, Variant& variant) {
 }
 
 }  // namespace
+
+std::vector<std::string> Variant::rules() const {
+  static const std::regex citation(R"(\b(\d[a-z]\.|L)(\d\d?)(?: to \1(\d\d?))?\b)");
+
+  std::vector<std::string> cited;
+  for (std::sregex_iterator at(description.begin(), description.end(), citation), end; at != end;
+       ++at) {
+    const int first = std::stoi(at->str(2));
+    const int last = at->length(3) > 0 ? std::stoi(at->str(3)) : first;
+    for (int rule = first; rule <= last; ++rule) cited.push_back(at->str(1) + std::to_string(rule));
+  }
+  return cited;
+}
 
 int Variant::number() const {
   return std::stoi(name) + (is_alternative ? first_alternative_number : 0);

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,7 @@
 ///     A leader sends only one heartbeat (4a.7).
 ///
 ///     Must fail: Election.TheLeaderStays
+///     Capped: no
 ///
 ///     ```diff
 ///     - ctx.set_timer(HeartbeatTimeout{}, config_.heartbeat_interval);
@@ -40,8 +42,12 @@ struct Variant {
   std::string description = {};             // what is wrong, or unusual
   std::vector<std::string> must_fail = {};  // tests ("Suite.Name") that must catch a mutant
   std::vector<Edit> edits = {};
-  std::string part = {};        // the part's folder, such as "election"
-  bool is_alternative = false;  // otherwise a mutant
+  std::string part = {};               // the part's folder, such as "election"
+  bool is_alternative = false;         // otherwise a mutant
+  std::optional<bool> is_capped = {};  // whether failing `must_fail` caps the part's score
+
+  /// Returns the rules that the description cites, singly or in a range like "2i.1 to 2i.3".
+  std::vector<std::string> rules() const;
 
   /// Returns the OCTET_VARIANT value that selects this variant: for example, 112 for a mutant or
   /// 10112 for an alternative.

@@ -43,7 +43,10 @@ std::map<std::string, fs::path> programs_of(const StageFolder& stage, const Grad
 
   std::string own = request.on_reference ? borrowing_grader(stage, part)
                                          : grader_target(stage, request.kind, request.sanitizer);
-  if (request.prefers_plain && has_plain_reference(stage, part)) own += "_plain";
+  if (request.prefers_plain && has_plain_reference(stage, part)) {
+    own = grader_target(stage, request.kind, /*sanitizer=*/"") + "_plain";
+    if (!request.sanitizer.empty()) own += "_" + request.sanitizer;
+  }
   return {{part.id == my_tests_id ? "grader" : "grader" + id, own + id}};
 }
 

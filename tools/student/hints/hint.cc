@@ -78,11 +78,8 @@ std::string own_frame(const TestResult& test) {
 Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
   Evidence evidence;
   for (const TestResult& test : failures) {
-    FailedTest failed{symptom_of(test.first_message()), cited_rules(test.first_message())};
-    if (failed.rules.empty()) failed.rules = cited_rules(test.violation.rule);
-    if (failed.rules.empty() && failed_handler(test).empty()) {
-      failed.rules = cited_rules(test.claim);
-    }
+    FailedTest failed{symptom_of(test.first_message()), test.violation.rules};
+    if (failed.rules.empty() && failed_handler(test).empty()) failed.rules = test.claimed_rules;
     evidence.failed[test.name] = failed;
   }
 
@@ -140,7 +137,7 @@ std::string same_failure_hint(const TestResult& failure, const Evidence& evidenc
                               std::vector<Mistake> known) {
   std::erase_if(known, [&](const Mistake& mistake) {
     return !mistake.must_fail.contains(failure.name) ||
-           !contains(cited_rules(mistake.sentence), failure.violation.rule);
+           !contains(mistake.rules, failure.violation.rule);
   });
   if (known.empty()) return "";
 

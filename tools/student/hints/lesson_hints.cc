@@ -43,7 +43,7 @@ Fit fit_of(const lab::HintKeys& keys, bool is_its_step, const TestResult& failur
 
   // A test's own hint is about the rules that it was written for, so it can't explain any other.
   const bool is_expected =
-      !is_general(failure.name) && contains(cited_rules(failure.claim), failure.violation.rule);
+      !is_general(failure.name) && contains(failure.claimed_rules, failure.violation.rule);
   return is_expected ? Fit::rule : Fit::surprising_rule;
 }
 

@@ -13,7 +13,7 @@
 
 namespace octet::hints {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Mistake, sentence, must_fail, symptoms)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Mistake, sentence, must_fail, symptoms, rules)
 
 std::vector<Mistake> read_mistakes(const std::filesystem::path& stage) {
   const std::filesystem::path released = stage / released_file;
@@ -30,7 +30,8 @@ std::vector<Mistake> read_mistakes(const std::filesystem::path& stage) {
     if (variant.is_alternative) continue;
     mistakes.push_back({variant.description,
                         {variant.must_fail.begin(), variant.must_fail.end()},
-                        recorded[variant.number()]});
+                        recorded[variant.number()],
+                        variant.rules()});
   }
   return mistakes;
 }

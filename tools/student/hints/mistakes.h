@@ -12,8 +12,9 @@ namespace octet::hints {
 /// Describes a mutant and how it fails, without revealing the code.
 struct Mistake {
   std::string sentence;
-  std::set<std::string> must_fail;  // tests that catch it, as verified by ./lab test mutants
-  Symptoms symptoms = {};           // may be incomplete or out of date
+  std::set<std::string> must_fail;      // tests that catch it, as verified by ./lab test mutants
+  Symptoms symptoms = {};               // may be incomplete or out of date
+  std::vector<std::string> rules = {};  // those that it violates
 };
 
 /// Reads a stage's known mistakes from the released hints or else the mutant catalogs, throwing if

@@ -1,25 +1,11 @@
 #include "tools/student/hints/pages.h"
 
-#include <regex>
-
 #include "runtime/read_file.h"
 #include "tools/shared/system/tree_files.h"
 
 namespace octet::hints {
 
 namespace fs = std::filesystem;
-
-std::vector<std::string> cited_rules(const std::string& text) {
-  static const std::regex citation(R"(\b(\d[a-z]\.|L)(\d\d?)(?: to \1(\d\d?))?\b)");
-  std::vector<std::string> rules;
-  for (std::sregex_iterator at(text.begin(), text.end(), citation), end; at != end; ++at) {
-    const int last = std::stoi(at->str(at->length(3) > 0 ? 3 : 2));
-    for (int number = std::stoi(at->str(2)); number <= last; ++number) {
-      rules.push_back(at->str(1) + std::to_string(number));
-    }
-  }
-  return rules;
-}
 
 Rule find_rule(const fs::path& root, const std::string& number) {
   for (const fs::directory_entry& stage : fs::directory_iterator(root)) {

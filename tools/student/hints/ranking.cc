@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <functional>
 
-#include "tools/student/hints/pages.h"
-
 namespace octet::hints {
 namespace {
 
@@ -98,7 +96,7 @@ std::vector<std::string> likely_mistakes(const Evidence& evidence,
   Scores scores;
   for (const Mistake& mistake : mistakes) {
     double score = same_tests(evidence, mistake) + own_tests(evidence, mistake);
-    for (const std::string& rule : cited_rules(mistake.sentence)) score += votes[rule];
+    for (const std::string& rule : mistake.rules) score += votes[rule];
     // Skip a mistake that shares no test or rule with the failures, because it might belong to
     // another part even if its messages are similar.
     if (score == 0) continue;

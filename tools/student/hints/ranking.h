@@ -12,7 +12,7 @@ namespace octet::hints {
 
 struct FailedTest {
   Symptom symptom;
-  std::vector<std::string> rules = {};  // cited by the failure message, or else by the test's claim
+  std::vector<std::string> rules = {};  // cited by the failure, or else by the test's claim
 };
 
 /// Test results for one part of a student's solution, including at least one failure.

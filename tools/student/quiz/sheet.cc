@@ -106,10 +106,10 @@ std::string from_markdown(const std::string& text) {
   return regex_replace(regex_replace(xml_escaped(text), code, "<code>$1</code>"), item, "<br>– ");
 }
 
-std::string rules_of(const std::string& claim, const std::filesystem::path& root) {
+std::string rules_of(const Question& question, const std::filesystem::path& root) {
   std::string html = fmt::format("<p>This run is from the test that checks the following: {}.</p>",
-                                 from_markdown(claim));
-  for (const std::string& number : hints::cited_rules(claim)) {
+                                 from_markdown(question.claim));
+  for (const std::string& number : question.rules) {
     const std::string rule = hints::find_rule(root, number).text;
     if (!rule.empty())
       html += fmt::format("<p><small>{}</small></p>", from_markdown(rule.substr(2)));
@@ -130,7 +130,7 @@ Question question_about(const Excerpt& excerpt, trace::Trace run, const lab::Tes
                       xml_escaped(shortened(view::brief_json(excerpt.step.before))),
                       sentence(event), question_for(excerpt.topic));
 
-  Question question{test.part, "", answer(excerpt.step, run), test.claim};
+  Question question{test.part, "", answer(excerpt.step, run), test.claim, test.claimed_rules};
   question.html =
       fmt::format("<div class='run'>{}<div>{}</div></div>", picture(excerpt, std::move(run)), text);
   return question;
@@ -152,7 +152,7 @@ std::string sheet(const std::string& title, const std::vector<Question>& questio
     if (answers != Answers::none) {
       html += fmt::format("<details{}><summary>Answer</summary>{}{}</details>",
                           answers == Answers::shown ? " open" : "", question.answer,
-                          rules_of(question.claim, root));
+                          rules_of(question, root));
     }
     html += "</section>\n";
   }

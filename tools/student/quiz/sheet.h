@@ -12,12 +12,13 @@
 namespace octet::quiz {
 
 struct Question {
-  std::string part;    // "4a"
-  std::string html;    // the picture, the node's state, the event and the question
-  std::string answer;  // in HTML: what the node did
-  std::string claim;   // the originating test's claim, including rule numbers
+  std::string part;                     // "4a"
+  std::string html;                     // the picture, the node's state, the event and the question
+  std::string answer;                   // in HTML: what the node did
+  std::string claim;                    // the originating test's claim, including rule numbers
+  std::vector<std::string> rules = {};  // those that the claim cites
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Question, part, html, answer, claim)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Question, part, html, answer, claim, rules)
 
 /// `test` is the test that made the run.
 Question question_about(const Excerpt& excerpt, trace::Trace run, const lab::TestResult& test);

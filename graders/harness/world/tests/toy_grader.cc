@@ -58,7 +58,7 @@ void count_to_nine(sim::World& world, toy::Toy::Script script) {
                               [&](NodeId id, const Input& input) { world.input(id, input); });
 
   world.always("no 9", [&] {
-    return world.view<toy::Toy::View>(2).received % 10 == 9 ? "it got 9 (9b.1)" : "";
+    return world.view<toy::Toy::View>(2).received % 10 == 9 ? "it got 9" + cite("9b.1") : "";
   });
 
   for (int i = 1; i <= 9; ++i) world.run_for(1s).input(1, Input(toy::Do{i})).run_for(1s);
@@ -80,7 +80,8 @@ GRADED_TEST(Fails, Expectation, 5, "what the test expects") {
     log_step("nobody says a thing");
     play_toys(world, {});
     EXPECT_EQ(world.view<toy::Toy::View>(2).received, 7)
-        << "it received nothing: toy " + mention(2) << " lacks " << quote("x") << " (9a.1, 9a.2)";
+        << "it received nothing: toy " + mention(2) << " lacks " << quote("x")
+        << cite("9a.1", "9a.2");
 
     for (const Duration later : {1s, 2s, 3s}) {
       world.at(world.now() + later, [&] { world.note("this is later"); });
@@ -202,10 +203,10 @@ GRADED_TEST(Hangs, SpinsInALaterRun, 2, "a handler hangs in one run of many") {
 
 void wait_in_vain(sim::World& world) {
   play_toys(world, {});
-  if (!world.run_until([] { return false; }, 1s)) fail("no reply has come (9d.1)");
+  if (!world.run_until([] { return false; }, 1s)) fail("no reply has come" + cite("9d.1"));
 }
 
-GRADED_TEST(Harm, OnlyLate, 1, "every run misses a deadline (9d.1)") {
+GRADED_TEST(Harm, OnlyLate, 1, "every run misses a deadline" + cite("9d.1")) {
   simulate({.runs = 3}, wait_in_vain);
 }
 
@@ -213,20 +214,20 @@ GRADED_TEST(Harm, LateAndThenWrong, 1, "the first run misses a deadline, and the
   simulate({.runs = 3}, [](sim::World& world) {
     if (world.seed() == seed()) wait_in_vain(world);
     play_toys(world, {});
-    fail("the reply is wrong (9d.1)");
+    fail("the reply is wrong" + cite("9d.1"));
   });
 }
 
-GRADED_TEST(Harm, LateInEveryScenario, 1, "no scenario does harm (9d.1)") {
+GRADED_TEST(Harm, LateInEveryScenario, 1, "no scenario does harm" + cite("9d.1")) {
   simulate({}, wait_in_vain);
 
   bool has_run = false;
   simulate({}, [&](sim::World& world) {
     play_toys(world, {});
     has_run = world.run_until([] { return false; }, 1s);
-    fail("the second scenario is late as well (9d.1)");
+    fail("the second scenario is late as well" + cite("9d.1"));
   });
-  EXPECT_TRUE(has_run) << "this check depends on a failed scenario (9d.1)";
+  EXPECT_TRUE(has_run) << "this check depends on a failed scenario" + cite("9d.1");
 }
 
 GRADED_TEST(Harm, WrongInALaterScenario, 1, "two scenarios are late, and the third is wrong") {
@@ -234,7 +235,7 @@ GRADED_TEST(Harm, WrongInALaterScenario, 1, "two scenarios are late, and the thi
   simulate_untraced({}, wait_in_vain);
   simulate({}, [](sim::World& world) {
     play_toys(world, {});
-    fail("the reply is wrong (9d.1)");
+    fail("the reply is wrong" + cite("9d.1"));
   });
 }
 

@@ -24,7 +24,7 @@ GradedSolution grade_solution(const Request& request, const lab::StageFolder& st
 
   GradedSolution graded{.kind = GradedSolution::Kind::reference, .name = lab::name_of(kind)};
   if (kind == lab::SolutionKind::starter) graded.kind = GradedSolution::Kind::starter;
-  const int default_seeds = kind == lab::SolutionKind::reference && request.is_plain() ? 3 : 1;
+  const int default_seeds = kind == lab::SolutionKind::reference && request.is_ordinary() ? 3 : 1;
   run_grader(program.command().front(),
              {.first_seed = request.first_seed,
               .seeds = request.seeds > 0 ? request.seeds : default_seeds,
@@ -96,7 +96,7 @@ Checks check_grades(const Request& request) {
     if (request.has_name("reference")) {
       check_solution(request, stage, lab::SolutionKind::reference, checks);
     }
-    if (request.has_name("plain") && !request.sealed && request.sanitizer.empty()) {
+    if (request.has_name("plain") && !request.sealed) {
       check_plain_reference(request, stage, checks);
     }
   }

@@ -45,7 +45,8 @@ std::vector<Trial> catalog_trials(const lab::StageFolder& stage) try {
     GradedSolution graded{.kind = variant.is_alternative ? Kind::alternative : Kind::mutant,
                           .name = variant.name,
                           .must_fail = variant.must_fail,
-                          .description = variant.description};
+                          .rules = variant.rules(),
+                          .is_capped = variant.is_capped};
     const auto part = std::ranges::find(stage.parts, variant.part, &lab::Part::folder);
     if (part != stage.parts.end()) graded.part = part->id;
     trials.push_back({std::move(variant), std::move(graded)});

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "runtime/contains.h"
-#include "tools/student/hints/pages.h"
 
 namespace octet::selftest {
 namespace {
@@ -40,6 +39,24 @@ std::string problem_of_correct(const GradedSolution& correct) {
   return {};
 }
 
+/// Only seed 1 counts, because a random test might find a different violation with another seed.
+std::string problem_with_cap(const GradedSolution& mutant) {
+  const GradedSolution::Run& run = mutant.runs.front();
+  if (run.seed != 1) return {};
+
+  const auto harmful = std::ranges::find_if(run.tests, [&](const TestResult& test) {
+    return test.triggers_cap && contains(mutant.must_fail, test.name);
+  });
+  const bool is_capped = harmful != run.tests.end();
+  if (mutant.is_capped == is_capped) return {};
+
+  if (!mutant.is_capped)
+    return fmt::format("lacks the line 'Capped: {}'", is_capped ? "yes" : "no");
+  if (!is_capped) return "must be capped, but shows neither a crash nor a violation of safety";
+  return fmt::format("must not be capped, but is in {}:\n{}", harmful->name,
+                     harmful->first_message());
+}
+
 std::string problem_of_mutant(const GradedSolution& mutant) {
   const std::set<std::string> failing = mutant.always_fail();
   if (mutant.must_fail.empty()) return "it names no test: add a line 'Must fail: Suite.Name'";
@@ -58,18 +75,23 @@ std::string problem_of_mutant(const GradedSolution& mutant) {
     return fmt::format("earns {:.0f}% of part {}, but a lazy design may earn at most a third",
                        100 * mutant.best_share(), mutant.part);
   }
-  return {};
+  return problem_with_cap(mutant);
+}
+
+/// Returns the rules that a test's violations cite, or else those of its claim.
+std::vector<std::string> violated_rules(const TestResult& test) {
+  std::vector<std::string> rules = test.violation.rules;
+  for (const lab::Violation& later : test.later_violations) {
+    rules.insert(rules.end(), later.rules.begin(), later.rules.end());
+  }
+  return rules.empty() ? test.claimed_rules : rules;
 }
 
 bool fails_because_of(const GradedSolution& mutant, const std::string& rule) {
-  const auto cites_it = [&](const std::string& text) {
-    return contains(hints::cited_rules(text), rule);
-  };
-  if (mutant.runs.empty() || !cites_it(mutant.description)) return false;
+  if (mutant.runs.empty() || !contains(mutant.rules, rule)) return false;
   return std::ranges::any_of(mutant.runs.front().tests, [&](const TestResult& test) {
-    if (test.passed || !contains(mutant.must_fail, test.name)) return false;
-    const std::string messages = fmt::to_string(fmt::join(test.messages, "\n"));
-    return cites_it(hints::cited_rules(messages).empty() ? test.claim : messages);
+    return !test.passed && contains(mutant.must_fail, test.name) &&
+           contains(violated_rules(test), rule);
   });
 }
 

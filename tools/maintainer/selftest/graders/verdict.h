@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -29,7 +30,8 @@ struct GradedSolution {
   std::string name = {};
   std::string part = {};                    // the variant's part, such as "1a"
   std::vector<std::string> must_fail = {};  // tests that a mutant has to fail
-  std::string description = {};             // the variant's description in its catalog
+  std::vector<std::string> rules = {};      // those that the variant's description cites
+  std::optional<bool> is_capped = {};       // what the catalog claims about a mutant
   std::vector<Run> runs = {};
   std::string error = {};  // why it could not be graded: "does not apply: ..."
   double seconds = 0;
@@ -46,12 +48,12 @@ struct GradedSolution {
 
 /// Checks that, on every seed, a starter scores 0, a reference or alternative earns full credit,
 /// and a mutant fails the tests in `must_fail`. Lazy designs can earn at most a third of their
-/// part.
+/// part. With seed 1, those tests must also cap the score exactly if the catalog says so.
 Check check_scores(const GradedSolution& graded);
 
 /// Checks that every rule in the lesson is tested. For each rule, some mutant of the part must cite
-/// it in its description and fail a "Must fail" test with a message that cites it too. If the
-/// failure messages cite no rule at all, we use the test's claim instead.
+/// it in its description and fail a "Must fail" test with a violation that cites it too. If the
+/// violations cite no rule at all, we use the test's claim instead.
 Check check_rules(const std::string& part, const lab::Page& lesson,
                   const std::vector<GradedSolution>& all);
 

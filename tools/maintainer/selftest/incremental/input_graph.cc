@@ -32,6 +32,11 @@ constexpr std::string_view only_product = "#product";
 /// changelog.
 constexpr std::string_view version_header = "./runtime/version.h";
 
+/// Every program of a stage contains this list of all the stage's tests, but a task only uses the
+/// entries for the tests that it links. Following the list would make each part depend on all
+/// others.
+constexpr std::string_view list_of_tests = "graded_tests.inc";
+
 bool is_product(const std::string& file) {
   const bool is_code = file.ends_with(".cc") || file.ends_with(".h");
   const bool is_unit_test = is_code && file.find("/tests/") != file.npos;
@@ -160,7 +165,9 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
   std::vector<std::string> next;
 
   // A name refers to a target, a prefix of targets, a filtered pattern, a pattern or a file.
-  if (statements_.contains(name)) {
+  if (name.ends_with(list_of_tests)) {
+    contents = list_of_tests;
+  } else if (statements_.contains(name)) {
     contents = statements_.at(name);
     next = named_in(contents);
   } else if (name.ends_with('%')) {

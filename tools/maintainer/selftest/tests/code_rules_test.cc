@@ -94,5 +94,11 @@ TEST(Namespaces, ClassesThatAStudentMayHaveAreFound) {
             (std::vector<std::string>{"octet::raft::Cluster"}));
 }
 
+TEST(CodeRules, ACitationIsAValueRatherThanText) {
+  EXPECT_EQ(citations_in_text(R"code(fail("an entry is lost (4b.3, 4b.4)");)code").size(), 1U);
+  EXPECT_TRUE(citations_in_text(R"code(fail("an entry is lost" + cite("4b.3"));)code").empty());
+  EXPECT_TRUE(citations_in_text("// A comment may mention a rule (4b.3).").empty());
+}
+
 }  // namespace
 }  // namespace octet::selftest

@@ -21,7 +21,11 @@ GradedSolution::Run run(bool first, bool second, std::uint64_t seed = 1) {
 
 GradedSolution graded(Kind kind, std::vector<GradedSolution::Run> runs,
                       std::vector<std::string> must_fail = {}) {
-  return {.kind = kind, .name = "01_x", .must_fail = std::move(must_fail), .runs = std::move(runs)};
+  return {.kind = kind,
+          .name = "01_x",
+          .must_fail = std::move(must_fail),
+          .is_capped = false,
+          .runs = std::move(runs)};
 }
 
 TEST(Starter, HoldsAtZero) {
@@ -136,28 +140,51 @@ TEST(Kills, CountMutantsThatOnlyOneTestNotices) {
   EXPECT_EQ(kills["Suite.Second"].unique, 0U);
 }
 
-/// Whether rule 1a.2 counts as tested by a mutant that fails Suite.First with this message.
-bool covers(std::string description, std::string message, std::string must_fail = "Suite.First",
+using Rules = std::vector<std::string>;
+
+/// Whether rule 1a.2 counts as tested by a mutant that is `described` as violating some rules, and
+/// that fails Suite.First because of the `violated` ones.
+bool covers(Rules described, Rules violated, std::string must_fail = "Suite.First",
             std::string part = "1a") {
-  const TestResult failure{
-      .name = "Suite.First", .claim = "(1a.1 to 1a.3)", .messages = {std::move(message)}};
+  const TestResult failure{.name = "Suite.First",
+                           .claimed_rules = {"1a.1", "1a.2", "1a.3"},
+                           .violation = {.rules = std::move(violated)}};
   GradedSolution mutant = graded(Kind::mutant, {{1, {failure}}}, {std::move(must_fail)});
   mutant.part = std::move(part);
-  mutant.description = std::move(description);
+  mutant.rules = std::move(described);
   return check_rules("1a", lab::Page("- **1a.2 Limits.** Unlike 1a.7.\n"), {mutant})
       .problem.empty();
 }
 
 TEST(Rules, NeedAMutantAndAFailureThatBothCiteThem) {
-  EXPECT_TRUE(covers("(1a.2)", "too long (1a.1, 1a.2)"));
-  EXPECT_FALSE(covers("(1a.1)", "too long (1a.2)"));
-  EXPECT_FALSE(covers("(1a.2)", "too long (1a.2)", "Suite.Second"));
-  EXPECT_FALSE(covers("(1a.2)", "too long (1a.2)", "Suite.First", "1b"));
+  EXPECT_TRUE(covers({"1a.2"}, {"1a.1", "1a.2"}));
+  EXPECT_FALSE(covers({"1a.1"}, {"1a.2"}));
+  EXPECT_FALSE(covers({"1a.2"}, {"1a.2"}, "Suite.Second"));
+  EXPECT_FALSE(covers({"1a.2"}, {"1a.2"}, "Suite.First", "1b"));
 }
 
-TEST(Rules, TheClaimCountsOnlyIfNoMessageCitesARule) {
-  EXPECT_TRUE(covers("(1a.2)", "too long"));
-  EXPECT_FALSE(covers("(1a.2)", "too long (1a.1)"));
+TEST(Rules, TheClaimCountsOnlyIfNoViolationCitesARule) {
+  EXPECT_TRUE(covers({"1a.2"}, {}));
+  EXPECT_FALSE(covers({"1a.2"}, {"1a.1"}));
+}
+
+std::string problem_if_claimed(std::optional<bool> claim, bool triggers_cap) {
+  const TestResult failure{.name = "Suite.First", .triggers_cap = triggers_cap};
+  GradedSolution mutant = graded(Kind::mutant, {{1, {failure}}}, {"Suite.First"});
+  mutant.is_capped = claim;
+  return check_scores(mutant).problem;
+}
+
+TEST(Cap, MustBeAsTheCatalogClaims) {
+  EXPECT_EQ(problem_if_claimed(true, /*triggers_cap=*/true), "");
+  EXPECT_EQ(problem_if_claimed(false, /*triggers_cap=*/false), "");
+  EXPECT_NE(problem_if_claimed(true, /*triggers_cap=*/false), "");
+  EXPECT_NE(problem_if_claimed(false, /*triggers_cap=*/true), "");
+}
+
+TEST(Cap, MustBeClaimed) {
+  EXPECT_EQ(problem_if_claimed(std::nullopt, /*triggers_cap=*/true),
+            "lacks the line 'Capped: yes'");
 }
 
 }  // namespace

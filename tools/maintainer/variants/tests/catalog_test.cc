@@ -92,5 +92,16 @@ TEST(Catalog, SeveralEditsOfOneFileAllApply) {
   EXPECT_NE(text.find("void follow() {\nsecond();\n"), text.npos);
 }
 
+TEST(Catalog, ADescriptionCitesRulesAndRanges) {
+  const Variant variant{.name = "1_late", .description = "After 1.5s (L3, 4a.9 to 4a.11, §5.2)."};
+  EXPECT_EQ(variant.rules(), (std::vector<std::string>{"L3", "4a.9", "4a.10", "4a.11"}));
+}
+
+TEST(Catalog, AMutantClaimsWhetherItIsCapped) {
+  EXPECT_EQ(parse_catalog("## 1_lost\n\nCapped: yes\n").front().is_capped, true);
+  EXPECT_EQ(parse_catalog("## 1_late\n\nCapped: no\n").front().is_capped, false);
+  EXPECT_THROW(parse_catalog("## 1_odd\n\nCapped: maybe\n"), std::runtime_error);
+}
+
 }  // namespace
 }  // namespace octet::variants

@@ -18,7 +18,7 @@ constexpr auto no_leader = "expected a leader, but there was none for 12s";
 constexpr auto two_leaders = "servers 4 and 9 both lead in term 3";
 
 lab::TestResult failed(const char* name, const char* part, const char* message) {
-  return {.name = name, .part = part, .claim = "it works (1a.2)", .messages = {message}};
+  return {.name = name, .part = part, .claimed_rules = {"1a.2"}, .messages = {message}};
 }
 
 lab::Grade grade_of(const std::vector<lab::TestResult>& tests) {
@@ -70,14 +70,11 @@ TEST(Ranking, MessagesDecideBetweenMistakesOfOneTestEvenAfterItIsRenamed) {
 
 TEST(Ranking, TestsAndRulesAreEnoughWithoutSymptoms) {
   const std::vector<Mistake> mistakes = {
-      {"a (1a.1)", {"A.One", "A.Two"}}, {"b (1a.1)", {"A.One"}}, {"c (1a.2)", {"A.One"}}};
+      {.sentence = "a", .must_fail = {"A.One", "A.Two"}, .rules = {"1a.1"}},
+      {.sentence = "b", .must_fail = {"A.One"}, .rules = {"1a.1"}},
+      {.sentence = "c", .must_fail = {"A.One"}, .rules = {"1a.2"}}};
   const Evidence evidence{{{"A.One", {symptom_of(no_leader), {"1a.2"}}}}, {"A.Two"}};
-  EXPECT_EQ(likely_mistakes(evidence, mistakes, 2), (Texts{"c (1a.2)", "b (1a.1)"}));
-}
-
-TEST(Pages, CitationsMayBeRanges) {
-  EXPECT_EQ(cited_rules("at 1.5s (L3, 4a.9 to 4a.11, §5.2)"),
-            (Texts{"L3", "4a.9", "4a.10", "4a.11"}));
+  EXPECT_EQ(likely_mistakes(evidence, mistakes, 2), (Texts{"c", "b"}));
 }
 
 TEST(Pages, HaveEachRuleThatAMistakeCites) {
@@ -85,7 +82,7 @@ TEST(Pages, HaveEachRuleThatAMistakeCites) {
   for (const fs::directory_entry& stage : fs::directory_iterator(OCTET_ROOT)) {
     if (!stage.path().filename().string().starts_with("stage")) continue;
     for (const Mistake& mistake : read_mistakes(stage)) {
-      for (const std::string& rule : cited_rules(mistake.sentence)) rules.insert(rule);
+      for (const std::string& rule : mistake.rules) rules.insert(rule);
     }
   }
   for (const std::string& rule : rules) EXPECT_NE(find_rule(OCTET_ROOT, rule).text, "") << rule;

@@ -46,7 +46,8 @@ trace::Trace election() {
 Question question_at(std::uint64_t number) {
   for (const Excerpt& excerpt : find_excerpts(election())) {
     if (excerpt.step.number != number) continue;
-    return question_about(excerpt, election(), {.part = "9a", .claim = "one vote (9a.1)"});
+    return question_about(excerpt, election(),
+                          {.part = "9a", .claim = "one vote (9a.1)", .claimed_rules = {"9a.1"}});
   }
   return {};
 }
