@@ -9,11 +9,13 @@
 namespace octet::raft::grader {
 namespace {
 
-constexpr Citations raft_paper = {.agreement = "4b.4, State Machine Safety, §5.4",
-                                  .majority = "4b.5, §5.3",
-                                  .leader = "4a.6, §5.2",
-                                  .progress = "4b.6, §5.3",
-                                  .refusal = "4b.8"};
+Citations raft_paper() {
+  return {.agreement = cite("4b.4").see("State Machine Safety, §5.4"),
+          .majority = cite("4b.5").see("§5.3"),
+          .leader = cite("4a.6").see("§5.2"),
+          .progress = cite("4b.6").see("§5.3"),
+          .refusal = cite("4b.8")};
+}
 
 Config with_servers(Config config, std::size_t size) {
   if (config.servers.empty()) config.servers = servers_of_size(size);
@@ -27,7 +29,7 @@ Cluster::Cluster(World& world, std::size_t size, const Config& config, std::size
     : LogCluster(
           world,
           {with_servers(config, size).servers, config.election_timeout, config.heartbeat_interval},
-          spares, raft_paper),
+          spares, raft_paper()),
       config_(with_servers(config, size)),
       figure3_(world, start([this, make] { return watched(make(config_)); }), agreement_,
                /*min_votes=*/spares > 0 ? 1 : majority()) {

@@ -2,7 +2,6 @@
 
 #include <functional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "graders/harness/world/audit.h"
@@ -70,6 +69,6 @@ void elect_despite_a_send_only_leader(World& world, Cluster& cluster);
 /// followers are also part of a connected majority, which needs all of their votes. We expect the
 /// leader to step down, as `rule` requires, and that majority to commit. The network is healed
 /// afterward. Requires at least four servers.
-void elect_despite_a_partial_partition(World& world, Cluster& cluster, std::string_view rule);
+void elect_despite_a_partial_partition(World& world, Cluster& cluster, const Citation& rule);
 
 }  // namespace octet::raft::grader

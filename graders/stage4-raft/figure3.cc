@@ -48,7 +48,7 @@ Figure3Checker::Observed& Figure3Checker::known(NodeId id) {
   return known;
 }
 
-Description Figure3Checker::check() {
+Violation Figure3Checker::check() {
   for (const auto& [id, server] : servers_) {
     if (!world_.is_up(id) || world_.handled(id) == server.handled) continue;
     if (Violation violation = check_node(id); !violation.empty()) return violation;
@@ -56,7 +56,7 @@ Description Figure3Checker::check() {
   return "";
 }
 
-Description Figure3Checker::check_node(NodeId id) {
+Violation Figure3Checker::check_node(NodeId id) {
   Observed& known = this->known(id);
   known.handled = world_.handled(id);
   const View now = world_.view<View>(id);
@@ -81,8 +81,8 @@ Description Figure3Checker::check_node(NodeId id) {
 
   violation = check_log_matching(id, now, common_prefix);
   if (violation.empty() || !has_restarted) return violation;
-  return describe("{} restarted with a log that it never had (4c.2, 4c.3): {}", name(id),
-                  violation);
+  return name(id) + " restarted with a log that it never had" + cite("4c.2", "4c.3") + ": " +
+         violation;
 }
 
 void Figure3Checker::update(Observed& known, const View& view, std::size_t common_prefix) {

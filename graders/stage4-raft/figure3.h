@@ -59,8 +59,8 @@ class Figure3Checker {
   };
 
   Observed& known(NodeId id);
-  Description check();
-  Description check_node(NodeId id);
+  Violation check();
+  Violation check_node(NodeId id);
   void update(Observed& known, const View& view, std::size_t common_prefix);
 
   // Each check describes a violation in the server's new View, or returns "" if there is none.

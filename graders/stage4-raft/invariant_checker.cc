@@ -50,7 +50,7 @@ void InvariantChecker::observe(const Step& seen) {
   if (step.drops_vote) step.server.exposed.vote = step.server.durable.vote = std::nullopt;
   const HardState exposed = step.server.exposed;
   note_hard_state(step);
-  if (extra_.contains(ExtraRule::crash_points)) check_crash_points(step, exposed);
+  if (checks(ExtraRule::crash_points)) check_crash_points(step, exposed);
 
   // A new term, or a change of leadership, invalidates what we observed in the old role.
   const State& before = step.server.state;
@@ -67,7 +67,7 @@ void InvariantChecker::observe(const Step& seen) {
   check_timers(step);
 }
 
-Description InvariantChecker::check_after_event() {
+Violation InvariantChecker::check_after_event() {
   for (auto& [id, server] : servers_) {
     if (world_.is_up(id) && world_.is_durable(id)) server.durable = server.exposed;
   }

@@ -50,7 +50,7 @@ class InvariantChecker {
   void observe(const Step& step);
 
   /// Must be called after each event, and returns the first violation or "".
-  Description check_after_event();
+  Violation check_after_event();
 
  private:
   struct State {
@@ -171,9 +171,9 @@ class InvariantChecker {
   void check_output(const Change& step, const Output& output);
   void check_timers(const Change& step);
 
-  void expect(bool holds, const Step& step, std::string_view rule, std::string_view instead);
-  void expect(ExtraRule extra, bool holds, const Step& step, std::string_view rule,
-              std::string_view instead);
+  /// Fails the run, saying what the `rule` demands and what the server does `instead`.
+  void report(const Step& step, const Violation& rule, const Description& instead);
+  bool checks(ExtraRule rule) const { return extra_.contains(rule); }
   bool is_majority(std::size_t others) const { return 2 * (others + 1) > config_.servers.size(); }
   bool is_pre_vote_without_leader(const Change& step) const;
   bool must_grant(const Change& step) const;

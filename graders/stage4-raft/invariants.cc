@@ -26,37 +26,37 @@ constexpr std::uint64_t max_checked_writes = 100;
 
 }  // namespace
 
-void InvariantChecker::expect(bool holds, const Step& step, std::string_view rule,
-                              std::string_view instead) {
-  if (holds || !violation_.empty()) return;
+void InvariantChecker::report(const Step& step, const Violation& rule, const Description& instead) {
+  if (!violation_.empty()) return;
   const Description why =
       step.cause == Step::Cause::message ? ", on a message from " + name(step.from) : "";
-  violation_ = describe("{}, but {} {} (in term {} at {}{})", rule, name(step.id), instead,
-                        number(step.view.term), codec::duration_text(world_.now()), why);
-}
-
-void InvariantChecker::expect(ExtraRule extra, bool holds, const Step& step, std::string_view rule,
-                              std::string_view instead) {
-  expect(holds || !extra_.contains(extra), step, rule, instead);
+  violation_ = rule + describe(", but {} {} (in term {} at {}{})", name(step.id), instead,
+                               number(step.view.term), codec::duration_text(world_.now()), why);
 }
 
 void InvariantChecker::check_restart(const Change& step) {
   Server& server = step.server;
   const HardState promised = server.durable;
   const State& now = step.after;
-  const auto rule = "a server keeps its promises after a restart" + cite("4c.1", "4c.2", "4c.3");
+  static const Violation rule =
+      "a server keeps its promises after a restart" + cite("4c.1", "4c.2", "4c.3");
 
-  expect(now.term >= promised.term, step, rule,
-         "restarts in an earlier term than one in which it has sent messages");
-  expect(ExtraRule::durable_votes,
-         now.term != promised.term || !promised.vote || now.vote == promised.vote, step, rule,
-         "has lost its vote");
-  expect(step.kept >= promised.entries, step, rule,
-         "has lost an entry that it had acknowledged or counted");
-  expect(ExtraRule::durable_votes, !now.vote || voters_[{now.term, *now.vote}].contains(step.id),
-         step,
-         "a restarted server recovers the vote that it cast in its current term" + cite("4c.3"),
-         "shows a vote that it never gave");
+  if (now.term < promised.term) {
+    report(step, rule, "restarts in an earlier term than one in which it has sent messages");
+  }
+  if (checks(ExtraRule::durable_votes) && now.term == promised.term && promised.vote &&
+      now.vote != promised.vote) {
+    report(step, rule, "has lost its vote");
+  }
+  if (step.kept < promised.entries) {
+    report(step, rule, "has lost an entry that it had acknowledged or counted");
+  }
+  if (checks(ExtraRule::durable_votes) && now.vote &&
+      !voters_[{now.term, *now.vote}].contains(step.id)) {
+    report(step,
+           "a restarted server recovers the vote that it cast in its current term" + cite("4c.3"),
+           "shows a vote that it never gave");
+  }
 
   const bool may_have_followed = !leaders_.empty() && now.term >= leaders_.begin()->first;
   server = {.state = {.term = now.term},
@@ -100,14 +100,18 @@ void InvariantChecker::check_recovery(const Change& step, const HardState& promi
   host.node->start(step.server.disk.records(), host, effects);
   const auto view = std::any_cast<View>(host.node->view());
 
-  const auto rule =
+  static const Violation rule =
       "a server keeps its promises even if it crashes in or after this handler" + cite("4c.1");
-  expect(view.term >= promised.term, step, rule, "would restart in an earlier term");
-  expect(ExtraRule::durable_votes,
-         view.term != promised.term || !promised.vote || view.voted_for == promised.vote, step,
-         rule, "would restart without its vote");
-  expect(view.log.size() >= promised.entries, step, rule,
-         "would restart without an entry that it had acknowledged or counted");
+  if (view.term < promised.term) {
+    report(step, rule, "would restart in an earlier term");
+  }
+  if (checks(ExtraRule::durable_votes) && view.term == promised.term && promised.vote &&
+      view.voted_for != promised.vote) {
+    report(step, rule, "would restart without its vote");
+  }
+  if (view.log.size() < promised.entries) {
+    report(step, rule, "would restart without an entry that it had acknowledged or counted");
+  }
 }
 
 void InvariantChecker::check_terms(const Change& step) {
@@ -115,25 +119,31 @@ void InvariantChecker::check_terms(const Change& step) {
   const State& sender = message.sender;
   const State& before = step.server.state;
 
-  expect(step.after.term >= before.term, step, "terms never decrease" + cite("4a.2"),
-         "goes back to an earlier term");
-  expect(!step.is_from_leader() || sender.term >= before.term || step.after == before, step,
-         "messages of an earlier term change nothing" + cite("4a.2", "4g.3"),
-         "changes its role, its term, its vote or its log");
+  if (step.after.term < before.term) {
+    report(step, "terms never decrease" + cite("4a.2"), "goes back to an earlier term");
+  }
+  if (step.is_from_leader() && sender.term < before.term && step.after != before) {
+    report(step, "messages of an earlier term change nothing" + cite("4a.2", "4g.3"),
+           "changes its role, its term, its vote or its log");
+  }
 
   const Time ignores_until =
       step.server.leader_seen_at + max_timeouts_ignoring_candidates * config_.election_timeout;
   const bool may_ignore = before.role == Role::leader || step.now <= ignores_until;
-  expect(!message.is_vote_request || may_ignore || step.after.term >= sender.term, step,
-         "a server without a leader adopts the later term of a candidate" + cite("4a.2"),
-         "stays in its earlier term");
+  if (message.is_vote_request && !may_ignore && step.after.term < sender.term) {
+    report(step, "a server without a leader adopts the later term of a candidate" + cite("4a.2"),
+           "stays in its earlier term");
+  }
 
   if (!only_replicates_) return;
   if (before.role == Role::leader && step.is_reply_to_leader() &&
       message.request->sender.term == before.term) {
-    expect(ExtraRule::terms_of_replies, step.after.term >= sender.term, step,
-           "a reply carries the term of its sender, and a leader adopts a later one" + cite("4a.2"),
-           "stays in an earlier term than the server that replied");
+    if (checks(ExtraRule::terms_of_replies) && step.after.term < sender.term) {
+      report(
+          step,
+          "a reply carries the term of its sender, and a leader adopts a later one" + cite("4a.2"),
+          "stays in an earlier term than the server that replied");
+    }
   }
 
   const RoleState& role_state = step.server.role_state;
@@ -141,35 +151,45 @@ void InvariantChecker::check_terms(const Change& step) {
       message.request->is_pre_vote) {
     // Allow a lag of one term, since a server that is already in the next term can grant the
     // pre-vote.
-    expect(ExtraRule::pre_vote, step.after.term + 1 >= sender.term, step,
-           "a pre-candidate learns the current term from the responses" + cite("4f.3"),
-           "stays in its earlier term");
+    if (checks(ExtraRule::pre_vote) && step.after.term + 1 < sender.term) {
+      report(step, "a pre-candidate learns the current term from the responses" + cite("4f.3"),
+             "stays in its earlier term");
+    }
   }
 
   if (!message.is_request || sender.term < before.term) return;
-  expect(step.after.term >= sender.term, step,
-         "a server adopts the later term of a leader" + cite("4a.2"), "stays in its earlier term");
-  expect(step.after.role == Role::follower, step,
-         "a server follows when it sees a later term, or the leader of its term" + cite("4a.2"),
-         "is not a follower");
+  if (step.after.term < sender.term) {
+    report(step, "a server adopts the later term of a leader" + cite("4a.2"),
+           "stays in its earlier term");
+  }
+  if (step.after.role != Role::follower) {
+    report(step,
+           "a server follows when it sees a later term, or the leader of its term" + cite("4a.2"),
+           "is not a follower");
+  }
 }
 
 void InvariantChecker::check_votes(const Change& step) {
   Server& server = step.server;
   const State& sender = step.message->sender;
   const bool is_ahead = is_pre_vote_without_leader(step) && server.state.term > sender.term + 1;
-  expect(ExtraRule::pre_vote, step.sends > 0 || !(is_ahead || must_grant(step)), step,
-         "a server without a leader must answer a pre-vote request if it can grant it or is in a "
-         "later term" +
-             cite("4f.2", "4f.3"),
-         "does not answer");
+  if (checks(ExtraRule::pre_vote) && step.sends <= 0 && (is_ahead || must_grant(step))) {
+    report(step,
+           "a server without a leader must answer a pre-vote request if it can grant it or is in a "
+           "later term" +
+               cite("4f.2", "4f.3"),
+           "does not answer");
+  }
 
   if (!step.votes) return;
-  expect(sender.term >= step.after.term, step,
-         "a server rejects a candidate of an earlier term" + cite("4a.2"), "votes for it");
-  expect(step.after.end <= sender.end, step,
-         "a server votes only for a log that is at least as up to date as its own" + cite("4a.5"),
-         "votes for an older log");
+  if (sender.term < step.after.term) {
+    report(step, "a server rejects a candidate of an earlier term" + cite("4a.2"), "votes for it");
+  }
+  if (step.after.end > sender.end) {
+    report(step,
+           "a server votes only for a log that is at least as up to date as its own" + cite("4a.5"),
+           "votes for an older log");
+  }
 
   if (transfers_.contains(server.lease_term) ||
       transfers_.contains(Term{number(sender.term) - 1})) {
@@ -177,11 +197,14 @@ void InvariantChecker::check_votes(const Change& step) {
   }
   const auto leader = leaders_.find(server.lease_term);
   const bool is_other = leader == leaders_.end() || leader->second.id != step.from;
-  expect(config_.reads != Reads::lease || !is_other || step.now >= server.lease_until, step,
-         "a server votes for no other server within election_timeout after a leader's request or a "
-         "restart" +
-             cite("4e.4"),
-         "votes before that time has passed");
+  if (config_.reads == Reads::lease && is_other && step.now < server.lease_until) {
+    report(
+        step,
+        "a server votes for no other server within election_timeout after a leader's request or a "
+        "restart" +
+            cite("4e.4"),
+        "votes before that time has passed");
+  }
 }
 
 /// Checks that a vote isn't changed within a term. We allow switching to the term's winner, which
@@ -195,10 +218,11 @@ void InvariantChecker::check_vote_lasts(const Change& step) {
   if (leaders_.contains(now.term)) winner = leaders_.at(now.term).id;
   if (now.role == Role::leader) winner = step.id;
 
-  expect(ExtraRule::lasting_votes, now.vote.value_or(step.id) == winner, step,
-         "a server keeps its one vote for the whole term" + cite("4a.3"),
-         describe("voted for {} and now {}", name(*step.server.state.vote),
-                  now.vote ? "votes for " + name(*now.vote) : "shows no vote"));
+  if (checks(ExtraRule::lasting_votes) && now.vote.value_or(step.id) != winner) {
+    report(step, "a server keeps its one vote for the whole term" + cite("4a.3"),
+           describe("voted for {} and now {}", name(*step.server.state.vote),
+                    now.vote ? "votes for " + name(*now.vote) : "shows no vote"));
+  }
 }
 
 void InvariantChecker::check_election(const Change& step) {
@@ -210,11 +234,12 @@ void InvariantChecker::check_election(const Change& step) {
   if (leads && (before.role != Role::leader || step.campaigns)) {
     std::set<NodeId> voters = voters_[{step.after.term, step.id}];
     voters.erase(step.id);
-    expect(before.role == Role::candidate && !step.campaigns &&
-               (!shows_votes_ || is_majority(voters.size())),
-           step,
-           "only a candidate with a majority of this term's votes becomes leader" + cite("4a.4"),
-           "became leader without such a majority");
+    if (before.role != Role::candidate || step.campaigns ||
+        (shows_votes_ && !is_majority(voters.size()))) {
+      report(step,
+             "only a candidate with a majority of this term's votes becomes leader" + cite("4a.4"),
+             "became leader without such a majority");
+    }
   }
 
   const auto yes = std::ranges::count_if(role_state.answers, [](auto each) { return each.second; });
@@ -226,49 +251,59 @@ void InvariantChecker::check_election(const Change& step) {
       role_state.vote_requests, [&](const Message* each) { return each->to == step.id; });
   const bool has_enough =
       2 * (static_cast<std::size_t>(yes) + (asks_itself ? 0 : 1)) > config_.servers.size();
-  expect(config_.pre_vote ? ExtraRule::pre_vote : ExtraRule::every_vote_counts,
-         !is_campaigning || !has_enough || leads || step.after.term > before.term, step,
-         "a majority elects a candidate (4a.6, 4a.4), or lets a pre-candidate start an election "
-         "(4f.2)",
-         "makes no progress after receiving grants from a majority");
+  if (checks(config_.pre_vote ? ExtraRule::pre_vote : ExtraRule::every_vote_counts) &&
+      is_campaigning && has_enough && !leads && step.after.term <= before.term) {
+    report(step,
+           "a majority elects a candidate" + cite("4a.6", "4a.4") +
+               ", or lets a pre-candidate start an election" + cite("4f.2"),
+           "makes no progress after receiving grants from a majority");
+  }
 
   if (!step.campaigns) return;
   if (transfers_.contains(before.term)) {
-    expect(ExtraRule::transfer,
-           !step.is_from_leader() || step.after.end >= step.message->sender.end, step,
-           "a leader brings its target up to date first" + cite("4g.1"),
-           "is told to start an election while it lacks entries");
+    if (checks(ExtraRule::transfer) && step.is_from_leader() &&
+        step.after.end < step.message->sender.end) {
+      report(step, "a leader brings its target up to date first" + cite("4g.1"),
+             "is told to start an election while it lacks entries");
+    }
     return;
   }
 
-  expect(ExtraRule::heartbeats,
-         !role_state.leader_contact || step.now >= *role_state.leader_contact + min_timeout(), step,
-         "a follower waits for election_timeout after each request of its leader" + cite("4a.6"),
-         "starts an election earlier");
+  if (checks(ExtraRule::heartbeats) && role_state.leader_contact &&
+      step.now < *role_state.leader_contact + min_timeout()) {
+    report(step,
+           "a follower waits for election_timeout after each request of its leader" + cite("4a.6"),
+           "starts an election earlier");
+  }
 
   std::set<NodeId> granted;
   for (const Message* request : role_state.vote_requests) {
     if (request->may_be_granted && request->to != step.id) granted.insert(request->to);
   }
-  expect(ExtraRule::pre_vote, !config_.pre_vote || is_majority(granted.size()), step,
-         "a server may start an election only if a majority granted its latest pre-vote request "
-         "and it has seen no leader or later term since" +
-             cite("4f.2", "4f.3"),
-         "starts an election anyway");
+  if (checks(ExtraRule::pre_vote) && config_.pre_vote && !is_majority(granted.size())) {
+    report(step,
+           "a server may start an election only if a majority granted its latest pre-vote request "
+           "and it has seen no leader or later term since" +
+               cite("4f.2", "4f.3"),
+           "starts an election anyway");
+  }
 }
 
 void InvariantChecker::check_log(const Change& step) {
   const Server& server = step.server;
   if (step.kept < server.log.size() && step.cause != Step::Cause::start) {
-    expect(step.after.role != Role::leader, step, "a leader only appends to its log" + cite("4b.1"),
-           "removes an entry");
+    if (step.after.role == Role::leader) {
+      report(step, "a leader only appends to its log" + cite("4b.1"), "removes an entry");
+    }
     const auto leader = leaders_.find(step.after.term);
     const bool is_requested = step.is_from_leader() && leader != leaders_.end();
     const bool conflicts = is_requested && (step.kept >= leader->second.log.size() ||
                                             leader->second.log[step.kept] != server.log[step.kept]);
-    expect(conflicts, step,
-           "a server removes entries only if they conflict with its leader's" + cite("4b.2"),
-           "removes an entry without such a conflict");
+    if (!conflicts) {
+      report(step,
+             "a server removes entries only if they conflict with its leader's" + cite("4b.2"),
+             "removes an entry without such a conflict");
+    }
   }
 
   if (step.after.role != Role::leader || step.committed <= committed_) return;
@@ -276,22 +311,25 @@ void InvariantChecker::check_log(const Change& step) {
   // We skip entries that no leader appended, which some solutions use to initialize the log.
   if (!leaders_.contains(term) || config_.servers.size() == 1) return;
 
-  const auto rule =
+  static const Violation rule =
       "a leader commits an entry of its own term when a majority has it" + cite("4b.5");
   const bool is_safe =
-      copies(step) + 1 == config_.servers.size() && !extra_.contains(ExtraRule::commits_own_term);
-  expect(term == step.after.term || is_safe, step, rule,
-         "commits up to an entry of an earlier term");
+      copies(step) + 1 == config_.servers.size() && !checks(ExtraRule::commits_own_term);
+  if (term != step.after.term && !is_safe) {
+    report(step, rule, "commits up to an entry of an earlier term");
+  }
 
   if (is_majority(copies(step))) return;
   if (step.message && step.message->sender.term == step.after.term) {
     const std::vector<Term>& log = servers_.at(step.from).log;
-    expect(log.size() < step.committed || log[step.committed - 1] == term, step,
-           "a reply acknowledges only entries that the follower has compared with a request" +
-               cite("4b.5"),
-           "commits an entry that conflicts with the log of the follower that has replied");
+    if (log.size() >= step.committed && log[step.committed - 1] != term) {
+      report(step,
+             "a reply acknowledges only entries that the follower has compared with a request" +
+                 cite("4b.5"),
+             "commits an entry that conflicts with the log of the follower that has replied");
+    }
   }
-  expect(/*holds=*/false, step, rule, "commits an entry that only a minority has");
+  report(step, rule, "commits an entry that only a minority has");
 }
 
 void InvariantChecker::check_input(const Change& step) {
@@ -302,9 +340,10 @@ void InvariantChecker::check_input(const Change& step) {
   decode(step.bytes, input);
 
   if (std::holds_alternative<Propose>(input)) {
-    expect(ExtraRule::transfer,
-           step.now >= role_state.refuses_until || step.after.end == server.state.end, step,
-           "a leader rejects proposals during a transfer" + cite("4g.1"), "appends one");
+    if (checks(ExtraRule::transfer) && step.now < role_state.refuses_until &&
+        step.after.end != server.state.end) {
+      report(step, "a leader rejects proposals during a transfer" + cite("4g.1"), "appends one");
+    }
     return;
   }
 
@@ -316,9 +355,10 @@ void InvariantChecker::check_input(const Change& step) {
 
   const NodeId to = std::get<Transfer>(input).to;
   if (!leads || to == step.id || !contains(config_.servers, to)) {
-    expect(ExtraRule::transfer, step.sends == 0 && step.after == server.state, step,
-           "only a leader acts on a Transfer, and only to another member" + cite("4g.2"),
-           "acts on a Transfer that it should ignore");
+    if (checks(ExtraRule::transfer) && (step.sends != 0 || step.after != server.state)) {
+      report(step, "only a leader acts on a Transfer, and only to another member" + cite("4g.2"),
+             "acts on a Transfer that it should ignore");
+    }
     return;
   }
 
@@ -335,19 +375,21 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
     const auto& since = server.role_state.transferred;
     const bool is_transferring =
         since && server.active_time <= *since + max_timeouts_in_transfer * config_.election_timeout;
-    expect(transfers_.empty() ? ExtraRule::refused_proposals : ExtraRule::transfer,
-           step.cause != Step::Cause::input || step.after.role != Role::leader || is_transferring,
-           step,
-           transfers_.empty() ? "a leader accepts every proposal" + cite("4b.8")
-                              : "a leader rejects proposals only during a transfer of its term" +
-                                    cite("4g.1", "4g.2"),
-           "rejects one");
+    if (checks(transfers_.empty() ? ExtraRule::refused_proposals : ExtraRule::transfer) &&
+        step.cause == Step::Cause::input && step.after.role == Role::leader && !is_transferring) {
+      report(step,
+             transfers_.empty() ? "a leader accepts every proposal" + cite("4b.8")
+                                : "a leader rejects proposals only during a transfer of its term" +
+                                      cite("4g.1", "4g.2"),
+             "rejects one");
+    }
     // After a transfer, NotLeader may name the target instead of the leader.
     if (!refused->leader || !transfers_.empty()) return;
-    expect(ExtraRule::refused_proposals,
-           leaders_.contains(term) && leaders_[term].id == refused->leader, step,
-           "NotLeader names only the leader of the current term" + cite("4b.8"),
-           "names " + name(*refused->leader));
+    if (checks(ExtraRule::refused_proposals) &&
+        (!leaders_.contains(term) || leaders_[term].id != refused->leader)) {
+      report(step, "NotLeader names only the leader of the current term" + cite("4b.8"),
+             "names " + name(*refused->leader));
+    }
   }
 
   if (const auto* none = std::get_if<NoRead>(&output)) server.reads.erase(none->number);
@@ -362,11 +404,15 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
     confirmed += id != step.id && (answered.step >= arrived.step || is_leased);
   }
 
-  const auto rule =
+  static const Violation rule =
       "a leader needs a lease, or a majority's replies after the read" + cite("4e.1", "4e.4");
-  expect(is_majority(confirmed), step, rule, "answers a read with fewer replies");
-  expect(latest_term <= server.state.term, step, rule,
-         "answers a read that arrived when another server already led in a later term");
+  if (!is_majority(confirmed)) {
+    report(step, rule, "answers a read with fewer replies");
+  }
+  if (latest_term > server.state.term) {
+    report(step, rule,
+           "answers a read that arrived when another server already led in a later term");
+  }
 }
 
 /// Unlike the other checks, this one runs after `step.server` has been updated.
@@ -375,28 +421,34 @@ void InvariantChecker::check_timers(const Change& step) {
   if (step.after.role != Role::leader) {
     const bool has_time =
         server.active_time <= server.active_time_as_leader + config_.election_timeout + slack();
-    expect(
-        ExtraRule::refused_reads, server.reads.empty() || has_time, step,
-        "a leader that steps down rejects all waiting reads within election_timeout" + cite("4e.5"),
-        "still has a read waiting");
+    if (checks(ExtraRule::refused_reads) && !server.reads.empty() && !has_time) {
+      report(step,
+             "a leader that steps down rejects all waiting reads within election_timeout" +
+                 cite("4e.5"),
+             "still has a read waiting");
+    }
 
-    expect(!server.timers.empty(), step,
-           "a server without a leader starts an election" + cite("4a.6"), "has no timer");
+    if (server.timers.empty()) {
+      report(step, "a server without a leader starts an election" + cite("4a.6"), "has no timer");
+    }
     const auto is_in_time = [&](const auto& timer) {
       return timer.second.longest <= 2 * config_.election_timeout + slack();
     };
-    expect(ExtraRule::election_timer, std::ranges::any_of(server.timers, is_in_time), step,
-           "a server starts an election within twice election_timeout" + cite("4a.6"),
-           "has no timer that is sure to fire by then");
+    if (checks(ExtraRule::election_timer) && !std::ranges::any_of(server.timers, is_in_time)) {
+      report(step, "a server starts an election within twice election_timeout" + cite("4a.6"),
+             "has no timer that is sure to fire by then");
+    }
     return;
   }
 
   for (const NodeId id : config_.servers) {
     const Duration sent = server.role_state.sent.try_emplace(id, server.active_time).first->second;
     const Duration deadline = sent + max_silent_intervals * config_.heartbeat_interval;
-    expect(ExtraRule::heartbeats, id == step.id || server.active_time <= deadline, step,
-           "a leader sends to each server in every heartbeat_interval" + cite("4a.7", "4b.7"),
-           "has skipped a server for three intervals");
+    if (checks(ExtraRule::heartbeats) && id != step.id && server.active_time > deadline) {
+      report(step,
+             "a leader sends to each server in every heartbeat_interval" + cite("4a.7", "4b.7"),
+             "has skipped a server for three intervals");
+    }
   }
 }
 

@@ -205,7 +205,7 @@ void run_drawn(World& world, const NemesisRuns& options, const grading::Magnitud
   CheckedCluster cluster(world, config.servers.size(), config, all_rules(options));
   limit_the_links(world, config.heartbeat_interval);
   const sim::Observation sizes = options.crashes ? nullptr : check_message_sizes(world, cluster);
-  if (options.crashes) check_recovery_throughout(world, cluster, "4c.3");
+  if (options.crashes) check_recovery_throughout(world, cluster, cite("4c.3"));
 
   Reader reader(world, cluster);
   grading::Nemesis nemesis = nemesis_for(options, world, cluster, reader, random);

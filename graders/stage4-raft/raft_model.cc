@@ -188,7 +188,7 @@ std::size_t count_committed(const Snapshot& at, NodeId id) {
 }
 
 void expect_goals(const model_checker::Model& model, const model_checker::Result& result,
-                  std::string_view rule) {
+                  const Violation& rule) {
   const auto missed = std::ranges::find_if_not(result.goals, &model_checker::Result::Goal::reached);
   if (missed == result.goals.end()) return;
 
@@ -197,16 +197,19 @@ void expect_goals(const model_checker::Model& model, const model_checker::Result
   model_checker::Result prepared =
       grading::model_check(start, {.max_choices = max_choices, .until_goals = true});
 
-  prepared.violation = fmt::format(
-      "after the run below, no order of events reaches this goal: {}. To get there, the test "
-      "relies on this rule: {}.\n{}",
-      missed->name, rule, result.summary());
+  prepared.violation =
+      fmt::format(
+          "after the run below, no order of events reaches this goal: {}. To get there, the test "
+          "relies on this rule: ",
+          missed->name) +
+      rule + ".\n" + result.summary();
+  prepared.violation.kind = FailureKind::progress;
   if (grading::on_counterexample) grading::on_counterexample(model, prepared);
   grading::report_model_check(model, prepared);
 }
 
 void check_model(const model_checker::Model& model, std::uint64_t max_states,
-                 std::string_view rule) {
+                 const Violation& rule) {
   const model_checker::Result result =
       grading::model_check(model, {.max_states = max_states, .max_choices = max_choices});
   if (result.is_complete()) expect_goals(model, result, rule);

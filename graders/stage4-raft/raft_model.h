@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <functional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "runtime/model_checker/explore.h"
@@ -59,35 +58,35 @@ std::size_t count_committed(const model_checker::Snapshot& at, NodeId id);
 
 /// Rules that a test relies on to reach a goal, which we quote when the goal is unreachable.
 namespace rules {
-inline constexpr auto campaign = "a server without a leader starts an election" + cite("4a.6");
-inline constexpr auto vote = "a server adopts the later term of a candidate, and votes for it" +
-                             cite("4a.6", "4a.2", "4a.3");
-inline constexpr auto election =
-    "a server without a leader starts an election (4a.6), and a majority elects it (4a.4)";
-inline constexpr auto heartbeat = "a leader sends heartbeats to all other servers" + cite("4a.7");
-inline constexpr auto append = "a leader appends every proposal to its log" + cite("4b.8");
-inline constexpr auto repeat =
+inline const Violation campaign = "a server without a leader starts an election" + cite("4a.6");
+inline const Violation vote = "a server adopts the later term of a candidate, and votes for it" +
+                              cite("4a.6", "4a.2", "4a.3");
+inline const Violation election = "a server without a leader starts an election" + cite("4a.6") +
+                                  ", and a majority elects it" + cite("4a.4");
+inline const Violation heartbeat = "a leader sends heartbeats to all other servers" + cite("4a.7");
+inline const Violation append = "a leader appends every proposal to its log" + cite("4b.8");
+inline const Violation repeat =
     "a leader resends lost entries, even if nobody proposes another command" + cite("4b.6");
-inline constexpr auto repair =
-    "a leader resends lost entries (4b.6), and they replace conflicting ones (4b.2)";
-inline constexpr auto commit =
+inline const Violation repair = "a leader resends lost entries" + cite("4b.6") +
+                                ", and they replace conflicting ones" + cite("4b.2");
+inline const Violation commit =
     "a leader sends its entries, and commits them when a majority has them" + cite("4b.6", "4b.5");
-inline constexpr auto max_bytes =
+inline const Violation max_bytes =
     "a command longer than max_bytes is sent alone, without even a no-op entry beside it" +
     cite("4b.7");
-inline constexpr auto restart =
+inline const Violation restart =
     "a server restarts as a follower, with its term and its log" + cite("4c.3");
 }  // namespace rules
 
 /// Fails the test, citing `rule`, if the search missed a goal. The counterexample shows the run up
 /// to the state from which the search started.
 void expect_goals(const model_checker::Model& model, const model_checker::Result& result,
-                  std::string_view rule);
+                  const Violation& rule);
 
 /// Runs the model checker. If the search is exhaustive, the test also fails when a goal is never
 /// reached, since the invariants would then prove little. A search that stops at max_states may
 /// miss goals, because some correct designs have larger state spaces.
 void check_model(const model_checker::Model& model, std::uint64_t max_states,
-                 std::string_view rule);
+                 const Violation& rule);
 
 }  // namespace octet::raft::grader

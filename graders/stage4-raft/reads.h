@@ -17,7 +17,7 @@ namespace octet::raft::grader {
 class Reader {
  public:
   /// `rules` is the citation to use when reporting a stale read.
-  Reader(sim::World& world, Cluster& cluster, std::string rules = "4e.1");
+  Reader(sim::World& world, Cluster& cluster, Citation rules = cite("4e.1"));
   Reader(const Reader&) = delete;
   Reader& operator=(const Reader&) = delete;
 
@@ -71,7 +71,7 @@ class Reader {
 
   sim::World& world_;
   Cluster& cluster_;
-  std::string rules_;
+  Citation rules_;
   std::map<Request, Committed> before_;  // the last committed command when the read was sent
   std::map<Request, Index> answers_;
   std::set<Request> refused_;

@@ -26,7 +26,7 @@ Predicate are_rivals_in(std::uint64_t term) {
 Script::Script(std::size_t size, std::vector<model_checker::GivenInput> inputs, Config config)
     : config_(std::move(config)), servers_(servers_of_size(size)), inputs_(std::move(inputs)) {}
 
-Script& Script::until(const Description& what, std::string_view rule, std::uint64_t last_term,
+Script& Script::until(const Description& what, const Violation& rule, std::uint64_t last_term,
                       const Predicate& predicate) {
   model_checker::Model model = from_here(last_term);
 

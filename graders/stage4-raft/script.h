@@ -4,7 +4,6 @@
 #include <functional>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "graders/stage4-raft/raft_model.h"
@@ -23,7 +22,7 @@ class Script {
 
   /// Extends the run until `predicate` holds, without exceeding last_term. If the search finds no
   /// such run, fails the test and cites the `rule` that this step relies on.
-  Script& until(const Description& what, std::string_view rule, std::uint64_t last_term,
+  Script& until(const Description& what, const Violation& rule, std::uint64_t last_term,
                 const Predicate& predicate);
 
   /// Drops the messages in flight between servers. Messages from a server to itself are spared,

@@ -86,7 +86,7 @@ void elect_despite_a_send_only_leader(World& world, Cluster& cluster) {
   cluster.wait_for_stable_leader();
 }
 
-void elect_despite_a_partial_partition(World& world, Cluster& cluster, std::string_view rule) {
+void elect_despite_a_partial_partition(World& world, Cluster& cluster, const Citation& rule) {
   Random random(world.seed(), "links");
   const NodeId old = cluster.wait_for_committing_leader();
   std::vector<NodeId> majority = cluster.others({old});
@@ -99,9 +99,10 @@ void elect_despite_a_partial_partition(World& world, Cluster& cluster, std::stri
   cluster.connect({grading::joined({old}, loyal), majority});
   world.run_for(3 * cluster.election_timeout());
   if (cluster.view(old).role == Role::leader) {
-    grading::fail(describe(
-        "{} still leads, although no majority has replied to it for 3 election timeouts ({})",
-        name(old), rule));
+    grading::fail(
+        describe("{} still leads, although no majority has replied to it for 3 election timeouts",
+                 name(old)) +
+        rule);
   }
 
   // Without pre-vote, we isolate the old leader, whose elections could otherwise disrupt the others

@@ -132,17 +132,17 @@ std::size_t bytes_for_a_quick_catch_up(const grading::DrawnWorkload& workload) {
   return (drawn.age + drawn.burst) * (drawn.bytes + extra_bytes_per_command) / messages;
 }
 
-void check_recovery_throughout(World& world, const Cluster& cluster, std::string rule) {
+void check_recovery_throughout(World& world, const Cluster& cluster, const Citation& rule) {
   const auto make = [&] { return make_server(cluster.config()); };
-  auto check = [&cluster, rule = std::move(rule), latest = std::map<NodeId, Recovered>()](
-                   NodeId id, const AnyNode& shadow) mutable -> Description {
+  auto check = [&cluster, rule, latest = std::map<NodeId, Recovered>()](
+                   NodeId id, const AnyNode& shadow) mutable -> Violation {
     const Recovered now = recovered_from(std::any_cast<View>(shadow.view()));
 
     const Description lost = lost_between(std::exchange(latest[id], now), now, cluster.view(id));
     if (lost.empty()) return "";
-    return describe(
-        "if {} crashed now, it would restart without {}, which was on its disk earlier ({})",
-        name(id), lost, rule);
+    return describe("if {} crashed now, it would restart without {}, which was on its disk earlier",
+                    name(id), lost) +
+           rule;
   };
 
   grading::check_shadow_restarts(world, cluster.servers(), make, std::move(check));

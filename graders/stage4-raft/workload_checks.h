@@ -20,7 +20,7 @@ std::size_t bytes_for_a_quick_catch_up(const grading::DrawnWorkload& workload);
 
 /// Uses shadow restarts to check that a term, vote or entry that has reached a server's disk stays
 /// there for as long as the server has it. A failure cites `rule`.
-void check_recovery_throughout(World& world, const Cluster& cluster, std::string rule);
+void check_recovery_throughout(World& world, const Cluster& cluster, const Citation& rule);
 
 /// Checks that messages respect max_bytes (4b.7), until the result is destroyed.
 [[nodiscard]] sim::Observation check_message_sizes(World& world, const Cluster& cluster);

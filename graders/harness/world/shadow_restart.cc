@@ -48,7 +48,7 @@ std::uint64_t handlers_between_checks(const std::vector<Bytes>& records) {
 void check_shadow_restarts(sim::World& world, const std::vector<NodeId>& nodes, sim::Factory make,
                            ShadowCheck check) {
   auto check_all = [&world, nodes, make = std::move(make), check = std::move(check),
-                    shadows = std::map<NodeId, Shadow>()]() mutable -> Description {
+                    shadows = std::map<NodeId, Shadow>()]() mutable -> Violation {
     for (const NodeId id : nodes) {
       Shadow& shadow = shadows[id];
       if (world.handled(id) < shadow.due && world.incarnation(id) == shadow.incarnation) continue;
@@ -65,7 +65,7 @@ void check_shadow_restarts(sim::World& world, const std::vector<NodeId>& nodes, 
           return describe("if node {} crashed now, it could not restart: {}", id, why);
       }
 
-      if (Description problem = check(id, *shadow.node); !problem.empty()) return problem;
+      if (Violation problem = check(id, *shadow.node); !problem.empty()) return problem;
     }
     return "";
   };

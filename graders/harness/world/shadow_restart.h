@@ -8,7 +8,7 @@
 namespace octet::grading {
 
 /// Returns a description of what `shadow` has forgotten although node `id` promised it, or "".
-using ShadowCheck = std::function<Description(NodeId id, const AnyNode& shadow)>;
+using ShadowCheck = std::function<Violation(NodeId id, const AnyNode& shadow)>;
 
 /// Checks recovery throughout a run, without waiting for a crash at just the right moment. While a
 /// node's disk is idle, we start a second node, its *shadow*, from the same records and pass it to

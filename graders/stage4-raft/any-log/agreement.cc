@@ -13,14 +13,15 @@ AgreementChecker::AgreementChecker(sim::World& world, std::vector<NodeId> server
                                    Citations citations, Holds holds)
     : world_(world),
       servers_(std::move(servers)),
-      citations_(citations),
+      citations_(std::move(citations)),
       holds_(std::move(holds)) {}
 
 void AgreementChecker::on_output(NodeId id, const NotLeader& refused) {
   if (proposed_[refused.command] == 0) {
     world_.fail("only proposals are refused, once each",
-                describe("{} rejects {}, which was never proposed or was already rejected ({})",
-                         name(id), in_quotes(refused.command), citations_.refusal));
+                describe("{} rejects {}, which was never proposed or was already rejected",
+                         name(id), in_quotes(refused.command)) +
+                    citations_.refusal);
     return;
   }
   --proposed_[refused.command];
@@ -38,9 +39,9 @@ void AgreementChecker::on_output(NodeId id, const Committed& committed, Term ter
   const Committed& agreed = committed_[position];
   if (agreed == committed) return;
   world_.fail("state machine safety",
-              describe("{} applies {} as command number {}, but another server has applied {} ({})",
-                       name(id), entry_at(committed), position + 1, entry_at(agreed),
-                       citations_.agreement));
+              describe("{} applies {} as command number {}, but another server has applied {}",
+                       name(id), entry_at(committed), position + 1, entry_at(agreed)) +
+                  citations_.agreement);
 }
 
 void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
@@ -49,8 +50,9 @@ void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
 
   if (!is_on_majority(committed)) {
     world_.fail("committed entries are on a majority",
-                describe("{} commits {}, but fewer than a majority of the servers have it ({})",
-                         name(id), entry_at(committed), citations_.majority));
+                describe("{} commits {}, but fewer than a majority of the servers have it",
+                         name(id), entry_at(committed)) +
+                    citations_.majority);
   }
 
   ++commit_counts_[committed.command];
@@ -59,12 +61,11 @@ void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
 
 void AgreementChecker::check_proposed(NodeId id, const std::string& command) {
   if (commit_counts_[command] <= proposed_[command]) return;
-  world_.fail(
-      "only proposals are committed, once each",
-      describe("{} is committed {} (detected at {}), but was proposed only {}, not counting "
-               "rejected proposals ({}, {})",
-               in_quotes(command), count_of(commit_counts_[command], "time"), name(id),
-               count_of(proposed_[command], "time"), citations_.agreement, citations_.refusal));
+  world_.fail("only proposals are committed, once each",
+              describe("{} is committed {} (detected at {}), but was proposed only {}",
+                       in_quotes(command), count_of(commit_counts_[command], "time"), name(id),
+                       count_of(proposed_[command], "time")) +
+                  citations_.agreement + ", not counting rejected proposals" + citations_.refusal);
 }
 
 std::size_t AgreementChecker::committed_at(NodeId id) const {

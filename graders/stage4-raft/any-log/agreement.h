@@ -5,7 +5,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "runtime/sim/world.h"
@@ -15,11 +14,11 @@ namespace octet::raft::grader {
 
 /// Protocol-specific rule numbers that failure messages cite for the properties common to all logs.
 struct Citations {
-  std::string_view agreement;
-  std::string_view majority;
-  std::string_view leader;
-  std::string_view progress;
-  std::string_view refusal;
+  Citation agreement;
+  Citation majority;
+  Citation leader;
+  Citation progress;
+  Citation refusal;
 };
 
 /// Checks the protocol-independent safety properties of a replicated log: all servers report the

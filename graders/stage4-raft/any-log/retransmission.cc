@@ -32,12 +32,12 @@ void lose_and_wait(World& world, LogCluster& cluster, Lost lost, std::size_t com
   const bool are_requests_lost = lost == Lost::requests || lost == Lost::requests_to_one;
   for (const NodeId id : grading::joined({leader}, cluster.others({leader}))) {
     if (has_it(id)) continue;
-    grading::fail(describe(
-        "{} has not reported {} within {} after the loss of {}; the leader must retransmit until "
-        "it gets an acknowledgment, even without another proposal ({})",
-        name(id), in_quotes(last), codec::duration_text(within),
-        are_requests_lost ? "the leader's requests" : "the followers' replies",
-        cluster.citations().progress));
+    grading::fail(describe("{} has not reported {} within {} after the loss of {}; the leader must "
+                           "retransmit until "
+                           "it gets an acknowledgment, even without another proposal",
+                           name(id), in_quotes(last), codec::duration_text(within),
+                           are_requests_lost ? "the leader's requests" : "the followers' replies") +
+                  cluster.citations().progress);
   }
 }
 

@@ -10,23 +10,26 @@
 
 namespace octet::raft::grader {
 
-Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> log) {
+Violation TermLogChecker::join(NodeId id, Term term, std::span<const Entry> log) {
   const auto is_older = [=](const Entry& entry) { return entry.term < term; };
   const auto inherited = static_cast<std::size_t>(std::ranges::count_if(log, is_older));
   Log& known = terms_.try_emplace(term, Log{id, inherited}).first->second;
 
   const auto [own, other] = std::ranges::mismatch(log, known.entries);
   if (own != log.end() && other != known.entries.end()) {
-    return describe("{} is in {} {} and has {} at index {}, but the log of that {} has {} ({})",
+    return describe("{} is in {} {} and has {} at index {}, but the log of that {} has {}",
                     name(id), vocabulary_.term, number(term), to_string(*own),
-                    own - log.begin() + 1, vocabulary_.term, to_string(*other),
-                    vocabulary_.one_log);
+                    own - log.begin() + 1, vocabulary_.term, to_string(*other)) +
+           vocabulary_.one_log;
   }
   if (inherited != known.inherited) {
     return describe(
-        "{} began {} {} with {} from earlier {}s, but {} is in the same {} and has {} of them ({})",
-        name(known.first), vocabulary_.term, number(term), count_of(known.inherited, "command"),
-        vocabulary_.term, name(id), vocabulary_.term, inherited, vocabulary_.one_log);
+               "{} began {} {} with {} from earlier {}s, but {} is in the same {} and has {} of "
+               "them",
+               name(known.first), vocabulary_.term, number(term),
+               count_of(known.inherited, "command"), vocabulary_.term, name(id), vocabulary_.term,
+               inherited) +
+           vocabulary_.one_log;
   }
 
   known.entries.insert(known.entries.end(), own, log.end());
@@ -40,11 +43,13 @@ Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> lo
   return "";
 }
 
-Description TermLogChecker::check_commit_index(NodeId id, Index commit_index) const {
+Violation TermLogChecker::check_commit_index(NodeId id, Index commit_index) const {
   if (number(commit_index) <= on_majority_) return "";
   return describe(
-      "{} commits index {}, but that entry was never stored by a majority within a single {} ({})",
-      name(id), number(commit_index), vocabulary_.term, vocabulary_.commit);
+             "{} commits index {}, but that entry was never stored by a majority within a single "
+             "{}",
+             name(id), number(commit_index), vocabulary_.term) +
+         vocabulary_.commit;
 }
 
 std::size_t TermLogChecker::members(Term term) const {

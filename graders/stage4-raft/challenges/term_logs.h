@@ -3,9 +3,10 @@
 #include <map>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "runtime/text/description.h"
+#include "runtime/violation.h"
 #include "stage4-raft/api/raft.h"
 
 namespace octet::raft::grader {
@@ -18,18 +19,18 @@ class TermLogChecker {
   /// The protocol's word for "term" and the rule numbers to cite in failure messages.
   struct Vocabulary {
     std::string_view term;
-    std::string_view one_log;
-    std::string_view commit;
+    Citation one_log;
+    Citation commit;
   };
 
   TermLogChecker(std::size_t majority, Vocabulary vocabulary)
-      : majority_(majority), vocabulary_(vocabulary) {}
+      : majority_(majority), vocabulary_(std::move(vocabulary)) {}
 
   /// Records that a server is in `term` with this log, returning a violation or "".
-  Description join(NodeId id, Term term, std::span<const Entry> log);
+  Violation join(NodeId id, Term term, std::span<const Entry> log);
 
   /// Returns a violation if no majority has stored the log up to this index in one term, or "".
-  Description check_commit_index(NodeId id, Index commit_index) const;
+  Violation check_commit_index(NodeId id, Index commit_index) const;
 
   /// How many servers have ever joined this term.
   std::size_t members(Term term) const;

@@ -8,9 +8,12 @@
 namespace octet::raft::grader {
 
 CheckedLogCluster::CheckedLogCluster(World& world, const consensus::Config& config)
-    : LogCluster(
-          world, config, /*spares=*/0,
-          {.agreement = "L1", .majority = "L3", .leader = "L4", .progress = "L4", .refusal = "L2"}),
+    : LogCluster(world, config, /*spares=*/0,
+                 {.agreement = cite("L1"),
+                  .majority = cite("L3"),
+                  .leader = cite("L4"),
+                  .progress = cite("L4"),
+                  .refusal = cite("L2")}),
       config_(config) {
   world.always("each step follows the rules", [this] { return violation_; });
 }
@@ -78,11 +81,10 @@ void CheckedLogCluster::check_outputs(const AnyStep& step, const Status& before,
 
   // A leader must accept a proposal, and any other server must reject it.
   if (led != refuses) return;
-  report_violation(
-      describe(fmt::runtime(led ? "{} is the leader, but rejects a proposal" + cite("L2")
-                                : "{} is not the leader, so it must reject a proposal immediately" +
-                                      cite("L2")),
-               name(step.id)));
+  report_violation(name(step.id) +
+                   (led ? " is the leader, but rejects a proposal"
+                        : " is not the leader, so it must reject a proposal immediately") +
+                   cite("L2"));
 }
 
 void CheckedLogCluster::check_nothing_is_lost(NodeId id) {
@@ -110,13 +112,14 @@ void CheckedLogCluster::check_elected(NodeId id, Term term, std::string_view doe
                    cite("L2"));
 }
 
-void CheckedLogCluster::check_leader_completeness(NodeId leader, Term term, std::string_view rule) {
+void CheckedLogCluster::check_leader_completeness(NodeId leader, Term term, const Citation& rule) {
   if (leaders_.contains(term)) return;  // already checked when the leader was elected
   const auto missing =
       agreement_.first_missing(term, [&](const Committed& each) { return holds(leader, each); });
   if (!missing) return;
-  report_violation(describe("{} leads in term {}, but its log lacks {}, which is committed ({})",
-                            name(leader), number(term), entry_at(*missing), rule));
+  report_violation(describe("{} leads in term {}, but its log lacks {}, which is committed",
+                            name(leader), number(term), entry_at(*missing)) +
+                   rule);
 }
 
 }  // namespace octet::raft::grader

@@ -51,7 +51,7 @@ class CheckedLogCluster : public LogCluster {
   void check_elected(NodeId id, Term term, std::string_view does);
 
   /// Reports a violation if the leader of `term` is missing a committed entry.
-  void check_leader_completeness(NodeId leader, Term term, std::string_view rule);
+  void check_leader_completeness(NodeId leader, Term term, const Citation& rule);
 
   consensus::Config config_;
 

@@ -15,7 +15,7 @@ class MultiPaxosCluster : public CheckedLogCluster {
   MultiPaxosCluster(World& world, const Config& config)
       : CheckedLogCluster(world, config),
         acceptors_(world, config.servers,
-                   {.promises = "4j.1", .safe_values = "4j.2", .has_slots = true}) {
+                   {.promises = cite("4j.1"), .safe_values = cite("4j.2"), .has_slots = true}) {
     watch<View>(grading::audited<make_multi_paxos, View>,
                 [this](const StepOf<View>& step) { observe(step); });
   }

@@ -13,7 +13,7 @@ using raft::grader::name;
 using raft::grader::number;
 
 AcceptorChecker::AcceptorChecker(sim::World& world, const std::vector<NodeId>& ids, Rules rules)
-    : world_(world), rules_(rules) {
+    : world_(world), rules_(std::move(rules)) {
   for (const NodeId id : ids) acceptors_[id];
   world.always("what the disks hold", [this] {
     note_durable_state();
@@ -32,7 +32,7 @@ void AcceptorChecker::note_durable_state() {
   }
 }
 
-Description AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, bool has_restarted) {
+Violation AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, bool has_restarted) {
   Acceptor& acceptor = acceptors_.at(id);
   State state{.promised = view.promised, .learned = view.status.commit_index};
   for (const multi_paxos::Vote& vote : view.votes) {
@@ -53,7 +53,8 @@ Description AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, b
   for (const auto& [slot, vote] : now.votes) {
     const auto old = before.votes.find(slot);
     if (old != before.votes.end() && old->second == vote) continue;
-    Violation violation = may_be_learned(slot, vote) ? "" : cast(id, slot, vote, before.promised);
+    Violation violation =
+        may_be_learned(slot, vote) ? Violation() : cast(id, slot, vote, before.promised);
     if (!violation.empty()) return violation;
     slots_[slot][vote].voters.insert(id);
     ++acceptor.votes;
@@ -71,11 +72,12 @@ void AcceptorChecker::withdraw_lost_votes(NodeId id, const State& now) {
   }
 }
 
-Description AcceptorChecker::check_monotonic(NodeId id, const State& before, const State& now,
-                                             std::string_view when) const {
+Violation AcceptorChecker::check_monotonic(NodeId id, const State& before, const State& now,
+                                           std::string_view when) const {
   if (now.promised < before.promised) {
-    return describe("{} has promised ballot {}, but {} its promise is back at ballot {} ({})",
-                    name(id), number(before.promised), when, number(now.promised), rules_.promises);
+    return describe("{} has promised ballot {}, but {} its promise is back at ballot {}", name(id),
+                    number(before.promised), when, number(now.promised)) +
+           rules_.promises;
   }
 
   for (const auto& [slot, vote] : before.votes) {
@@ -85,21 +87,21 @@ Description AcceptorChecker::check_monotonic(NodeId id, const State& before, con
     if (has_one && (kept->second.ballot > vote.ballot || may_be_learned(slot, kept->second)))
       continue;
     if (may_be_learned(slot, vote)) continue;
-    return describe("{} has voted for {}, but {} it shows {} ({})", name(id), to_string(slot, vote),
-                    when, has_one ? "a vote for " + to_string(slot, kept->second) : "no vote",
-                    rules_.promises);
+    return describe("{} has voted for {}, but {} it shows {}", name(id), to_string(slot, vote),
+                    when, has_one ? "a vote for " + to_string(slot, kept->second) : "no vote") +
+           rules_.promises;
   }
   return "";
 }
 
-Description AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term promised) {
+Violation AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term promised) {
   const auto votes_for = [&] {
     return describe("{} votes for {}", name(id), to_string(slot, vote));
   };
 
   if (vote.ballot < promised) {
-    return fmt::format("{}, although it has promised ballot {} ({})", votes_for(), number(promised),
-                       rules_.promises);
+    return describe("{}, although it has promised ballot {}", votes_for(), number(promised)) +
+           rules_.promises;
   }
 
   Tally& own = slots_[slot][vote];
@@ -109,13 +111,15 @@ Description AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term 
   for (const auto& [other, tally] : slots_[slot]) {
     if (!tally.is_cast || other.ballot > vote.ballot || other.value == vote.value) continue;
     if (other.ballot == vote.ballot) {
-      return describe("{}, but that ballot already has the value {} ({})", votes_for(),
-                      in_quotes(other.value), rules_.safe_values);
+      return describe("{}, but that ballot already has the value {}", votes_for(),
+                      in_quotes(other.value)) +
+             rules_.safe_values;
     }
     if (!is_majority(possible_voters(slot, other))) continue;
-    return describe("{}, but {} {} in ballot {} ({})", votes_for(), in_quotes(other.value),
+    return describe("{}, but {} {} in ballot {}", votes_for(), in_quotes(other.value),
                     is_majority(tally.voters.size()) ? "is chosen" : "can still be chosen",
-                    number(other.ballot), rules_.safe_values);
+                    number(other.ballot)) +
+           rules_.safe_values;
   }
   return "";
 }

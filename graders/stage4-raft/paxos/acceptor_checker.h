@@ -21,8 +21,8 @@ class AcceptorChecker {
  public:
   /// Rule numbers to cite in failure messages.
   struct Rules {
-    std::string_view promises;
-    std::string_view safe_values;
+    Citation promises;
+    Citation safe_values;
     bool has_slots = false;
   };
 
@@ -31,7 +31,7 @@ class AcceptorChecker {
   AcceptorChecker& operator=(const AcceptorChecker&) = delete;
 
   /// Records an acceptor's View after a step, returning a violation or "".
-  Description observe(NodeId id, const multi_paxos::View& view, bool has_restarted);
+  Violation observe(NodeId id, const multi_paxos::View& view, bool has_restarted);
 
   /// Whether a majority has either voted for this value in one ballot or learned the slot.
   bool is_chosen(Index slot, const std::string& value) const;
@@ -75,9 +75,9 @@ class AcceptorChecker {
 
   void note_durable_state();
   void withdraw_lost_votes(NodeId id, const State& now);
-  Description check_monotonic(NodeId id, const State& before, const State& now,
-                              std::string_view when) const;
-  Description cast(NodeId id, Index slot, const Vote& vote, Term promised);
+  Violation check_monotonic(NodeId id, const State& before, const State& now,
+                            std::string_view when) const;
+  Violation cast(NodeId id, Index slot, const Vote& vote, Term promised);
   std::size_t possible_voters(Index slot, const Vote& vote) const;
   bool may_be_learned(Index slot, const Vote& vote) const;
   Description to_string(Index slot, const Vote& vote) const;

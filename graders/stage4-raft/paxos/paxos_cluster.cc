@@ -27,7 +27,8 @@ Config config_of(std::size_t acceptors) {
 PaxosCluster::PaxosCluster(World& world, std::size_t acceptors, Duration retry_timeout)
     : world_(world),
       config_(config_of(acceptors)),
-      acceptors_(world, config_.acceptors, {.promises = "4i.1", .safe_values = "4i.2"}) {
+      acceptors_(world, config_.acceptors,
+                 {.promises = cite("4i.1"), .safe_values = cite("4i.2")}) {
   config_.retry_timeout = retry_timeout;
   world.always("each step follows the rules", [this] { return violation_; });
   for (const NodeId id : config_.proposers)

@@ -99,7 +99,7 @@ GRADED_TEST(
   for (const std::size_t size : {4U, 5U, 6U, 7U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Cluster cluster(world, size, with_pre_vote());
-      elect_despite_a_partial_partition(world, cluster, "4f.4");
+      elect_despite_a_partial_partition(world, cluster, cite("4f.4"));
       expect_pre_vote(world, cluster);
     });
   }

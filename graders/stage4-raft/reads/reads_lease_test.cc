@@ -249,7 +249,7 @@ GRADED_TEST(Reads, APartialPartitionBlocksNoElection, 1,
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       Cluster cluster(world, size, with_reads(Reads::lease));
       Reader reader(world, cluster);
-      elect_despite_a_partial_partition(world, cluster, "4e.7");
+      elect_despite_a_partial_partition(world, cluster, cite("4e.7"));
       reader.expect_read(cluster.servers());
     });
   }

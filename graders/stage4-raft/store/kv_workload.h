@@ -17,7 +17,7 @@ struct IssuedCall {
 class KvWorkload : public grading::Workload<IssuedCall, ClientOutput> {
  public:
   explicit KvWorkload(grading::Random random)
-      : Workload(/*servers=*/{11, 12, 13, 14, 15}, /*clients=*/{71, 72, 73}, "4d.6", random),
+      : Workload(/*servers=*/{11, 12, 13, 14, 15}, /*clients=*/{71, 72, 73}, cite("4d.6"), random),
         random_(random) {}
 
  private:

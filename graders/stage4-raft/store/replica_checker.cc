@@ -34,7 +34,7 @@ ReplicaChecker::ReplicaChecker(sim::World& world, std::vector<NodeId> servers)
   world.always("what servers hold", [this] { return check(); });
 }
 
-Description ReplicaChecker::check() {
+Violation ReplicaChecker::check() {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id) || !world_.is_durable(id)) continue;
     if (world_.handled(id) == known_[id].handled) continue;

@@ -25,7 +25,7 @@ class ReplicaChecker {
   consensus::Status status(NodeId server) const { return known_.at(server).log; }
 
  private:
-  Description check();
+  Violation check();
   Violation check_node(NodeId server);
   Violation compare(NodeId server, View now);
 

@@ -102,7 +102,7 @@ void run_scenario(std::size_t size, bool pre_vote, const Scenario& scenario) {
     Config config = with_reads(Reads::lease);
     config.pre_vote = pre_vote;
     Cluster cluster(world, size, config);
-    Reader reader(world, cluster, "4g.4, 4e.1");
+    Reader reader(world, cluster, cite("4g.4", "4e.1"));
     Random random(world.seed(), "moments");
 
     for (int i = 0; i < 5; ++i) {

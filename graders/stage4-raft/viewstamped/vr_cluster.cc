@@ -11,7 +11,7 @@ namespace octet::vr::grader {
 
 VrCluster::VrCluster(World& world, const Config& config)
     : CheckedLogCluster(world, config),
-      views_(config.majority(), {.term = "view", .one_log = "4k.3", .commit = "4k.3"}) {
+      views_(config.majority(), {.term = "view", .one_log = cite("4k.3"), .commit = cite("4k.3")}) {
   watch<View>(grading::audited<make_viewstamped, View>,
               [this](const StepOf<View>& step) { observe(step); });
 }
@@ -98,7 +98,7 @@ void VrCluster::check_primary(NodeId id, const Status& now) {
   }
 
   if (now.role != Role::leader) return;
-  check_leader_completeness(id, now.term, "4k.3");
+  check_leader_completeness(id, now.term, cite("4k.3"));
   latest_ = std::max(latest_.value_or(now.term), now.term);
 }
 

@@ -6,7 +6,8 @@ namespace octet::zab::grader {
 
 Ensemble::Ensemble(World& world, const Config& config)
     : CheckedLogCluster(world, config),
-      epochs_(config.majority(), {.term = "epoch", .one_log = "4l.2", .commit = "4l.3"}) {
+      epochs_(config.majority(),
+              {.term = "epoch", .one_log = cite("4l.2"), .commit = cite("4l.3")}) {
   world.always("what the disks hold", [this] {
     for (auto& [id, known] : known_) {
       if (world_.is_up(id) && world_.is_durable(id)) known.durable = known.now;
@@ -76,7 +77,7 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
   }
 
   if (!leads) return;
-  check_leader_completeness(step.id, now.term, "4l.2");
+  check_leader_completeness(step.id, now.term, cite("4l.2"));
   if (number(now.commit_index) < epochs_.inherited(now.term)) {
     report_violation(fmt::format("{} broadcasts in epoch {}, but has delivered only {} of the {} "
                                  "transactions of earlier epochs in its history",
