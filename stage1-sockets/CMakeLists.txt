@@ -2,7 +2,7 @@ add_part(1a echo "Framing and echo" POINTS 25 HOURS 12 MAIN_PATH HEADLINE SUITES
 add_part(1b kv "Key-value server" POINTS 30 HOURS 11 RECOMMENDED NEEDS 1a USES 1a
   SUITES Resp Commands KeyValue SAFETY 1 2 3 4 6 7 9)
 add_part(1c chat "Chat" POINTS 25 HOURS 7 NEEDS 1a USES 1a SUITES Chat
-  SAFETY 1 2 4 6 7 Chat.SlowWithinTheLimitLosesNothing Chat.ANameHasOneOwner)
+  SAFETY 1 2 4 6 7 Chat.SlowWithinTheLimitLosesNothing Chat.ANameHasOneOwner COST 3)
 add_part(1d client "Client" POINTS 15 HOURS 9 NEEDS 1a USES 1a SUITES Backoff Client
   SAFETY 3 6 Client.EachRequestGetsItsOwnReply)
 add_part(1e cap "CAP" POINTS 5 HOURS 3 SUITES Cap SAFETY 1 2 3)

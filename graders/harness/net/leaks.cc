@@ -9,7 +9,7 @@
 
 namespace octet::grading {
 
-void expect_no_leak(ServerProcess& server, std::string_view what,
+void expect_no_leak(ServerProcess& server, const Violation& what,
                     const std::function<void()>& visit) {
   // A server may keep memory for ten minutes or 1,000 connections (the tolerances of part 1a), so
   // the rounds add up to more than both.
@@ -29,10 +29,10 @@ void expect_no_leak(ServerProcess& server, std::string_view what,
     if (live - before < min_leaked_per_round) return;
   }
 
-  fail(
-      fmt::format("expected {} to forget {}; after {} visits, it has not freed {} allocations. "
-                  "Look for a container that only grows, or a cycle of shared_ptr",
-                  server.name(), what, max_rounds * visits_per_round, live - at_start));
+  fail(fmt::format("expected {} to forget ", server.name()) + what +
+       fmt::format("; after {} visits, it has not freed {} allocations. Look for a container that "
+                   "only grows, or a cycle of shared_ptr",
+                   max_rounds * visits_per_round, live - at_start));
 }
 
 }  // namespace octet::grading

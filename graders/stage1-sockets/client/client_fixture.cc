@@ -69,7 +69,7 @@ std::size_t ClientFixture::request_oversized(Clock::duration timeout) {
   return request(std::string(oversized_body_bytes(), 'x'), timeout);
 }
 
-void ClientFixture::expect_next_request_succeeds(const std::string& why,
+void ClientFixture::expect_next_request_succeeds(const Violation& why,
                                                  const std::function<void()>& meanwhile) {
   const std::size_t next = request("the next", std::chrono::hours(1));
   settle();

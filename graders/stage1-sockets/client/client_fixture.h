@@ -67,7 +67,7 @@ class ClientFixture {
 
   /// Queues a request behind a blocked write, calls `meanwhile`, and lets the server resume
   /// reading. Fails the test with `why` unless the request succeeds.
-  void expect_next_request_succeeds(const std::string& why,
+  void expect_next_request_succeeds(const Violation& why,
                                     const std::function<void()>& meanwhile = {});
 
   enum class End { close, destroy };

@@ -62,7 +62,7 @@ const grading::NamedModel shopping_list(
                                                       {3, "thanks"},
                                                       {4, "add eggs"},
                                                       {4, "add tea"}},
-                                                     "2e.2")
+                                                     cite("2e.2"))
           .invariant("dependencies first", check_dependencies)
           .goal("member 4 has delivered a chain of three texts backwards", has_chain_backwards);
     });

@@ -66,11 +66,12 @@ void expect_order(const VectorTimestamp& left, const VectorTimestamp& right, Ord
   const Order got = compare_vectors(left, right);
   if (got == expected) return;
 
-  const char* const cause = got == correct_order(left, right)
-                                ? "a clock has produced the wrong timestamp" + cite("2a.3")
-                                : "compare() is wrong" + cite("2a.4");
-  fail(fmt::format("{} must be {} {}, but is {} it: {}", text(left), text(expected), text(right),
-                   text(got), cause));
+  const Violation cause = got == correct_order(left, right)
+                              ? "a clock has produced the wrong timestamp" + cite("2a.3")
+                              : "compare() is wrong" + cite("2a.4");
+  fail(fmt::format("{} must be {} {}, but is {} it: ", text(left), text(expected), text(right),
+                   text(got)) +
+       cause);
 }
 
 void expect_symmetric(const Entries& left, const Entries& right, Order expected) {

@@ -118,14 +118,14 @@ std::vector<NodeId> ElectionCluster::up() const {
   return up;
 }
 
-void ElectionCluster::expect_agreement(const std::string& what) {
+void ElectionCluster::expect_agreement(const Violation& what) {
   for (const NodeId id : up()) {
     if (leader(id) == highest_up()) continue;
     world_.fail("all processes follow the highest that is up",
                 describe("process {} must follow process {} (the highest live process) within {} "
-                         "after {}, but follows {}",
-                         id, highest_up(), codec::duration_text(election_timeout()), what,
-                         name_of(leader(id))) +
+                         "after ",
+                         id, highest_up(), codec::duration_text(election_timeout())) +
+                    what + describe(", but follows {}", name_of(leader(id))) +
                     cite("2f.1", "2f.5"));
   }
 }

@@ -49,7 +49,7 @@ class ElectionCluster {
 
   /// Checks that every live process follows the highest one. `what` describes the last event for
   /// the failure message.
-  void expect_agreement(const std::string& what);
+  void expect_agreement(const Violation& what);
 
   /// Checks that all live processes follow the same leader, even if it has since crashed.
   void expect_one_leader();

@@ -65,7 +65,7 @@ model_checker::Model three_processes(NodeFactory make) {
                              .inputs = {{3, encode(Input(Elect{}))}},
                              .max_crashes = 1,
                              .max_copies = 1};
-  return model.invariant("no process reports a lower leader (2f.3)", check_leader);
+  return model.invariant("no process reports a lower leader", check_leader);
 }
 
 }  // namespace octet::election::grader

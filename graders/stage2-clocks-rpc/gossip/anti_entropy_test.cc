@@ -148,14 +148,14 @@ void put_with_faults(World& world) {
     }
     return "";
   };
-  world.always("a process never shows an older value again (2g.4)", check);
+  world.always("a process never shows an older value again", check);
 
   const auto put = [&](NodeId at, Random&) {
     // Every value is distinct, and the sixth one is empty.
     const std::string value = replaces.size() == 5 ? "" : std::to_string(replaces.size());
     replaces[value] = Values(shown[at].begin(), shown[at].end());
     replicas.put(at, "key", value);
-    if (const Description wrong = check(); !wrong.empty()) grading::fail(wrong);
+    if (const Violation wrong = check(); !wrong.empty()) grading::fail(wrong);
   };
 
   grading::run_nemesis(world, {.nodes = world.ids(),

@@ -90,9 +90,9 @@ void Replicas::expect_value(const std::string& key, const std::string& value) {
     const auto now = values(each);
     if (now.contains(key) && now.at(key) == value) continue;
     world_.fail("the newest wins",
-                describe("process {} must show {} for {}, but shows {} ({})", each,
-                         quote(value.substr(0, max_shown_bytes)), quote(key), shown(now, key),
-                         is_converged() ? "2g.4" : "2g.5, 2g.4"));
+                describe("process {} must show {} for {}, but shows {}", each,
+                         quote(value.substr(0, max_shown_bytes)), quote(key), shown(now, key)) +
+                    (is_converged() ? cite("2g.4") : cite("2g.5", "2g.4")));
   }
 }
 

@@ -80,22 +80,25 @@ std::optional<std::size_t> BroadcastGroup::next_undelivered(NodeId at,
   return std::nullopt;
 }
 
-Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) const {
+Violation BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) const {
+  const Citation exactly_once = rule(cite("2d.2"), cite("2e.2").as(FailureKind::safety));
   const auto found = index_.find(delivery.text);
   if (found == index_.end()) {
-    return describe("process {} delivers {}, but no member has sent that text ({})", at,
-                    quote(delivery.text), rule("2d.2", "2e.2, safety"));
+    return describe("process {} delivers {}, but no member has sent that text", at,
+                    quote(delivery.text)) +
+           exactly_once;
   }
   if (const auto next = next_undelivered(at, delivery)) return check_order(at, *next);
 
   const auto sender = [this](std::size_t text) { return messages_[text].from; };
   if (!contains(found->second, delivery.from, sender)) {
-    return describe("process {} delivers {} as from process {}, but process {} sent it ({})", at,
-                    quote(delivery.text), delivery.from, sender(found->second[0]),
-                    rule("2d.2", "2e.2, safety"));
+    return describe("process {} delivers {} as from process {}, but process {} sent it", at,
+                    quote(delivery.text), delivery.from, sender(found->second[0])) +
+           exactly_once;
   }
-  return describe("each text must be delivered once, but process {} delivers {} a second time ({})",
-                  at, quote(delivery.text), rule("2d.2", "2e.2, safety"));
+  return describe("each text must be delivered once, but process {} delivers {} a second time", at,
+                  quote(delivery.text)) +
+         exactly_once;
 }
 
 void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
@@ -118,9 +121,9 @@ Violation BroadcastGroup::check_order(NodeId at, std::size_t index) const {
 
     const Message& before = messages_[dependency];
     return describe(
-        "process {} must deliver {} before {}, which depends on it, but delivers {} "
-        "first ({})",
-        at, quote(before.text), quote(text.text), quote(text.text), rule("2d.3", "2e.1"));
+               "process {} must deliver {} before {}, which depends on it, but delivers {} first",
+               at, quote(before.text), quote(text.text), quote(text.text)) +
+           rule(cite("2d.3"), cite("2e.1"));
   }
 
   const std::size_t place = delivered(at);
@@ -141,10 +144,10 @@ void BroadcastGroup::expect_all_delivered() {
     const Message& text = messages_[i];
     for (const NodeId member : members_) {
       if (delivered_.at(member).contains(i)) continue;
-      world_.fail(
-          "every text is delivered",
-          describe("process {} must have delivered {} from process {} by now, but has not ({})",
-                   member, quote(text.text), text.from, rule("2d.4", "2e.3")));
+      world_.fail("every text is delivered",
+                  describe("process {} must have delivered {} from process {} by now, but has not",
+                           member, quote(text.text), text.from) +
+                      rule(cite("2d.4"), cite("2e.3")));
       return;
     }
   }

@@ -83,13 +83,13 @@ class BroadcastGroup {
     std::size_t chain = 1;  // length of the longest causal chain ending here
   };
 
-  const char* rule(const char* of_total_order, const char* of_causal) const {
+  Citation rule(const Citation& of_total_order, const Citation& of_causal) const {
     return kind_.is_total_order ? of_total_order : of_causal;
   }
   void expect_no_waiting(NodeId at, std::size_t arrived);
   void deliver(NodeId at, const Delivery& delivery);
   std::optional<std::size_t> next_undelivered(NodeId at, const Delivery& delivery) const;
-  Description check_delivery(NodeId at, const Delivery& delivery) const;
+  Violation check_delivery(NodeId at, const Delivery& delivery) const;
   Violation check_order(NodeId at, std::size_t text) const;
 
   sim::World& world_;

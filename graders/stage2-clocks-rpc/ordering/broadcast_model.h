@@ -17,7 +17,7 @@ namespace octet::grading {
 template <class Input, class Output, class Make>
 model_checker::Model broadcast_model(const std::vector<NodeId>& members, Make make,
                                      const std::vector<std::pair<NodeId, std::string>>& texts,
-                                     const std::string& rule) {
+                                     const Citation& rule) {
   model_checker::Model model{
       .nodes = members, .make = [=](NodeId) { return make({members}); }, .max_duplicates = 1};
   for (const auto& [from, text] : texts) {
@@ -25,14 +25,15 @@ model_checker::Model broadcast_model(const std::vector<NodeId>& members, Make ma
   }
 
   const std::set sent(texts.begin(), texts.end());
-  return model.invariant("exactly once", [=](const model_checker::Snapshot& at) -> Description {
+  return model.invariant("exactly once", [=](const model_checker::Snapshot& at) -> Violation {
     for (const NodeId id : members) {
       std::set<std::pair<NodeId, std::string>> delivered;
       for (const Output& output : at.outputs<Output>(id)) {
         const auto& [from, text] = std::get<0>(output);
         if (sent.contains({from, text}) && delivered.emplace(from, text).second) continue;
-        return describe("member {} delivers {} of member {} more often than it was sent ({})", id,
-                        quote(text), from, rule);
+        return describe("member {} delivers {} of member {} more often than it was sent", id,
+                        quote(text), from) +
+               rule;
       }
     }
     return {};

@@ -14,7 +14,7 @@ LockClients::LockClients(sim::World& world, const std::vector<NodeId>& members)
     world_.add(id, [this] { return grading::audited<make_mutual_exclusion>({members_}); });
     world_.listen<Output>(id, [this, id](const Output&) { on_entered(id); });
   }
-  world_.always("at most one process is inside (2d.5)", [this] { return violation_; });
+  world_.always("at most one process is inside", [this] { return violation_; });
 }
 
 void LockClients::request(NodeId who) {

@@ -38,7 +38,8 @@ Violation check_one_order(const model_checker::Snapshot& at) {
 const std::vector<NodeId> model_members = {1, 2, 3};
 
 model_checker::Model multicasts(const std::vector<std::pair<NodeId, std::string>>& texts) {
-  return grading::broadcast_model<Input, Output>(model_members, make_total_order, texts, "2d.2")
+  return grading::broadcast_model<Input, Output>(model_members, make_total_order, texts,
+                                                 cite("2d.2"))
       .invariant("one order", check_one_order);
 }
 
@@ -175,27 +176,28 @@ std::vector<LockModel::View> views(const Snapshot& at) {
   return all;
 }
 
-std::string check_exclusion(const Snapshot& at) {
+Violation check_exclusion(const Snapshot& at) {
   int inside = 0;
   for (const auto& view : views(at)) {
-    if (view.entered_unasked)
-      return "only a process with a request may enter, but one entered without it";
+    if (view.entered_unasked) {
+      return "only a process with a request may enter, but one entered without it" + cite("2d.5");
+    }
     inside += view.is_inside ? 1 : 0;
   }
-  return inside > 1 ? fmt::format("at most one process may be inside, but {} are", inside) : "";
+  if (inside <= 1) return {};
+  return fmt::format("at most one process may be inside, but {} are", inside) + cite("2d.5");
 }
 
 /// With no message in flight and no process inside, a waiting process would wait forever.
-std::string check_deadlock(const Snapshot& at) {
+Violation check_deadlock(const Snapshot& at) {
   bool somebody_waits = false;
   for (const auto& view : views(at)) {
     if (view.is_inside || view.uses_timers) return "";
     somebody_waits = somebody_waits || view.waits;
   }
-  const bool is_stuck = somebody_waits && at.messages().empty();
-  return is_stuck
-             ? "a process must not wait forever, but none is inside and no message is in flight"
-             : "";
+  if (!somebody_waits || !at.messages().empty()) return {};
+  return "a process must not wait forever, but none is inside and no message is in flight" +
+         cite("2d.7");
 }
 
 /// Interactive model, which checks only rule 2d.5 because the player can block progress by dropping
@@ -204,10 +206,7 @@ model_checker::Model shared_printer() {
   model_checker::Model model = lock_model({1, 2, 3}, /*times=*/2);
   model.max_duplicates = 1;
   model.invariants.clear();
-  return model.invariant("one at a time", [](const Snapshot& at) {
-    const std::string violation = check_exclusion(at);
-    return violation.empty() ? violation : violation + cite("2d.5");
-  });
+  return model.invariant("one at a time", check_exclusion);
 }
 
 const grading::NamedModel printer(
@@ -225,8 +224,8 @@ model_checker::Model lock_model(const std::vector<NodeId>& members, std::uint32_
                                        id == members.front() ? times : 1, LockModel::View{});
   };
 
-  model.invariant("at most one process is inside (2d.5)", check_exclusion);
-  model.invariant("every request is granted (2d.7)", check_deadlock);
+  model.invariant("at most one process is inside", check_exclusion);
+  model.invariant("every request is granted", check_deadlock);
   for (const NodeId id : members) {
     model.goal(describe("process {} has entered", id),
                [id](const Snapshot& at) { return at.view<LockModel::View>(id)->entered > 0; });

@@ -44,10 +44,10 @@ GRADED_TEST(MutualExclusion, OneAndTwoProcesses, 1,
         const NodeId who = clients.members()[i % 3 == 0 ? 0 : size - 1];
         clients.request(who);
         world.run_for(max_entry_latency);
-        sim::has_timed_out = world.failure().empty() && clients.inside() != who;
         EXPECT_EQ(clients.inside(), who)
             << "process " << mention(who) << " of " << size
-            << " must get the lock within 50 ms, since no other process wants it" << cite("2d.7");
+            << " must get the lock within 50 ms, since no other process wants it"
+            << cite("2d.7").as_timeout();
 
         clients.release(who);
         world.run_for(i % 2 == 0 ? 1ms : settle_time);
@@ -110,8 +110,9 @@ void request_in_order(World& world, std::size_t size) {
     if (queue.empty() || clients.inside() == queue.front()) continue;
     grading::fail(
         describe("process {} must hold the lock, since its request is the oldest, but it is still "
-                 "waiting ({})",
-                 queue.front(), clients.inside() ? "2d.6" : "2d.7"));
+                 "waiting",
+                 queue.front()) +
+        (clients.inside() ? cite("2d.6") : cite("2d.7")));
   }
 }
 

@@ -21,9 +21,9 @@ Description quoted(const std::string& body) {
   return body.size() > 40 ? fmt::format("{} bytes", body.size()) : quote(printable(body));
 }
 
-/// Returns a citation of `rule` to append, unless `why` already includes one.
-std::string rule_unless_in(const std::string& why, const char* rule) {
-  return why.ends_with(')') ? "" : fmt::format(" ({})", rule);
+/// Returns the citation to append, which is empty if `why` already has one.
+Citation rule_unless_in(const Violation& why, const Citation& rule) {
+  return why.rules.empty() ? rule : Citation();
 }
 
 }  // namespace
@@ -93,32 +93,34 @@ void Consumers::answer(std::uint64_t tag, std::optional<Delivery> delivery) {
                   cite("2h.2").as(FailureKind::safety));
 }
 
-Delivery Consumers::expect_delivery(const std::string& body, const std::string& why) {
+Delivery Consumers::expect_delivery(const std::string& body, const Violation& why) {
   const auto delivery = receive();
   if (delivery && delivery->body == body) return *delivery;
-  world_.fail(
-      "the right message is delivered",
-      delivery
-          ? describe("a Receive must get {}, since {}, but it gets {}{}", quoted(body), why,
-                     quoted(delivery->body), rule_unless_in(why, "2h.1, 2h.2"))
-          : describe("a Receive returned nothing (2h.1, 2h.2), but it must return {}, since {}",
-                     quoted(body), why));
+
+  const Citation rules = cite("2h.1", "2h.2");
+  world_.fail("the right message is delivered",
+              delivery ? describe("a Receive must get {}, since ", quoted(body)) + why +
+                             describe(", but it gets {}", quoted(delivery->body)) +
+                             rule_unless_in(why, rules)
+                       : "a Receive returned nothing" + rules +
+                             describe(", but it must return {}, since ", quoted(body)) + why);
   return {};
 }
 
-void Consumers::expect_nothing(const std::string& why) {
+void Consumers::expect_nothing(const Violation& why) {
   const auto delivery = receive();
   if (!delivery) return;
   world_.fail("hidden and removed messages are not delivered",
-              describe("a Receive must get nothing, since {}, but it gets {}{}", why,
-                       quoted(delivery->body), rule_unless_in(why, "2h.2, safety")));
+              "a Receive must get nothing, since " + why +
+                  describe(", but it gets {}", quoted(delivery->body)) +
+                  rule_unless_in(why, cite("2h.2").as(FailureKind::safety)));
 }
 
-void Consumers::expect_dead(const std::vector<std::string>& bodies, const std::string& why) {
+void Consumers::expect_dead(const std::vector<std::string>& bodies, const Violation& why) {
   if (std::ranges::is_permutation(dead_, bodies)) return;
   world_.fail("the right messages are dead",
-              fmt::format("the dead messages must be {}, since {}, but they are {}{}", bodies, why,
-                          dead_, rule_unless_in(why, "2h.5")));
+              fmt::format("the dead messages must be {}, since ", bodies) + why +
+                  fmt::format(", but they are {}", dead_) + rule_unless_in(why, cite("2h.5")));
 }
 
 void Consumers::restart() {

@@ -39,9 +39,9 @@ class Consumers {
   void acknowledge(std::uint64_t receipt);
 
   /// Receives a message and fails the run unless it matches `body`, citing `why` as the reason.
-  Delivery expect_delivery(const std::string& body, const std::string& why);
-  void expect_nothing(const std::string& why);
-  void expect_dead(const std::vector<std::string>& bodies, const std::string& why);
+  Delivery expect_delivery(const std::string& body, const Violation& why);
+  void expect_nothing(const Violation& why);
+  void expect_dead(const std::vector<std::string>& bodies, const Violation& why);
 
   /// Waits until all acknowledgements are durable, then crashes and restarts the queue.
   void restart();

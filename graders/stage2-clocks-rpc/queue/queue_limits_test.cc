@@ -140,7 +140,7 @@ void check_against_a_model(World& world, std::uint32_t max_deliveries, int turns
     } else if (action < 6 && oldest == model.end()) {
       queue.expect_nothing("no message is visible" + cite("2h.1", "2h.2"));
     } else if (action < 6 && (oldest->receipts.empty() || !has_restarted)) {
-      const char* why =
+      const Violation why =
           "it is the oldest visible one, and no crash may undo an acknowledgement after 100 ms" +
           cite("2h.1", "2h.2", "2h.3", "2h.4");
       oldest->receipts.push_back(queue.expect_delivery(oldest->body, why).receipt);

@@ -124,11 +124,10 @@ GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
       run.call(caller, fmt::format("call {}", i));
     }
 
-    sim::has_timed_out = world.failure().empty();
     EXPECT_EQ(run.executions_of("the lost one"), 1U)
         << "the call whose first request was lost 2 s ago was not executed exactly once; the retry "
            "is due within 1 s, even if the client makes other calls"
-        << cite("2c.1");
+        << cite("2c.1").as_timeout();
     run.await_calls(10s);
     run.expect_all_returned();
   });
@@ -151,11 +150,10 @@ GRADED_TEST(Rpc, ManyOpenCallsRetryInTime, 1,
     EXPECT_GT(executed, 0U) << "the requests must reach the handler" << cite("2c.1");
 
     world.run_for(retry_window);
-    sim::has_timed_out = world.failure().empty();
     EXPECT_GE(run.returned(), executed)
         << "too few calls have returned 1.1 s after their replies were lost; each retry is due "
            "within 1 s, however many calls are open"
-        << cite("2c.1");
+        << cite("2c.1").as_timeout();
   });
 }
 

@@ -82,9 +82,9 @@ void RpcRun::await_calls(Duration within) {
   if (world_.run_until([this] { return calls_.open().empty(); }, within)) return;
   if (!world_.failure().empty()) return;
   const CallRecord& call = calls_[calls_.open().front()];
-  world_.fail("every call ends (2c.8)",
-              fmt::format("{} must have ended, but it has no output after {} ms", name_of(call),
-                          in_ms(world_.now() - call.at)));
+  world_.fail("every call ends", fmt::format("{} must have ended, but it has no output after {} ms",
+                                             name_of(call), in_ms(world_.now() - call.at)) +
+                                     cite("2c.8"));
 }
 
 std::size_t RpcRun::returned() const {
@@ -99,12 +99,11 @@ std::size_t RpcRun::executions_of(const std::string& body) const {
 void RpcRun::expect_all_returned() {
   for (const CallRecord& call : calls_.all()) {
     if (has_returned(call)) continue;
-    if (world_.failure().empty()) sim::has_timed_out = true;
-    world_.fail("calls return (2c.1)",
+    world_.fail("calls return",
                 describe("call {} of client {} must return within {} ms, which is enough time, but "
                          "the client emitted no Returned for it",
                          call.number, call.node, in_ms(options_.call_timeout)) +
-                    cite("2c.1"));
+                    cite("2c.1").as_timeout());
   }
 }
 
@@ -206,16 +205,18 @@ Violation RpcRun::find_violation(const CallRecord& call) const {
   return returned != nullptr ? check_result(call, returned->result) : "";
 }
 
-Description RpcRun::check_result(const CallRecord& call, const std::string& result) const {
+Violation RpcRun::check_result(const CallRecord& call, const std::string& result) const {
   const std::vector<std::string>& results = bodies_.at(call.what).results;
-  const auto rules = call.incarnation > 1 ? "2c.3, 2c.7" : "2c.3";
+  const Citation rules = call.incarnation > 1 ? cite("2c.3", "2c.7") : cite("2c.3");
   if (results.empty()) {
-    return describe("{} returned {}, but the handler has not answered it ({})", name_of(call),
-                    shown(result), rules);
+    return describe("{} returned {}, but the handler has not answered it", name_of(call),
+                    shown(result)) +
+           rules;
   }
   if (contains(results, result)) return {};
-  return describe("{} must return {}, the handler's answer, but it returned {} ({})", name_of(call),
-                  shown(results.front()), shown(result), rules);
+  return describe("{} must return {}, the handler's answer, but it returned {}", name_of(call),
+                  shown(results.front()), shown(result)) +
+         rules;
 }
 
 /// Allows at most one execution per call with this body, excluding calls reported as NotExecuted.
@@ -232,9 +233,9 @@ Violation RpcRun::check_executions(const std::string& body) const {
            cite("2c.6");
   }
   return describe(
-      "each call with the body {} may be executed once, but {} call{} led to {} executions ({})",
-      shown(body), stats.made, stats.made == 1 ? "" : "s", stats.executions,
-      stats.results.empty() ? "2c.2, 2c.4" : "2c.2");
+             "each call with the body {} may be executed once, but {} call{} led to {} executions",
+             shown(body), stats.made, stats.made == 1 ? "" : "s", stats.executions) +
+         (stats.results.empty() ? cite("2c.2", "2c.4") : cite("2c.2"));
 }
 
 void duplicate_everything(sim::World& world) {

@@ -75,7 +75,7 @@ class RpcRun {
   void record_violation(Violation violation);
   Violation check_stray_output(NodeId client, std::uint64_t tag) const;
   Violation find_violation(const CallRecord& call) const;
-  Description check_result(const CallRecord& call, const std::string& result) const;
+  Violation check_result(const CallRecord& call, const std::string& result) const;
   Violation check_executions(const std::string& body) const;
 
   /// Totals over all calls that share the same body.

@@ -56,11 +56,11 @@ class RetryChecker {
     const Duration pause = now - std::exchange(requests.last, now);
     if (pause > 0s) ++requests.retries;
 
-    const auto expect = [&](bool holds, const char* instead) {
+    const auto expect = [&](bool holds, const Violation& instead) {
       if (holds) return;
       world_.fail(
           "requests follow retry_interval",
-          describe("client {} sends the request for {}{} {}", call.node, label, index, instead));
+          describe("client {} sends the request for {}{} ", call.node, label, index) + instead);
     };
     expect(!call.end || now <= call.ended_at, "after that call has ended" + cite("2c.8"));
 

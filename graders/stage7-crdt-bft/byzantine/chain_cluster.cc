@@ -21,7 +21,7 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
   watch("replicas send messages", [this](const Handled& handled) {
     const auto is_sent = [](const AnyEffect& each) { return each.kind == AnyEffect::Kind::send; };
     if (std::ranges::any_of(handled.effects, is_sent)) last_sent_[handled.at] = world_.now();
-    return Description();
+    return Violation();
   });
 
   for (const NodeId id : replicas()) {
@@ -32,10 +32,10 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
       const auto& committed = std::get<hotstuff::Committed>(output);
       const Description error = commit(id, committed);
       if (!error.empty()) {
-        world_.fail("all replicas commit the same", error + " (" + part_.id + ".1)");
+        world_.fail("all replicas commit the same", error + part_.rule(1));
       }
 
-      const Description silent = check_quorum(id, committed.command);
+      const Violation silent = check_quorum(id, committed.command);
       if (!silent.empty()) world_.fail("a commit needs a quorum", silent);
     });
   }
@@ -81,7 +81,7 @@ Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed
 
 /// Checks that enough replicas could have voted for a committed command. A replica that has sent
 /// nothing since the command was submitted cannot be one of them.
-Description Cluster::check_quorum(NodeId replica, const std::string& command) const {
+Violation Cluster::check_quorum(NodeId replica, const std::string& command) const {
   const auto submitted = submitted_.find(command);
 
   // With Byzantine nodes, we count messages from the start of the run, since such a node could have
@@ -95,9 +95,11 @@ Description Cluster::check_quorum(NodeId replica, const std::string& command) co
 
   if (voters > 2 * max_faulty()) return "";
   return describe(
-      "replica {} commits {}, which needs the votes of {} replicas, but at most {} can have voted: "
-      "the others have sent nothing since it was submitted ({}.2)",
-      replica, quote(command), 2 * max_faulty() + 1, voters, part_.id);
+             "replica {} commits {}, which needs the votes of {} replicas, but at most {} can have "
+             "voted: "
+             "the others have sent nothing since it was submitted",
+             replica, quote(command), 2 * max_faulty() + 1, voters) +
+         part_.rule(2);
 }
 
 void Cluster::equivocate() {
@@ -160,7 +162,7 @@ Description Cluster::describe_missing() {
   return "";
 }
 
-void Cluster::expect_agreement(Duration within, std::string_view rule) {
+void Cluster::expect_agreement(Duration within, const Citation& rule) {
   const auto agree = [this] { return describe_missing().empty(); };
   constexpr Duration check_interval = 3s;
   for (Duration left = within; left > 0s; left -= check_interval) {
@@ -174,8 +176,9 @@ void Cluster::expect_agreement(Duration within, std::string_view rule) {
     if (part_.slows_down && is_stuck()) world_.delay(is_stuck, slowdown);
   }
 
-  grading::fail(describe("expected all correct replicas to commit everything within {}; {} ({})",
-                         codec::duration_text(within), describe_missing(), rule));
+  grading::fail(describe("expected all correct replicas to commit everything within {}; {}",
+                         codec::duration_text(within), describe_missing()) +
+                rule);
 }
 
 void Cluster::expect_progress() {
@@ -194,9 +197,9 @@ void Cluster::expect_no_commit_without_quorum() {
   world_.run_for(timeouts_to_wait * timeout_);
 
   if (log_.size() > committed) {
-    grading::fail(describe("replica {} commits {}, although no {} replicas are connected ({}.2)",
-                           log_[committed].by, quote(log_[committed].command), most.size() + 1,
-                           part_.id));
+    grading::fail(describe("replica {} commits {}, although no {} replicas are connected",
+                           log_[committed].by, quote(log_[committed].command), most.size() + 1) +
+                  part_.rule(2));
   }
 }
 
@@ -312,12 +315,13 @@ void try_censorship(World& world, const Part& part, Duration max_delay, const Ce
   std::string own;
   while (!cluster.has_committed(command) && world.failure().empty()) {
     if (world.now() > cluster.liveness_timeout()) {
-      sim::has_timed_out = true;
-      grading::fail(describe(
-          "replica {} must commit {} within {}, since messages take at most {}, but Byzantine "
-          "replica {} keeps it out; do correct leaders ever get enough time to propose it? ({}.4)",
-          victim, quote(command), codec::duration_text(cluster.liveness_timeout()),
-          codec::duration_text(delay), faulty, part.id));
+      grading::fail(
+          describe(
+              "replica {} must commit {} within {}, since messages take at most {}, but Byzantine "
+              "replica {} keeps it out; do correct leaders ever get enough time to propose it?",
+              victim, quote(command), codec::duration_text(cluster.liveness_timeout()),
+              codec::duration_text(delay), faulty) +
+          part.rule(4).as_timeout());
     }
     if (attack.has_own_commands && (own.empty() || cluster.has_committed(own))) {
       own = cluster.submit(faulty);

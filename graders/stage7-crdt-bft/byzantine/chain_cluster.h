@@ -30,6 +30,8 @@ struct Part {
   std::string id;
   Replicas<Config>::ReplicaFactory make_replica;
   bool slows_down = false;  // delay messages while commits are stalled; overrides drop()
+
+  Citation rule(int number) const { return {.rules = {id + "." + std::to_string(number)}}; }
 };
 
 /// Simulated replicas, with a checker that fails the run on any invalid commit by a correct
@@ -51,8 +53,8 @@ class Cluster : public Replicas<Config> {
 
   /// Runs until all correct replicas have the same log, including every command submitted at a
   /// correct replica.
-  void expect_agreement() { expect_agreement(liveness_timeout(), part_.id + ".4"); }
-  void expect_agreement(Duration within, std::string_view rule);
+  void expect_agreement() { expect_agreement(liveness_timeout(), part_.rule(4)); }
+  void expect_agreement(Duration within, const Citation& rule);
   /// Submits a command at every replica and expects agreement.
   void expect_progress();
   /// Like expect_progress(), but with many commands in flight.
@@ -89,7 +91,7 @@ class Cluster : public Replicas<Config> {
   };
 
   Description commit(NodeId replica, const hotstuff::Committed& committed);
-  Description check_quorum(NodeId replica, const std::string& command) const;
+  Violation check_quorum(NodeId replica, const std::string& command) const;
   Description describe_missing();
 
   Part part_;

@@ -194,7 +194,7 @@ class Replicas {
   }
 
   /// Calls `check` after every replica handler, failing the run if it reports a violation.
-  void watch(std::string property, std::function<Description(const Handled&)> check) {
+  void watch(std::string property, std::function<Violation(const Handled&)> check) {
     checks_.emplace_back(std::move(property), std::move(check));
   }
 
@@ -211,7 +211,7 @@ class Replicas {
     base_config_.replicas = {30, 17, 9, 22, ~0U, 4, 1};
     base_config_.replicas.resize(size);
     keys_ = make_keys(grading::joined(replicas(), clients), Signing::simulated, world.seed());
-    world.always("a run ends with its first failure", [&world] { return world.failure(); });
+    world.always("a run ends with its first failure", [&world] { return world.violation(); });
   }
 
   /// Wraps a factory so that the node's effects pass through its forger, if any, and the checks.
@@ -220,7 +220,7 @@ class Replicas {
       if (forgers_.contains(address)) forgers_.at(address).intercept(handled);
       if (is_client(handled.at)) return;
       for (const auto& [property, check] : checks_) {
-        if (const Description error = check(handled); !error.empty()) world_.fail(property, error);
+        if (const Violation error = check(handled); !error.empty()) world_.fail(property, error);
       }
     };
     return [=] { return std::make_unique<InterceptedNode>(make(), intercept); };
@@ -248,7 +248,7 @@ class Replicas {
   Config base_config_;
   std::map<NodeId, Keys> keys_;
   std::map<NodeId, Forger> forgers_;
-  std::vector<std::pair<std::string, std::function<Description(const Handled&)>>> checks_;
+  std::vector<std::pair<std::string, std::function<Violation(const Handled&)>>> checks_;
 };
 
 }  // namespace octet::byzantine

@@ -37,7 +37,7 @@ struct GCounterType {
 
   static Increment random(grading::Random& random) { return {random_amount(random)}; }
   static constexpr bool commutes = true;
-  static constexpr const char* rule = "7a.2";
+  static Citation rule() { return cite("7a.2"); }
 };
 
 struct PnCounterType {
@@ -67,7 +67,7 @@ struct PnCounterType {
   }
 
   static constexpr bool commutes = true;
-  static constexpr const char* rule = "7a.2";
+  static Citation rule() { return cite("7a.2"); }
 };
 
 }  // namespace octet::crdt::model

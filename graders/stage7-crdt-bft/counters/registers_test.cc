@@ -37,7 +37,7 @@ struct LastWriterWinsType {
   }
 
   static constexpr bool commutes = false;
-  static constexpr const char* rule = "7a.3";
+  static Citation rule() { return cite("7a.3"); }
 };
 
 /// Variant with perfect clocks, in which each write is later than the previous one.
@@ -79,7 +79,7 @@ struct MultiValueType {
   static Write random(grading::Random& random) { return {random_word(random, /*count=*/4)}; }
 
   static constexpr bool commutes = false;
-  static constexpr const char* rule = "7a.4";
+  static Citation rule() { return cite("7a.4"); }
 };
 
 namespace {

@@ -38,7 +38,7 @@ inline constexpr std::size_t cem = 2;
 ///     // Possible results of applying the operations concurrently to `before`.
 ///     static std::vector<Value> allowed_values(Value before, const std::vector<Operation>&);
 ///     static constexpr bool commutes;            // the order of updates never matters
-///     static constexpr const char* rule = "7a.2";
+///     static Citation rule() { return cite("7a.2"); }
 template <class Type>
 class Replicas {
  public:
@@ -85,8 +85,9 @@ class Replicas {
 
     if (states_.back().bytes.empty()) {
       grading::fail(
-          fmt::format("{} must send a state, but it is empty: `serialize()` lists no members ({})",
-                      actor.name, Type::rule));
+          fmt::format("{} must send a state, but it is empty: `serialize()` lists no members",
+                      actor.name) +
+          Type::rule());
     }
     return states_.size() - 1;
   }
@@ -164,14 +165,20 @@ class Replicas {
 
   static std::string text(const Site& site) { return codec::to_json(Type::query(*site.replica)); }
 
-  static std::string part() { return std::string(Type::rule, 2); }
-
   /// Returns the rules to cite in a failure. In both 7a and 7b, rule 1 is about local updates, rule
   /// 5 about convergence and rule 6 about backups.
-  std::string rules(const Site& site) const {
-    if (states_.empty()) return part() + ".1, " + Type::rule;
-    return Type::rule + (values_.contains(site.seen) ? ", " + part() + ".5" : "") +
-           (has_restored_ ? ", " + part() + ".6" : "");
+  Citation rules(const Site& site) const {
+    Citation cited = Type::rule();
+    std::vector<std::string>& rules = cited.rules;
+    const std::string part = rules.front().substr(0, 2);
+    if (states_.empty()) {
+      rules.insert(rules.begin(), part + ".1");
+      return cited;
+    }
+
+    if (values_.contains(site.seen)) rules.push_back(part + ".5");
+    if (has_restored_) rules.push_back(part + ".6");
+    return cited;
   }
 
   void observe(const Site& site) {
@@ -201,14 +208,16 @@ class Replicas {
 
     // We derive expectations from the initial value, so they mean nothing if that value is wrong.
     if (const auto& [name, initial] = values_.at({}); initial != Value{}) {
-      grading::fail(fmt::format("{} must show {} before any update, but showed {} ({})", name,
-                                codec::to_json(Value{}), codec::to_json(initial), rules(site)));
+      grading::fail(fmt::format("{} must show {} before any update, but showed {}", name,
+                                codec::to_json(Value{}), codec::to_json(initial)) +
+                    rules(site));
     }
 
     std::vector<std::string> texts;
     for (const Value& value : expected) texts.push_back(codec::to_json(value));
-    grading::fail(fmt::format("{} must show {}, but shows {} ({})", site.name,
-                              fmt::join(texts, " or "), codec::to_json(shown), rules(site)));
+    grading::fail(fmt::format("{} must show {}, but shows {}", site.name, fmt::join(texts, " or "),
+                              codec::to_json(shown)) +
+                  rules(site));
   }
 
   void expect_convergence(const Site& site) {
@@ -218,8 +227,9 @@ class Replicas {
 
     grading::fail(
         fmt::format("{} has seen the same updates as {} had earlier, so it must also show {}, but "
-                    "it shows {} ({})",
-                    site.name, name, codec::to_json(before), codec::to_json(shown), rules(site)));
+                    "it shows {}",
+                    site.name, name, codec::to_json(before), codec::to_json(shown)) +
+        rules(site));
   }
 
   std::vector<ReplicaId> first_ids_;

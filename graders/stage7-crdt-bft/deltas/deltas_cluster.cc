@@ -113,12 +113,11 @@ void Cluster::expect_conflict_resolved() {
 
   for (const NodeId id : ids_) {
     if (shows(id, contended) == shows(ids_.front(), contended)) continue;
-    sim::has_timed_out = true;
     grading::fail(
         describe("within {} all replicas must converge, but only one of {} and {} shows {}",
                  codec::duration_text(convergence_time()), name(ids_.front()), name(id),
                  quote(contended)) +
-        cite("7d.2"));
+        cite("7d.2").as_timeout());
   }
 }
 
@@ -159,7 +158,7 @@ Cluster::Elements Cluster::latest_of_each_author(NodeId seen_by) const {
   return latest;
 }
 
-Description Cluster::check_all() {
+Violation Cluster::check_all() {
   for (const NodeId id : ids_) {
     if (!world_.is_up(id)) continue;
     ReplicaState& copy = replicas_[id];
@@ -170,7 +169,7 @@ Description Cluster::check_all() {
         std::exchange(copy.incarnation, world_.incarnation(id)) != world_.incarnation(id);
     if (has_restarted) copy.shown = copy.removed = {};
 
-    if (Description error = check_replica(id, copy); !error.empty()) return name(id) + " " + error;
+    if (Violation error = check_replica(id, copy); !error.empty()) return name(id) + " " + error;
   }
   return "";
 }
@@ -178,7 +177,7 @@ Description Cluster::check_all() {
 Violation Cluster::check_replica(NodeId id, ReplicaState& copy) {
   Elements shown = elements(id);
   for (const std::string& element : without(shown, copy.shown)) {
-    if (Description error = check_addition(element, copy, shown); !error.empty()) return error;
+    if (Violation error = check_addition(element, copy, shown); !error.empty()) return error;
   }
 
   for (const std::string& element : without(copy.shown, shown)) {
@@ -231,8 +230,9 @@ void Cluster::expect_convergence(const std::vector<NodeId>& nodes, int factor) {
 
   const bool has_restarts =
       std::ranges::any_of(ids_, [&](NodeId id) { return world_.incarnation(id) > 1; });
-  grading::fail(describe("within {} all replicas must converge, but {} (7d.2{})",
-                         codec::duration_text(limit), error, has_restarts ? ", 7d.6" : ""));
+  grading::fail(
+      describe("within {} all replicas must converge, but {}", codec::duration_text(limit), error) +
+      (has_restarts ? cite("7d.2", "7d.6") : cite("7d.2")));
 }
 
 }  // namespace octet::deltas::grader

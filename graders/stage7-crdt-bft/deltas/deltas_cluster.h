@@ -72,7 +72,7 @@ class Cluster {
   Duration convergence_time() const;
   Elements latest_of_each_author(NodeId seen_by) const;
   void expect_shown(NodeId at, const std::string& element, bool is_present) const;
-  Description check_all();
+  Violation check_all();
   Violation check_replica(NodeId id, ReplicaState& copy);
   Violation check_addition(const std::string& element, const ReplicaState& copy,
                            const Elements& shown) const;

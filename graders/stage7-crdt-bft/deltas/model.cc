@@ -13,7 +13,7 @@ constexpr std::array letters = {"a", "b", "c"};
 
 /// Finds a letter shown without an earlier one, ignoring letters that no node shows because a crash
 /// could have undone them.
-Description causal_gap(const model_checker::Snapshot& at) {
+Violation causal_gap(const model_checker::Snapshot& at) {
   const auto shows = [&](NodeId id, const char* element) {
     return at.is_up(id) && at.view<View>(id)->elements.contains(element);
   };
@@ -25,8 +25,9 @@ Description causal_gap(const model_checker::Snapshot& at) {
     for (const NodeId id : at.nodes()) {
       for (std::size_t later = i + 1; later < letters.size(); ++later) {
         if (!shows(id, letters[later]) || shows(id, letters[i])) continue;
-        return describe(R"({} shows "{}", but not "{}", which was added before it (7d.4))",
-                        name(id), letters[later], letters[i]);
+        return describe(R"({} shows "{}", but not "{}", which was added before it)", name(id),
+                        letters[later], letters[i]) +
+               cite("7d.4");
       }
     }
   }

@@ -43,7 +43,7 @@ class Rounds {
   }
 
   /// Plays all rounds and returns what run_scenario() does.
-  std::string play() {
+  Violation play() {
     const GeneralId commander = scenario_.generals.front();
     const auto loyal = loyal_.extract(commander);
     if (!loyal.empty()) send(commander, loyal.mapped()->command(scenario_.order));
@@ -176,7 +176,7 @@ class Rounds {
     }
   }
 
-  [[noreturn]] void fail_with(const std::string& what) const {
+  [[noreturn]] void fail_with(const Violation& what) const {
     grading::log_step(fmt::format("the generals are {}, the commander first",
                                   fmt::join(scenario_.generals, ", ")));
     if (!scenario_.traitors.empty()) {
@@ -192,7 +192,7 @@ class Rounds {
   std::size_t round_ = 0;
   std::map<GeneralId, std::vector<Message>> sent_;  // by receiver, for the end of the round
   std::set<std::pair<Path, GeneralId>> relayed_;
-  std::string violation_;  // the first violation of 7e.4
+  Violation violation_;  // the first violation of 7e.4
   std::vector<Message> traitor_messages_;
 };
 
@@ -203,7 +203,7 @@ std::vector<GeneralId> generals(std::size_t count) {
   return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(count)};
 }
 
-std::string run_scenario(const Scenario& scenario) {
+Violation run_scenario(const Scenario& scenario) {
   return Rounds(scenario).play();
 }
 

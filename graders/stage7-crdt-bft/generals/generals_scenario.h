@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/violation.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::generals::grader {
@@ -29,6 +30,6 @@ std::vector<GeneralId> generals(std::size_t count);
 /// Runs all rounds and fails the test if the loyal lieutenants decide incorrectly. Returns the
 /// first violation of rule 7e.4 by a loyal general (an omitted message, or an invalid one, which we
 /// drop), or "".
-std::string run_scenario(const Scenario& scenario);
+Violation run_scenario(const Scenario& scenario);
 
 }  // namespace octet::generals::grader

@@ -195,7 +195,7 @@ GRADED_TEST(Generals, NoNeedlessMessages, 1,
             "a lieutenant relays each order once, and only to generals who are not on its path" +
                 cite("7e.4")) {
   const auto expect_valid_messages = [](const Scenario& scenario) {
-    const std::string violation = run_scenario(scenario);
+    const Violation violation = run_scenario(scenario);
     if (!violation.empty()) grading::fail(violation);
   };
 

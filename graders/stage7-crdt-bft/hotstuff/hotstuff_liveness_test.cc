@@ -61,13 +61,12 @@ void cancel_turns(World& world, std::uint64_t views_per_turn) {
   bool is_withholding = false;
   while (!cluster.has_committed(command) && world.failure().empty()) {
     if (world.now() > start + cluster.liveness_timeout()) {
-      sim::has_timed_out = true;
       grading::fail(
           describe("replica {} must commit {} within {}, although Byzantine replica {} makes its "
                    "turns fail; does it resend a command whose first broadcast was lost?",
                    victim, quote(command), codec::duration_text(cluster.liveness_timeout()),
                    faulty) +
-          cite("7g.4"));
+          cite("7g.4").as_timeout());
     }
 
     const View seen = world.view<View>(victim);

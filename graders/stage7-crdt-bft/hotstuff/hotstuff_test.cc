@@ -200,7 +200,7 @@ GRADED_TEST(HotStuff, LaggingLeader, 3,
 
       cluster.submit_to_all();
       const Duration without_a_timeout = long_timeout / 2;  // 7g.5
-      cluster.expect_agreement(without_a_timeout, "7g.5");
+      cluster.expect_agreement(without_a_timeout, cite("7g.5"));
     });
   }
 }

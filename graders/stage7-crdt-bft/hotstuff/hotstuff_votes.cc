@@ -46,9 +46,9 @@ class VoteChecker {
 
     if (cluster_.is_byzantine(handled.from)) return "";
     for (const Vote& vote : votes_.cast_in(handled.message, handled.from)) {
-      const Description error = check(vote, voted_[handled.from]);
+      const Violation error = check(vote, voted_[handled.from]);
       if (!error.empty()) {
-        return describe("in view {}, replica {} votes {}", vote.view, handled.from, error);
+        return describe("in view {}, replica {} votes ", vote.view, handled.from) + error;
       }
     }
     return "";
@@ -120,11 +120,11 @@ void Cluster::watch_views() {
   std::map<std::pair<NodeId, std::uint64_t>, std::uint64_t> views;  // by incarnation
   watch("views never fall", [=, this](const Handled& handled) mutable {
     const NodeId id = handled.at;
-    if (!is_correct(id)) return Description();
+    if (!is_correct(id)) return Violation();
 
     const std::uint64_t view = world_.view<View>(id).view;
     const std::uint64_t before = std::exchange(views[{id, world_.incarnation(id)}], view);
-    if (view >= before) return Description();
+    if (view >= before) return Violation();
     return describe("replica {} goes back from view {} to view {}, but views must never decrease",
                     id, before, view) +
            cite("7g.2");
@@ -135,7 +135,7 @@ void Cluster::watch_late_votes(NodeId voter, NodeId leader) {
   watch("a replica stops voting after its timeout",
         [=, view = world_.view<View>(voter).view,
          votes = Votes<Vote, Config>(world_, *this)](const Handled& handled) mutable {
-          if (handled.at != voter) return Description();
+          if (handled.at != voter) return Violation();
           for (const Vote& vote : votes.cast_in(handled)) {
             if (handled.from != leader || vote.view != view || vote.block == Digest()) continue;
             return describe(
@@ -144,7 +144,7 @@ void Cluster::watch_late_votes(NodeId voter, NodeId leader) {
                        voter, view) +
                    cite("7g.4");
           }
-          return Description();
+          return Violation();
         });
 }
 

@@ -145,14 +145,14 @@ void Peers::expect_closest(const std::vector<Key>& keys) {
     expected.resize(std::min(expected.size(), config_.k));
     const std::vector<NodeId>& found = std::get<Found>(results[i]).nodes;
     if (found == expected) continue;
-    fail(describe("the closest nodes to key {} are {}, in this order; node {} finds {} ({})",
-                  id_text(key), format_ids(expected), calls[i].at, format_ids(found),
-                  std::ranges::is_permutation(found, expected) ? "7h.1" : "7h.4"));
+    fail(describe("the closest nodes to key {} are {}, in this order; node {} finds {}",
+                  id_text(key), format_ids(expected), calls[i].at, format_ids(found)) +
+         (std::ranges::is_permutation(found, expected) ? cite("7h.1") : cite("7h.4")));
   }
 }
 
 void Peers::expect_value(Key key, const std::optional<std::string>& value,
-                         const std::string& because) {
+                         const Violation& because) {
   std::vector<Call> calls;
   for (const NodeId at : up()) calls.push_back({at, Get{.key = key}});
   const std::vector<Output> results = run(calls);
@@ -160,8 +160,9 @@ void Peers::expect_value(Key key, const std::optional<std::string>& value,
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const std::optional<std::string>& got = std::get<GetResult>(results[i]).value;
     if (got == value) continue;
-    fail(describe("node {} must get {} for key {}, because {}; it gets {}", calls[i].at,
-                  to_string(value), id_text(key), because, to_string(got)));
+    fail(describe("node {} must get {} for key {}, because ", calls[i].at, to_string(value),
+                  id_text(key)) +
+         because + describe("; it gets {}", to_string(got)));
   }
 }
 

@@ -55,7 +55,7 @@ class Peers {
   /// Expects every node to find the k other nodes closest to each key (7h.4).
   void expect_closest(const std::vector<Key>& keys);
   /// Expects a Get for `key` to return `value` on every node.
-  void expect_value(Key key, const std::optional<std::string>& value, const std::string& because);
+  void expect_value(Key key, const std::optional<std::string>& value, const Violation& because);
 
  private:
   void on_output(NodeId from, const Output& output);

@@ -72,11 +72,11 @@ void Cluster::watch_view_changes(bool checks_timers) {
   const auto check = [=, this,
                       views = std::map<NodeId, std::uint64_t>()](const Handled& handled) mutable {
     const NodeId at = handled.at;
-    if (is_byzantine(at)) return Description();
+    if (is_byzantine(at)) return Violation();
 
     const std::uint64_t view = world_.view<ReplicaView>(at).view;
     const std::uint64_t before = std::exchange(views[at], view);
-    if (view == before) return Description();
+    if (view == before) return Violation();
     if (view < before) {
       return describe("replica {} goes back from view {} to view {}, but views must never decrease",
                       at, before, view) +
@@ -97,7 +97,7 @@ void Cluster::watch_view_changes(bool checks_timers) {
     }
 
     const bool is_timeout = handled.message.empty();
-    if (!checks_timers || !is_timeout || requesters > 2 * max_faulty()) return Description();
+    if (!checks_timers || !is_timeout || requesters > 2 * max_faulty()) return Violation();
     return describe(
                "replica {} times out of view {}, although only {} of the required 2f + 1 replicas "
                "have requested that view",
@@ -185,7 +185,7 @@ void Cluster::on_client_output(NodeId client, const Result& result) {
   if (world_.now() < pays_until_[client]) pay(client);
 }
 
-void Cluster::report_violation(const Description& problem) {
+void Cluster::report_violation(const Violation& problem) {
   if (!problem.empty()) world_.fail("replicas and clients work correctly", problem);
 }
 
@@ -193,10 +193,11 @@ void Cluster::expect_result(NodeId client) {
   if (world_.run_until([=, this] { return !pending_.contains(client); }, liveness_timeout())) {
     return;
   }
-  fail(describe(
-      "expected a result within {}, because at most f replicas are faulty, but client {} is still "
-      "waiting for the result of request {} (7f.7){}",
-      codec::duration_text(liveness_timeout()), client, request_numbers_.at(client), stall_hint_));
+  fail(describe("expected a result within {}, because at most f replicas are faulty, but client {} "
+                "is still "
+                "waiting for the result of request {}",
+                codec::duration_text(liveness_timeout()), client, request_numbers_.at(client)) +
+       cite("7f.7") + stall_hint_);
 }
 
 void Cluster::expect_results() {
@@ -226,8 +227,9 @@ void Cluster::expect_same_state() {
     report_violation(history_.find_forged_result());
     return;
   }
-  fail(describe("expected all correct replicas to reach the same state within {}; {} (7f.6){}",
-                codec::duration_text(liveness_timeout()), describe_divergence(), stall_hint_));
+  fail(describe("expected all correct replicas to reach the same state within {}; {}",
+                codec::duration_text(liveness_timeout()), describe_divergence()) +
+       cite("7f.6") + stall_hint_);
 }
 
 Description Cluster::describe_divergence() const {

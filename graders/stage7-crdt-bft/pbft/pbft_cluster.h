@@ -32,8 +32,8 @@ class Cluster : public Replicas<Config> {
     std::size_t replicas = 4;
     std::size_t clients = 3;
     Config common = {};
-    int liveness_timeouts = 40;   // how many times request_timeout a result may take (7f.7)
-    const char* stall_hint = "";  // appended to the message of a liveness failure
+    int liveness_timeouts = 40;  // how many times request_timeout a result may take (7f.7)
+    Violation stall_hint = {};   // appended to the message of a liveness failure
   };
 
   Cluster(sim::World& world, const Setup& setup);
@@ -87,11 +87,11 @@ class Cluster : public Replicas<Config> {
 
  private:
   void on_client_output(NodeId client, const Result& result);
-  void report_violation(const Description& problem);
+  void report_violation(const Violation& problem);
   Description describe_divergence() const;
 
   int liveness_timeouts_;
-  std::string stall_hint_;
+  Violation stall_hint_;
   std::map<std::pair<NodeId, std::uint64_t>, Duration> invoked_at_;
   std::map<NodeId, std::uint64_t> request_numbers_;  // latest number used by each client
   std::set<NodeId> pending_;                         // clients awaiting a result

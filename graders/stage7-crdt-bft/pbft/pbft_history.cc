@@ -41,7 +41,7 @@ Violation History::execute(NodeId replica, const Executed& executed) {
   if (executed.index > last + 1) grading::mark("a state transfer");
   last = executed.index;
   if (executed.index > entries_.size()) {
-    if (Description error = append(replica, executed); !error.empty()) return error;
+    if (Violation error = append(replica, executed); !error.empty()) return error;
   }
 
   const auto& [expected, by] = entries_[executed.index - 1];
@@ -94,7 +94,7 @@ Violation History::append(NodeId replica, const Executed& executed) {
   return executed == expected ? compare_results(request) : "";
 }
 
-Description History::finish(NodeId client, const Result& result) {
+Violation History::finish(NodeId client, const Result& result) {
   results_[{client, result.number}] = result.balance;
   return compare_results({client, result.number});
 }

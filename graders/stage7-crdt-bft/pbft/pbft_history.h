@@ -20,7 +20,7 @@ class History {
   /// Records a request, allowing a Byzantine client to use one number for several payments.
   void invoke(NodeId client, const Invoke& invoke);
   Violation execute(NodeId replica, const Executed& executed);
-  Description finish(NodeId client, const Result& result);
+  Violation finish(NodeId client, const Result& result);
 
   /// Returns a violation if a client accepted a result for a request that was never executed.
   Violation find_forged_result() const;

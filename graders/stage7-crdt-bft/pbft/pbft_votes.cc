@@ -38,10 +38,11 @@ class VoteChecker {
 
     for (const Vote& vote : votes_.cast_in(handled)) {
       if (vote.phase > Phase::commit) continue;
-      const Description error = check(vote, at);
+      const Violation error = check(vote, at);
       if (error.empty()) continue;
-      return describe("replica {} votes for sequence number {} in view {}, {}", at, vote.sequence,
-                      vote.view, error);
+      return describe("replica {} votes for sequence number {} in view {}, ", at, vote.sequence,
+                      vote.view) +
+             error;
     }
 
     for (const AnyEffect& effect : handled.effects) {
@@ -150,7 +151,7 @@ void Cluster::watch_checkpoints() {
                                                   known = std::set<std::uint64_t>()](
                                                      const Handled& handled) mutable {
     if (is_byzantine(handled.at) || !handled.message.empty()) {
-      return Description();  // checking timer handlers is enough
+      return Violation();  // checking timer handlers is enough
     }
 
     for (const AnyEffect& effect : handled.effects) {
@@ -173,7 +174,7 @@ void Cluster::watch_checkpoints() {
                cite("7f.6");
       }
     }
-    return Description();
+    return Violation();
   });
 }
 
@@ -182,7 +183,7 @@ void Cluster::watch_batches() {
   watch("batches are limited", [=, this, votes = Votes<Vote, Config>(world_, *this),
                                 used = std::set<std::uint64_t>()](const Handled& handled) mutable {
     for (const Vote& vote : votes.cast_in(handled)) used.insert(vote.sequence);
-    if (used.empty() || executed() <= used.size() * max_batch) return Description();
+    if (used.empty() || executed() <= used.size() * max_batch) return Violation();
     return describe("replicas execute {} requests under {} sequence numbers, but max_batch is {}",
                     executed(), used.size(), max_batch) +
            cite("7f.6");

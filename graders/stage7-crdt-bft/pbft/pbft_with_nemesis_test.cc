@@ -9,7 +9,7 @@ namespace {
 
 /// Hint that we append to liveness failures. If we can't parse a solution's proofs, stalled
 /// replicas are the only symptom of an invalid proof.
-constexpr const char* bad_proof_hint =
+const Violation bad_proof_hint =
     ". A Byzantine node has sent false checkpoints and votes. Check that a stable checkpoint or a "
     "certificate counts only valid signatures for the same digest, since peers reject any other "
     "proof" +
@@ -265,7 +265,7 @@ void corrupt_signatures(World& world, Cluster& cluster, NodeId primary, NodeId c
   cluster.watch(
       "the primary corrupts requests", [=, fields = Votes<Signature, Config>(world, cluster),
                                         signature = Bytes()](const Handled& handled) mutable {
-        if (handled.at != primary) return Description();
+        if (handled.at != primary) return Violation();
 
         if (handled.from == client) {
           const std::vector<Signature> found = fields.find<Signature>(handled.message);
@@ -279,7 +279,7 @@ void corrupt_signatures(World& world, Cluster& cluster, NodeId primary, NodeId c
           }
           effect.bytes[at] ^= static_cast<char>(effect.to.value);
         }
-        return Description();
+        return Violation();
       });
 }
 

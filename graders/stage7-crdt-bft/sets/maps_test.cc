@@ -82,7 +82,7 @@ struct MapType {
   }
 
   static constexpr bool commutes = false;
-  static constexpr const char* rule = "7b.4";
+  static Citation rule() { return cite("7b.4"); }
 };
 
 namespace {

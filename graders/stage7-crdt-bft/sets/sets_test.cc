@@ -50,7 +50,7 @@ struct SetType {
   }
 
   static constexpr bool commutes = false;
-  static constexpr const char* rule = "7b.2, 7b.3";
+  static Citation rule() { return cite("7b.2", "7b.3"); }
 };
 
 namespace {

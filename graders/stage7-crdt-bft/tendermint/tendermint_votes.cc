@@ -20,7 +20,7 @@ class VoteChecker {
  public:
   VoteChecker(const World& world, const Cluster& cluster) : world_(world), cluster_(cluster) {}
 
-  Description operator()(const Handled& handled) {
+  Violation operator()(const Handled& handled) {
     if (cluster_.is_byzantine(handled.at)) return "";
     for (const Vote& vote : votes_.cast_in(handled)) {
       if (vote.round > 2) grading::mark("a vote after two failed rounds");
@@ -28,10 +28,11 @@ class VoteChecker {
         grading::mark("a locked replica prevotes");
       }
 
-      const Description error = vote.block.empty() ? "" : check(vote, handled.at);
+      const Violation error = vote.block.empty() ? "" : check(vote, handled.at);
       if (error.empty()) continue;
-      return describe("in round {} of height {}, replica {} {}", vote.round, vote.height,
-                      handled.at, error);
+      return describe("in round {} of height {}, replica {} ", vote.round, vote.height,
+                      handled.at) +
+             error;
     }
     return "";
   }

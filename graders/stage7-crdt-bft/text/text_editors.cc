@@ -125,7 +125,7 @@ void TextEditors::expect_convergence_in_order(const std::vector<std::size_t>& or
   if (replica->text() == sites_[ann].text) return;
   if (crash_after) {
     log_step(fmt::format("a new replica is saved and restored after {} changes", *crash_after) +
-             cite("7c.7"));
+             cite("7c.7").text());
   }
   fail(fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
                    "Ann does; but it shows \"{}\"",
@@ -159,13 +159,13 @@ void TextEditors::observe(Editor editor) {
 
   std::set<std::string> shown;
   for (const std::string& character : characters_of(text)) {
-    const char* const problem =
+    const Violation problem =
         !inserted_.contains(character)    ? "was never inserted" + cite("7c.1")
         : !shown.insert(character).second ? "was inserted only once" + cite("7c.6")
         : site.erased.contains(character) ? "had already been erased at this replica" + cite("7c.5")
-                                          : nullptr;
-    if (problem == nullptr) continue;
-    fail(fmt::format("{} shows \"{}\", but \"{}\" {}", site.name, text, character, problem));
+                                          : Violation();
+    if (problem.empty()) continue;
+    fail(fmt::format("{} shows \"{}\", but \"{}\" ", site.name, text, character) + problem);
   }
 
   for (std::string& character : characters_of(site.text)) {

@@ -290,13 +290,14 @@ GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
   });
 }
 
-void expect_text(const AnyText& replica, const std::string& expected, const char* which) {
+void expect_text(const AnyText& replica, const std::string& expected, const Violation& which) {
   const std::string shown = replica.text();
   if (shown == expected) return;
   const auto [wrong, right] = std::ranges::mismatch(shown, expected);
-  grading::fail(fmt::format(R"({} must show "{:.40}" at index {}, but shows "{:.40}" there)", which,
-                            printable_line({right, expected.end()}), right - expected.begin(),
-                            printable_line({wrong, shown.end()})));
+  grading::fail(which + fmt::format(R"( must show "{:.40}" at index {}, but shows "{:.40}" there)",
+                                    printable_line({right, expected.end()}),
+                                    right - expected.begin(),
+                                    printable_line({wrong, shown.end()})));
 }
 
 /// We can't use TextEditors here, because characters repeat.
