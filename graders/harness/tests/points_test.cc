@@ -38,7 +38,7 @@ class TwoThirds : public testing::Test {
   TwoThirds() {
     std::vector<GradedTest> tests;
     for (const char* suite : {"A", "B"}) {
-      for (const char* name : {"One", "Two", "Fails"}) tests.push_back({suite, name, 1, ""});
+      for (const char* name : {"One", "Two", "Fails"}) tests.push_back({suite, name, 1, {}});
     }
     add_weights(stage, tests);
     for (const RegisteredTest& test : assign_to_parts(stage, tests)) {

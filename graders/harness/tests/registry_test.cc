@@ -36,9 +36,9 @@ TEST(Registry, AFileSortsBeforeItsContinuations) {
   const Stage stage = valid_stage();
   std::vector<std::string> names;
   for (const RegisteredTest& registered :
-       assign_to_parts(stage, {{"A", "Limits", 1, "", "graders/resp_limits_test.cc"},
-                               {"A", "First", 1, "", "graders/resp_test.cc"},
-                               {"A", "AndThen", 1, "", "graders/resp_test.cc"}})) {
+       assign_to_parts(stage, {{"A", "Limits", 1, {}, "graders/resp_limits_test.cc"},
+                               {"A", "First", 1, {}, "graders/resp_test.cc"},
+                               {"A", "AndThen", 1, {}, "graders/resp_test.cc"}})) {
     names.push_back(registered.name());
   }
   EXPECT_EQ(names, (std::vector<std::string>{"A.First", "A.AndThen", "A.Limits"}));

@@ -50,12 +50,12 @@ TEST(Scorecard, ChallengeFailuresAreShownOnlyOnRequest) {
 }
 
 /// The scorecard of a failure that the model checker has found.
-std::string scorecard_for(const GradedCode& solution, const std::string& message = "wrong") {
+std::string scorecard_for(const GradedCode& solution, const std::string& missing_code = "") {
   const Stage stage = small_stage();
   const TestResult result{
       .registered = {{"A", "First", 40, {"claim"}}, &stage.parts[0], 1},
       .seed = 3,
-      .outcome = {.messages = {message}, .trace_file = "a.trace", .can_be_played = true}};
+      .outcome = {.messages = {"wrong"}, .trace_file = "a.trace", .can_be_played = true, .missing_code = missing_code}};
   return scorecard({&stage, solution, {result}}, {});
 }
 
@@ -81,14 +81,14 @@ TEST(Scorecard, NoCommandRunsTheStarterInPlaceOfASubmission) {
 }
 
 TEST(Scorecard, MissingCodeOfAnEarlierStageSuggestsOurs) {
-  const std::string text = scorecard_for({}, "not written yet: stage4-raft/starter/a.cc:3 (f)");
+  const std::string text = scorecard_for({}, "stage4-raft/starter/a.cc:3");
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "Nothing is written", text);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "stage4-raft/starter/a.cc:3", text);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "./lab grade 7a --on-reference\n", text);
 }
 
 TEST(Scorecard, OnlyAnUntouchedStarterHasNothingWritten) {
-  const std::string missing = "not written yet: stage7-demo/starter/a.cc:3 (f)";
+  const std::string missing = "stage7-demo/starter/a.cc:3";
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "Nothing is written", scorecard_for({}, missing));
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "Nothing is written",
                       scorecard_for({.is_begun = true}, missing));
@@ -101,7 +101,7 @@ std::string scorecard_of(const std::vector<Outcome>& outcomes) {
   for (const Outcome& outcome : outcomes) {
     TestResult& result = results.emplace_back();
     result.registered = {
-        {"A", "T" + std::to_string(results.size()), 1, "claim"}, &stage.parts[0], 1};
+        {"A", "T" + std::to_string(results.size()), 1, {"claim"}}, &stage.parts[0], 1};
     result.outcome = outcome;
   }
   return scorecard({&stage, {}, results}, {});
@@ -144,7 +144,8 @@ TEST(Scorecard, OneBlockReportsAFunctionThatHangsEverywhere) {
 }
 
 Outcome breaking(const std::string& rule, std::uint64_t events) {
-  Outcome outcome{.messages = {"it is wrong"}, .events = events, .violation = {.rule = rule}};
+  Outcome outcome{.messages = {"it is wrong"}, .events = events};
+  outcome.violation.rules = {rule};
   for (std::uint64_t i = 1; i <= events; ++i) outcome.steps.push_back("step " + std::to_string(i));
   return outcome;
 }
@@ -183,7 +184,7 @@ Results one_good_part_and(PartState state, const Outcome& outcome) {
   for (const Part& part : stage.parts) {
     const bool is_first = results.tests.empty();
     results.tests.push_back(
-        {.registered = {{part.suites[0], "Test", part.points, "claim"}, &part, 1},
+        {.registered = {{part.suites[0], "Test", part.points, {"claim"}}, &part, 1},
          .outcome = is_first ? Outcome{.passed = true} : outcome,
          .state = is_first ? PartState::compiled : state});
   }
@@ -204,7 +205,7 @@ TEST(Scorecard, ShowsOnlyTheFirstStepThatFails) {
   const Stage stage = small_stage();
   std::vector<RegisteredTest> tests;
   for (const char* name : {"Faults", "Calm", "Passes", "New"}) {
-    tests.push_back({{"A", name, 1, "claim"}, &stage.parts[0], 1});
+    tests.push_back({{"A", name, 1, {"claim"}}, &stage.parts[0], 1});
   }
   sort_by_steps(tests, {"A.Passes", "A.CalmAndMore,A.Calm", "A.Faults"});
 

@@ -94,7 +94,7 @@ TEST(SearchResult, AThrowThatDependsOnAChoiceReportsIt) {
   }});
   const Result result = explore(model);
   EXPECT_EQ(
-      result.violation,
+      result.violation.text,
       R"(Toy of node 1 threw in Do{"number":1}: an exception not derived from std::exception)");
   EXPECT_EQ(result.trace.back().choices, (std::vector<std::uint64_t>{1, 1}));
 }
@@ -109,7 +109,7 @@ TEST(SearchResult, AHandlerThatNeverStopsChoosingFails) {
 TEST(SearchResult, AFieldThatSerializeForgetsIsAViolation) {
   const Model model = toy::toys({.on_do = [](Toy& toy, int, ToyContext&) { ++toy.secret; }});
   const Result result = explore(model);
-  EXPECT_EQ(result.violation,
+  EXPECT_EQ(result.violation.text,
             "serialize() of Toy forgets a field: two states of the node differ by == and have the "
             "same state(), so the model checker would merge them");
   EXPECT_EQ(result.trace.size(), 3U);
@@ -133,7 +133,7 @@ TEST(SearchResult, ADiskThatCannotBeReadIsAViolation) {
                : toy(id);
   };
   EXPECT_EQ(
-      explore(model).violation,
+      explore(model).violation.text,
       "Replica of node 1 threw in start(): record 1 of 1 on its disk cannot be decoded by its "
       "protocol");
 }
@@ -149,7 +149,7 @@ TEST(SearchResult, ACopyThatDiffersIsAViolation) {
   Model model = toy::toys({});
   model.make = [](NodeId) { return make_node(Uncopyable()); };
   const Result result = explore(model);
-  EXPECT_EQ(result.violation,
+  EXPECT_EQ(result.violation.text,
             "a copy of Uncopyable differs from the original, but the model checker relies on "
             "copying nodes");
 }
@@ -159,7 +159,7 @@ TEST(SearchResult, RejectsAnImpossiblePrefix) {
   model.prefix = {{.kind = Event::Kind::start, .node = 1}, {.kind = Event::Kind::crash, .node = 1}};
   const Result result = explore(model);
   EXPECT_EQ(result.end, End::prefix);
-  EXPECT_EQ(result.violation, "step 2 of the prefix cannot be taken; the steps before it can");
+  EXPECT_EQ(result.violation.text, "step 2 of the prefix cannot be taken; the steps before it can");
 }
 
 TEST(SearchResult, AnElectionThatKeepsItsVotesIsSafe) {

@@ -55,7 +55,7 @@ Model thrower(const std::string& member) {
 void expect_violation(const Model& model, const std::string& sentence) {
   const Result result = explore(model);
   EXPECT_EQ(result.end, Result::End::violation);
-  EXPECT_EQ(result.violation, sentence);
+  EXPECT_EQ(result.violation.text, sentence);
   ASSERT_EQ(result.trace.size(), 3U);
   EXPECT_EQ(result.trace.back().kind, Event::Kind::input);
   EXPECT_EQ(result.trace_lines.size(), 3U);
@@ -115,9 +115,9 @@ TEST(SearchThrow, ANodeThatCannotBeMadeIsReported) {
   Model model = toy::toys({});
   model.make = [](NodeId) -> std::unique_ptr<AnyNode> { throw std::runtime_error("no memory"); };
   const Result result = explore(model);
-  EXPECT_EQ(result.violation, "making node 1 threw: no memory");
+  EXPECT_EQ(result.violation.text, "making node 1 threw: no memory");
   EXPECT_EQ(result.trace_lines, std::vector<std::string>{"node 1 starts"});
-  EXPECT_EQ(trace_of(model, result).events.back().text, result.violation);
+  EXPECT_EQ(trace_of(model, result).events.back().text, result.violation.text);
 }
 
 }  // namespace

@@ -127,7 +127,7 @@ TEST(SearchWorld, ATimerFiresLaterWhenItsHandlerFindsItTooEarly) {
 
   // Replay the counterexample.
   model.prefix = result.trace;
-  EXPECT_EQ(explore(model, {.max_depth = 0}).violation, result.violation);
+  EXPECT_EQ(explore(model, {.max_depth = 0}).violation.text, result.violation.text);
 }
 
 TEST(SearchWorld, TimersFireInAnyOrderAndOnce) {

@@ -61,7 +61,7 @@ TEST(Minimize, AnEarlyAcknowledgmentFailsAndFewFaultsAreLeft) {
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     const Minimized result =
         minimize(primary_backup_experiment(seed, /*acknowledges_early=*/true), fault_schedule());
-    if (result.property.empty()) continue;
+    if (result.failure.property.empty()) continue;
     sizes.insert(result.plan.size());
     EXPECT_TRUE(result.is_minimal);
     EXPECT_GT(result.faults_before, 10U);
@@ -72,7 +72,7 @@ TEST(Minimize, AnEarlyAcknowledgmentFailsAndFewFaultsAreLeft) {
       sim::World world(seed, result.options);
       world.apply(plan);
       primary_backup_experiment(seed, /*acknowledges_early=*/true).play(world);
-      return world.property() == result.property;
+      return world.property() == result.failure.property;
     };
     EXPECT_TRUE(fails(result.plan));
 
@@ -107,7 +107,7 @@ TEST(Minimize, TheSameSeedHasTheSameCounterexample) {
 TEST(Minimize, TheLimitOfRunsIsKeptAndReported) {
   const Minimized whole = minimize(
       primary_backup_experiment(failing_seed, /*acknowledges_early=*/true), fault_schedule());
-  ASSERT_FALSE(whole.property.empty());
+  ASSERT_FALSE(whole.failure.property.empty());
   const Minimized result =
       minimize(primary_backup_experiment(failing_seed, /*acknowledges_early=*/true),
                fault_schedule(), /*max_runs=*/5);
@@ -124,10 +124,10 @@ TEST(Minimize, ARunThatDoesNotRepeatIsRecognized) {
       }};
 
   const Minimized result = minimize(experiment, {});
-  EXPECT_EQ(result.property, "runs are equal");
+  EXPECT_EQ(result.failure.property, "runs are equal");
   EXPECT_FALSE(result.is_repeatable);
   EXPECT_FALSE(result.is_minimal);
-  EXPECT_EQ(result.failure, "this one is not");
+  EXPECT_EQ(result.failure.text, "this one is not");
   EXPECT_EQ(runs, 2);
 }
 
@@ -144,7 +144,7 @@ TEST(Minimize, LostMessagesAreFaultsThatCanBeTakenOut) {
       }};
 
   const Minimized result = minimize(experiment, {});
-  ASSERT_EQ(result.property, "all are answered at once");
+  ASSERT_EQ(result.failure.property, "all are answered at once");
   EXPECT_GT(result.faults_before, 5U);
   ASSERT_EQ(result.plan.size(), 1U) << result.report();
   EXPECT_TRUE(result.plan[0].is<sim::faults::Loss>());
@@ -152,7 +152,6 @@ TEST(Minimize, LostMessagesAreFaultsThatCanBeTakenOut) {
 
 TEST(Minimize, ReportsASingleFault) {
   Minimized one;
-  one.property = "p";
   one.failure = "it fails";
   one.faults_before = 1;
   one.is_repeatable = true;

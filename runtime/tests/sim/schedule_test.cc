@@ -98,7 +98,7 @@ TEST(Schedule, ACrashLosesTheSameWritesAsInTheRecording) {
   const Plan crash = {{faults::Crash{1}, 1s + 1us, 1500ms}};
   for (Experiment experiment = counting({write}); experiment.seed <= 10; ++experiment.seed) {
     const PlaybackResult run = play_back(experiment, record_schedule(experiment, crash));
-    EXPECT_EQ(std::string(run.failure), std::string(traced(experiment, crash).violation));
+    EXPECT_EQ(std::string(run.failure.text), std::string(traced(experiment, crash).violation));
   }
 }
 

@@ -122,7 +122,7 @@ TEST(Stall, ATimeoutCountsOnlyIfTheTestThenFails) {
     world.at(2s, [] {}).run_until([] { return false; }, 1s);
     then(world);
     world.run_for(2s);
-    return sim::has_timed_out;
+    return world.violation().is_timeout;
   };
 
   EXPECT_TRUE(counts([](sim::World& world) { world.fail("an answer comes", "none came"); }));

@@ -231,7 +231,7 @@ std::string Game::verdict(const Position& position, std::string_view goal) {
   const model_checker::Snapshot at(catalog_, state);
   for (const auto& [name, broken] : catalog_.model.invariants) {
     if (!goal.empty() && name != goal) continue;
-    if (std::string words = broken(at); !words.empty()) return words;
+    if (const Violation violation = broken(at); !violation.empty()) return violation.text;
   }
   for (const auto& [name, is_met] : catalog_.model.goals) {
     if (name == goal && is_met(at)) return name;
