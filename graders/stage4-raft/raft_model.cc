@@ -7,7 +7,7 @@
 
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/world/model_check.h"
-#include "graders/harness/world/report_run.h"
+#include "graders/harness/world/unreached_goal.h"
 #include "graders/stage4-raft/cluster.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
@@ -192,20 +192,11 @@ void expect_goals(const model_checker::Model& model, const model_checker::Result
   const auto missed = std::ranges::find_if_not(result.goals, &model_checker::Result::Goal::reached);
   if (missed == result.goals.end()) return;
 
-  model_checker::Model start = model;
-  start.goals = {{"the search begins", [](const Snapshot&) { return true; }}};
-  model_checker::Result prepared =
-      grading::model_check(start, {.max_choices = max_choices, .until_goals = true});
-
-  prepared.violation =
-      fmt::format(
-          "after the run below, no order of events reaches this goal: {}. To get there, the test "
-          "relies on this rule: ",
-          missed->name) +
-      rule + ".\n" + result.summary();
-  prepared.violation.kind = FailureKind::progress;
-  if (grading::on_counterexample) grading::on_counterexample(model, prepared);
-  grading::report_model_check(model, prepared);
+  const std::string complaint = fmt::format(
+      "no order of events reaches the goal that {}, and the run below is one attempt. The test "
+      "relies on this rule: ",
+      missed->name);
+  grading::report_unreached_goal(model, complaint + rule);
 }
 
 void check_model(const model_checker::Model& model, std::uint64_t max_states,

@@ -237,7 +237,7 @@ trace::Trace trace_of(const Model& model, const Result& result) {
   if (!result.ok()) {
     std::set<std::uint64_t> witnesses(run.faults().begin(), run.faults().end());
     if (!run.entries().empty()) witnesses.insert(run.last());
-    trace.witnesses.assign(witnesses.begin(), witnesses.end());
+    if (!trace.is_timeout) trace.witnesses.assign(witnesses.begin(), witnesses.end());
     run.show_disks();
   }
 

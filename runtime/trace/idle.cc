@@ -14,6 +14,9 @@ namespace {
 using Kind = Event::Kind;
 using StepKey = std::tuple<Kind, NodeId, NodeId, std::string_view, std::string_view>;
 
+constexpr std::size_t min_rounds = 3;  // of a cycle
+constexpr std::size_t max_steps_of_round = 4;
+
 /// If a node has no view() of its state, only its messages can reveal progress.
 StepKey key_of(const Event& step) {
   return {step.kind, step.node, step.peer, step.name,
@@ -40,6 +43,23 @@ std::uint64_t receiving_step(const Trace& trace, std::uint64_t step) {
     if (event.kind == Kind::deliver && sent.contains(event.id)) return number;
   }
   return 0;
+}
+
+/// Returns the timer steps that change their node's state and send a message, by node and timer.
+std::map<std::pair<NodeId, std::string_view>, std::vector<std::uint64_t>> attempts_in(
+    const Trace& trace) {
+  const std::vector<const std::string*> before = states_before(trace);
+  std::map<std::pair<NodeId, std::string_view>, std::vector<std::uint64_t>> attempts;
+  for (const Event& send : trace.events) {
+    if (send.kind != Kind::send || send.cause == 0) continue;
+    const Event& step = trace.events[send.cause - 1];
+    const std::string* const old = before[send.cause - 1];
+    if (step.kind != Kind::fire || old == nullptr || *old == step.state) continue;
+
+    std::vector<std::uint64_t>& steps = attempts[{step.node, step.name}];
+    if (steps.empty() || steps.back() != send.cause) steps.push_back(send.cause);
+  }
+  return attempts;
 }
 
 }  // namespace
@@ -70,9 +90,6 @@ std::vector<bool> repeated_events(const Trace& trace) {
 }
 
 Cycle find_cycle(const Trace& trace, const Stall& stall) {
-  constexpr std::size_t min_count = 3;
-  constexpr std::size_t max_steps = 4;
-
   std::map<StepKey, std::vector<std::uint64_t>> alike;
   for (std::uint64_t number = stall.progress + 1; number <= trace.events.size(); ++number) {
     const Event& event = trace.events[number - 1];
@@ -82,13 +99,13 @@ Cycle find_cycle(const Trace& trace, const Stall& stall) {
 
   const auto most =
       std::ranges::max_element(alike, {}, [](const auto& each) { return each.second.size(); });
-  if (most == alike.end() || most->second.size() < min_count) return {};
+  if (most == alike.end() || most->second.size() < min_rounds) return {};
 
   // We take the next to last round, since the end of the run may have cut the last one short.
   std::vector<std::uint64_t> steps = {most->second.end()[-2]};
   std::set<StepKey> seen = {most->first};
   const auto extends = [&](std::uint64_t step) {
-    return step > stall.progress && steps.size() < max_steps &&
+    return step > stall.progress && steps.size() < max_steps_of_round &&
            seen.insert(key_of(trace.events[step - 1])).second;
   };
   for (std::uint64_t step = 0; extends(step = sending_step(trace, steps.front()));)
@@ -96,6 +113,30 @@ Cycle find_cycle(const Trace& trace, const Stall& stall) {
   for (std::uint64_t step = 0; extends(step = receiving_step(trace, steps.back()));)
     steps.push_back(step);
   return {steps, most->second.size()};
+}
+
+Cycle find_repeated_attempt(const Trace& trace) {
+  std::vector<std::uint64_t> most;
+  for (auto& [timer, steps] : attempts_in(trace)) {
+    const bool goes_on = trace.events[steps.back() - 1].at >= last_quarter_of(trace);
+    if (goes_on && steps.size() > most.size()) most = std::move(steps);
+  }
+  if (most.size() < min_rounds) return {};
+
+  // We take the next to last round, since the end of the run may have cut the last one short.
+  std::vector<std::uint64_t> steps = {most.end()[-2]};
+  while (steps.size() < max_steps_of_round) {
+    const std::uint64_t next = receiving_step(trace, steps.back());
+    if (next == 0) break;
+    steps.push_back(next);
+  }
+  return {steps, most.size()};
+}
+
+Duration last_quarter_of(const Trace& trace) {
+  if (trace.events.empty()) return {};
+  const Duration end = std::max(trace.end, trace.events.back().at);
+  return end - (end - trace.events.front().at) / 4;
 }
 
 std::uint64_t sending_step(const Trace& trace, std::uint64_t step) {

@@ -23,6 +23,14 @@ struct Cycle {
 /// steps if nothing repeats.
 Cycle find_cycle(const Trace& trace, const Stall& stall);
 
+/// Returns one round of what a node keeps trying in vain, such as an election, or no steps if there
+/// is no such thing. A round begins with a timer that changes the node's state and sends messages,
+/// and we take the one that fires most often, provided that it still does so near the end.
+Cycle find_repeated_attempt(const Trace& trace);
+
+/// Returns the time from which we consider an event to be near the end of the run.
+Duration last_quarter_of(const Trace& trace);
+
 /// Returns the step that sent the message delivered in this step, or 0 if there is none.
 std::uint64_t sending_step(const Trace& trace, std::uint64_t step);
 

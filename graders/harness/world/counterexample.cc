@@ -12,6 +12,7 @@
 #include "runtime/trace/changes.h"
 #include "runtime/trace/clues.h"
 #include "runtime/trace/digests.h"
+#include "runtime/trace/idle.h"
 #include "runtime/trace/stall.h"
 #include "runtime/trace/summary.h"
 #include "runtime/trace/text.h"
@@ -127,6 +128,13 @@ class StallReport {
     }
   }
 
+  void add_repeated_attempt() {
+    const trace::Cycle attempt = trace::find_repeated_attempt(trace_);
+    if (attempt.steps.empty()) return;
+    say(fmt::format("one of {} similar rounds in this run:", attempt.count));
+    for (const std::uint64_t step : attempt.steps) show(step);
+  }
+
   const std::vector<std::string>& lines() const { return lines_; }
 
  private:
@@ -183,6 +191,7 @@ std::vector<std::string> stuck_node_of(const trace::Trace& trace) {
   report.add_traffic_since();
   report.add_lost_messages();
   report.add_timers();
+  report.add_repeated_attempt();
   return report.lines();
 }
 

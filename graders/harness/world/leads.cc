@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
 #include <regex>
@@ -93,6 +94,14 @@ std::optional<std::string> subject_of(const trace::Trace& trace, std::uint64_t w
   return std::nullopt;
 }
 
+/// Messages are of the same sort if they have the same type and agree on whether a flag is false.
+struct Sort {
+  bool is_refusal;
+  std::string_view name;
+
+  auto operator<=>(const Sort&) const = default;
+};
+
 }  // namespace
 
 std::vector<Lead> leads_for_deadline(const trace::Trace& trace) {
@@ -118,6 +127,36 @@ std::vector<Lead> abandoned_request(const trace::Trace& trace, std::uint64_t cul
     if (is_on_timeout) return {{output.cause, " (outputs " + output.name + ")"}};
   }
   return {};
+}
+
+std::vector<Lead> messages_before_crash(const trace::Trace& trace, std::uint64_t culprit) {
+  constexpr std::size_t max_leads = 3;
+
+  const NodeId node = trace.events[culprit - 1].node;
+  std::map<Sort, Tally> sorts;
+  for (std::uint64_t number = 1; number < culprit; ++number) {
+    const trace::Event& event = trace.events[number - 1];
+    if (event.node != node) continue;
+    if (event.kind == EventKind::start) sorts.clear();
+    if (event.kind != EventKind::deliver) continue;
+
+    Tally& received = sorts[{has_field(event.json, ":false"), event.name}];
+    ++received.count;
+    received.last = number;
+  }
+
+  std::vector<std::pair<Sort, Tally>> ranked(sorts.begin(), sorts.end());
+  std::ranges::sort(ranked, std::greater(), [](const std::pair<Sort, Tally>& each) {
+    return std::pair(each.first.is_refusal, each.second.last);
+  });
+  ranked.resize(std::min(ranked.size(), max_leads));
+
+  std::vector<Lead> leads;
+  for (const auto& [sort, received] : ranked) {
+    const std::string remark = fmt::format(" (the last of {} like it)", received.count);
+    leads.push_back({received.last, received.count > 1 ? remark : ""});
+  }
+  return leads;
 }
 
 std::vector<Lead> history_of_subject(const trace::Trace& trace, std::uint64_t witness) {

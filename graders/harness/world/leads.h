@@ -23,6 +23,11 @@ std::vector<Lead> leads_for_deadline(const trace::Trace& trace);
 /// on a request. Its cleanup is rarely exercised, and often leaves a wrong state behind.
 std::vector<Lead> abandoned_request(const trace::Trace& trace, std::uint64_t culprit);
 
+/// For a crash in the step `culprit`, returns the last of each sort of message that its node has
+/// received, beginning with refusals. A crash often comes from state that no view shows, so we
+/// can't tell which message has corrupted it.
+std::vector<Lead> messages_before_crash(const trace::Trace& trace, std::uint64_t culprit);
+
 /// Follows the number that the failure shares with its `witness`, such as a transaction's. Returns
 /// the last earlier output about it, and the last step about it that changed another node's state.
 std::vector<Lead> history_of_subject(const trace::Trace& trace, std::uint64_t witness);

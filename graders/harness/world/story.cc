@@ -9,12 +9,12 @@
 
 #include "graders/harness/world/leads.h"
 #include "graders/harness/world/narrator.h"
+#include "graders/harness/world/stall_story.h"
 #include "runtime/contains.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/clues.h"
 #include "runtime/trace/fields.h"
 #include "runtime/trace/idle.h"
-#include "runtime/trace/stall.h"
 #include "runtime/trace/summary.h"
 #include "runtime/trace/text.h"
 
@@ -97,28 +97,15 @@ class Story {
     }
   }
 
-  void add_stall(const trace::Stall& stall) {
-    const auto add_event = [&](std::uint64_t number, const std::string& remark) {
-      if (number == 0 || (at(number).kind == EventKind::start && !is_restart(number))) return;
-      lines_.erase(number);
-      lines_.emplace(number, StoryLine{decisive + 1, when(at(number).at),
-                                       narrator_.narrate(number, {.remark = remark})});
-    };
-
-    add_event(stall.progress, " (its last progress)");
-    if (!stall.lost.empty()) add_event(stall.lost.front(), " (lost, and never sent again)");
-    add_event(stall.last_timer, " (its last timer)");
-
-    std::string text = stall_sentence(stall);
-    const trace::Cycle cycle = find_cycle(trace_, stall);
-    if (cycle.count > 0) text += fmt::format("; this kind of cycle occurs {} times:", cycle.count);
-
-    lines_.emplace(at_end, StoryLine{decisive, "", text});
-    for (const std::uint64_t step : cycle.steps) {
-      lines_.erase(step);
-      lines_.emplace(at_end,
-                     StoryLine{decisive + 1, when(at(step).at), narrator_.narrate(step, {})});
+  void add_stall(const StallStory& stall) {
+    for (const Lead& lead : stall.leads) {
+      const std::uint64_t number = lead.event;
+      if (at(number).kind == EventKind::start && !is_restart(number)) continue;
+      add_essential(number, number, lead.remark);
     }
+
+    lines_.emplace(at_end, StoryLine{decisive, "", stall.sentence});
+    for (const std::uint64_t step : stall.round) add_essential(at_end, step, "");
   }
 
   /// Adds the final states of the nodes involved in the violation or the last handler.
@@ -164,21 +151,11 @@ class Story {
 
   const trace::Event& at(std::uint64_t number) const { return trace_.events[number - 1]; }
 
-  /// States what the trace shows about the node, which may well be healthy.
-  std::string stall_sentence(const trace::Stall& stall) const {
-    const std::string node = "node " + mention(stall.node);
-    const std::uint64_t last_change = std::max(stall.progress, stall.last_timer);
-    if (last_change == 0) {  // the trace begins late, so the node's silence means little
-      const Duration begin = trace_.events.empty() ? Duration() : trace_.events.front().at;
-      return fmt::format("{} shows no progress after {}, where this trace begins", node,
-                         when(begin));
-    }
-
-    std::string text = fmt::format("{} shows no progress after {}", node, when(at(last_change).at));
-    if (stall.received.empty()) text += ", receives nothing";
-    if (stall.sent.empty()) text += ", sends nothing";
-    if (stall.timers && stall.timers->empty()) text += ", and has no timer";
-    return text;
+  /// Shows an event at `position`, replacing any other line about it.
+  void add_essential(std::uint64_t position, std::uint64_t number, const std::string& remark) {
+    lines_.erase(number);
+    lines_.emplace(position, StoryLine{decisive + 1, when(at(number).at),
+                                       narrator_.narrate(number, {.remark = remark})});
   }
 
   /// A handler that throws or crashes leaves no state in the trace, so a node's last known state
@@ -207,7 +184,8 @@ class Story {
     if (event.kind == EventKind::emit)
       return event.cause == culprit_ && number > witness_ && witness_ != culprit_;
     if (event.kind == EventKind::start) return !is_restart(number) && event.text.empty();
-    if (event.kind == EventKind::lose) return trace_.world == "playback" && event.cause > 0;
+    if (event.kind == EventKind::lose)
+      return event.cause > 0 && (trace_.world == "playback" || reasons_.contains(event.cause));
     return event.kind == EventKind::restart || event.kind == EventKind::fail;
   }
 
@@ -231,6 +209,8 @@ class Story {
   std::vector<Lead> leads(bool is_timeout) const {
     if (is_timeout) return leads_for_deadline(trace_);
     if (culprit_ == 0) return {};
+    if (trace_.kind == FailureKind::crash && !is_shrunk())
+      return messages_before_crash(trace_, culprit_);
     return is_shrunk() ? abandoned_request(trace_, culprit_) : history_of_subject(trace_, witness_);
   }
 
@@ -406,8 +386,7 @@ class Story {
 std::vector<StoryLine> story_of(const trace::Trace& trace, const sim::Plan& plan, bool is_timeout) {
   Story story(trace, is_timeout);
   story.add_summary(is_timeout);
-  if (const auto stall = is_timeout ? trace::find_stall(trace) : std::nullopt)
-    story.add_stall(*stall);
+  if (const auto stall = is_timeout ? stall_story_of(trace) : std::nullopt) story.add_stall(*stall);
   story.add_message_faults(plan);
   story.add_states();
   return story.lines();

@@ -106,6 +106,52 @@ TEST(Story, OfATimeoutShowsWhatNoLongerHappens) {
                       essential_lines(run, /*is_timeout=*/true));
 }
 
+TEST(Story, OfATimeoutShowsAnAttemptThatKeepsFailing) {
+  trace::Trace run{.nodes = {1, 2}};
+  trace::Events& events = run.events;
+  for (std::uint64_t term = 1; term <= 9; ++term) {
+    const Duration at = std::chrono::seconds(term);
+    const std::string state = R"({"term":)" + std::to_string(term) + "}";
+    events.push_back({.kind = fire, .at = at, .node = 1, .name = "Timeout", .state = state});
+    events.push_back({.kind = send,
+                      .at = at,
+                      .node = 1,
+                      .peer = 2,
+                      .id = term,
+                      .cause = events.size(),
+                      .name = "Ask"});
+    events.push_back({.kind = deliver,
+                      .at = at,
+                      .node = 2,
+                      .peer = 1,
+                      .id = term,
+                      .name = "Ask",
+                      .state = state});
+  }
+
+  const std::string lines = essential_lines(run, /*is_timeout=*/true);
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "no progress", lines);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                      "node 1's Timeout fires 8 times, up to the end; one of these rounds:\n"
+                      "node 1's Timeout fires\n  term 7 -> 8; sends Ask to 2\n"
+                      "node 2 gets Ask from 1",
+                      lines);
+}
+
+TEST(Story, OfACrashShowsARefusalThatChangedNoView) {
+  trace::Trace run{.violation = mention(1), .kind = FailureKind::crash};
+  const auto reply = [](const char* json) -> trace::Event {
+    return {.kind = deliver, .node = 1, .peer = 2, .name = "Reply", .json = json, .state = "{}"};
+  };
+  run.events.assign(2, reply(R"({"success":false})"));
+  run.events.resize(50, reply(R"({"success":true})"));
+  run.events.push_back({.kind = fire, .node = 1, .name = "Tick"});
+  run.witnesses = {run.events.size()};
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "(the last of 2 like it): success false",
+                      essential_lines(run, /*is_timeout=*/false));
+}
+
 TEST(Story, OfAShrunkRunShowsARequestThatTimedOut) {
   const trace::Trace run{.world = "playback",
                          .violation = mention(1),
