@@ -1,4 +1,5 @@
-# Runs every task of ./lab test all, from scratch and without any cache (CONTRIBUTING.md).
+# Runs every task of ./lab test all, from scratch and without any cache, and the README's quick start on Ubuntu
+# (CONTRIBUTING.md).
 name: nightly
 on:
   schedule: [{cron: '17 3 * * *'}]
@@ -26,3 +27,27 @@ jobs:
         with: {fetch-depth: 0}  # some tests clone the repository
       - run: chown -R root .
       - run: .ci/shard ${{ matrix.shard }}
+
+  # Unlike the other jobs, this one runs outside a container, as an ordinary user with sudo.
+  quick-start:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: bash  # enables pipefail, so that tee can't hide a failure
+    steps:
+      - uses: actions/checkout@v4
+        with: {fetch-depth: 0}
+      - name: Grade our solution to stage 1
+        run: |
+          ./lab grade 1 --reference | tee "$RUNNER_TEMP/grade.log"
+          grep -F 'score: 100/100' "$RUNNER_TEMP/grade.log"
+      - name: Test the project
+        run: ./lab test
+      - name: Describe the machine
+        if: failure()
+        run: ./lab doctor
