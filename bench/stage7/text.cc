@@ -26,7 +26,7 @@ struct Library {
   std::string package;  // name of the npm package
   Unit unit = Unit::utf16;
 };
-/// Keyed by the names that others.mjs uses.
+/// Keyed by the names that libraries.mjs uses.
 const std::map<std::string, Library> libraries = {
     {"automerge", {"@automerge/automerge"}},
     {"diamond-types", {"diamond-types-node", Unit::characters}},
