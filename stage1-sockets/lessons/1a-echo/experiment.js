@@ -1,85 +1,235 @@
-// The register's 15 bytes, which the reader cuts into reads. The server takes them one after another, in a loop.
-const sent = ['12', '', '5'], frames = sent.map(frameOf), stream = frames.flat();
-const settings = {server: 'keeps no bytes between reads', cuts: ['6', '10']};
+// The register's 15 bytes, which the reader cuts into reads. The server takes the reads one after
+// another, and then the animation starts over.
+
+import { Clock } from '../../../tools/student/book/experiment/clock.js';
+import { checkboxes, radioButtons } from '../../../tools/student/book/experiment/controls.js';
+import { onTap } from '../../../tools/student/book/experiment/gestures.js';
+import { Panel } from '../../../tools/student/book/experiment/panel.js';
+import {
+  box,
+  circle,
+  line,
+  polyline,
+  text,
+} from '../../../tools/student/book/experiment/shapes.js';
+import { frameOf, readsOf, serve, servers } from './model.mjs';
+
+/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {ServerState} from './model.mjs' */
+
+const sent = ['12', '', '5'];
+const stream = sent.flatMap(frameOf);
+const possibleCuts = Array.from({ length: stream.length - 1 }, (_, index) => index + 1);
+
+/** @type {ServerState} */
+const stateBeforeFirstRead = { messages: [], buffer: [], rejectedLength: null };
+
+// The picture has a row each for the stream, the cuts' handles, the buffer and the messages.
+const left = 7;
+const right = 353;
+const streamTop = 36;
+const handleY = 78;
+const serverTop = 100;
+const bufferTop = 130;
+const messagesTop = 178;
+const byteWidth = 23;
+const cellHeight = 28;
+
+// A read slides into the buffer, rests there, and is then decoded. These are fractions of its turn.
+const arrivesAt = 0.25;
+const isDecodedAt = 0.5;
 const msPerRead = 1600;
-let now = msPerRead - 1;  // the first read has just been decoded
 
-const byteWidth = 23, streamTop = 36, bufferTop = 130;
-const edgeOf = position => 7 + byteWidth * position;  // the left edge of a byte
-const quoted = message => `"${message}"`;
-const listOf = messages => messages.map(quoted).join(', ') || 'nothing';
+const settings = { server: 'keeps no bytes between reads', cuts: ['6', '10'] };
+let now = msPerRead - 1; // the first read has just been decoded
 
-// Draws the bytes of the stream from position `from` up to `to`. Characters have quotes, as in the lesson's table.
-function drawBytes(from, to, top, style) {
-  return stream.slice(from, to).map((byte, i) => [
-    box(edgeOf(from + i) + 1, top, byteWidth - 2, 28, `hollow ${style}`),
-    text(edgeOf(from + i + 0.5), top + 14, byte < 32 ? byte : `'${String.fromCharCode(byte)}'`),
-  ]);
+/**
+ * Returns the left edge of a byte.
+ * @param {number} position in the stream
+ */
+function xOf(position) {
+  return left + byteWidth * position;
 }
 
+/** @param {...string} messages */
+function quote(...messages) {
+  return messages.map((message) => `"${message}"`).join(', ');
+}
+
+/**
+ * Printable characters appear in quotes, as in the lesson's table.
+ * @param {number} byte
+ */
+function labelOf(byte) {
+  const isPrintable = byte >= ' '.charCodeAt(0);
+  return isPrintable ? `'${String.fromCharCode(byte)}'` : byte;
+}
+
+/**
+ * Draws the bytes of the stream from `start` up to, but not including, `end`.
+ * @param {{start: number, end: number, top: number, style: string}} options
+ */
+function drawBytes({ start, end, top, style }) {
+  const shapes = [];
+  for (let position = start; position < end; position++) {
+    const cell = { x: xOf(position) + 1, y: top, width: byteWidth - 2, height: cellHeight };
+    shapes.push(
+      box(cell, `hollow ${style}`),
+      text([xOf(position + 0.5), top + cellHeight / 2], labelOf(stream[position])),
+    );
+  }
+  return shapes;
+}
+
+/** Draws a labeled bracket above each frame. */
 function drawFrames() {
-  return frames.map((frame, i) => {
-    const from = frames.slice(0, i).flat().length, left = edgeOf(from) + 3, right = edgeOf(from + frame.length) - 3;
-    return [text((left + right) / 2, 10, `frame ${quoted(sent[i])}`), line([[left, 28], [left, 23], [right, 23], [right, 28]], 'grid')];
-  });
+  const shapes = [];
+  let start = 0;
+
+  for (const message of sent) {
+    const end = start + frameOf(message).length;
+    const from = xOf(start) + 3;
+    const to = xOf(end) - 3;
+
+    /** @type {Point[]} */
+    const bracket = [
+      [from, 28],
+      [from, 23],
+      [to, 23],
+      [to, 28],
+    ];
+    shapes.push(text([(from + to) / 2, 10], `frame ${quote(message)}`), polyline(bracket, 'grid'));
+    start = end;
+  }
+  return shapes;
 }
 
-// A handle below each gap between two bytes invites a cut there.
+/**
+ * Draws a handle below each gap between two bytes, which invites a cut there.
+ * @param {number[]} cuts
+ */
 function drawCuts(cuts) {
-  return stream.slice(1).map((_, i) => {
-    const x = edgeOf(i + 1);
-    return cuts.includes(i + 1) ? [line([[x, 30], [x, 78]], 'orange'), disk(x, 78, 7, 'orange')] : disk(x, 78, 5, 'hollow gray');
+  return possibleCuts.flatMap((cut) => {
+    const x = xOf(cut);
+    if (!cuts.includes(cut)) return [circle([x, handleY], 5, 'hollow gray')];
+    return [line([x, streamTop - 6], [x, handleY], 'orange'), circle([x, handleY], 7, 'orange')];
   });
 }
 
-function drawMessages({messages, rejectedLength}) {
-  const slots = sent.map((expected, i) => {
-    const x = 96 + 56 * i, style = i >= messages.length ? 'gray dashed' : messages[i] === expected ? 'green' : 'red';
-    return [box(x, 178, 48, 28, `hollow ${style}`), i < messages.length ? text(x + 24, 192, quoted(messages[i]), style) : []];
-  });
-  return [text(7, 192, 'messages', 'start'), slots, rejectedLength ? text(353, 192, 'gives up', 'end red') : []];
+/**
+ * Draws a slot for each message that was sent, with what the server has found in its place.
+ * @param {ServerState} state
+ */
+function drawMessages({ messages, rejectedLength }) {
+  const y = messagesTop + cellHeight / 2;
+  const shapes = [text([left, y], 'messages', 'start')];
+
+  for (const [index, expected] of sent.entries()) {
+    const slot = { x: 96 + 56 * index, y: messagesTop, width: 48, height: cellHeight };
+    const found = messages.at(index);
+
+    if (found === undefined) {
+      shapes.push(box(slot, 'hollow gray dashed'));
+    } else {
+      const color = found === expected ? 'green' : 'red';
+      const centerX = slot.x + slot.width / 2;
+      shapes.push(box(slot, `hollow ${color}`), text([centerX, y], quote(found), color));
+    }
+  }
+
+  if (rejectedLength) shapes.push(text([right, y], 'gives up', 'end red'));
+  return shapes;
 }
 
-// The bytes of the current read slide into the buffer and rest there, until the decoder removes what it can.
+/**
+ * Draws the buffer of a server that has read the stream up to the position `end`.
+ * @param {ServerState} state
+ * @param {number} end
+ */
+function drawBuffer({ buffer }, end) {
+  return drawBytes({ start: end - buffer.length, end, top: bufferTop, style: 'blue' });
+}
+
+/**
+ * Draws the current moment of the animation.
+ * @param {number[][]} reads
+ * @param {ServerState[]} states the server's state after each read
+ */
 function drawServer(reads, states) {
-  const turn = Math.floor(now / msPerRead) % states.length, progress = now % msPerRead / msPerRead;
-  const from = reads.slice(0, turn).flat().length, to = from + reads[turn].length;
-  const before = states[turn - 1] ?? {messages: [], buffer: []}, after = states[turn];
-  const top = streamTop + (bufferTop - streamTop) * Math.min(1, 4 * progress);
+  const turn = Math.floor(now / msPerRead) % states.length;
+  const progress = (now % msPerRead) / msPerRead;
+  const start = reads.slice(0, turn).flat().length;
+  const end = start + reads[turn].length;
 
-  const arriving = [drawBytes(from - before.buffer.length, from, bufferTop, 'blue'), drawBytes(from, to, top, 'blue'), drawMessages(before)];
-  const decoded = [drawBytes(to - after.buffer.length, to, bufferTop, 'blue'), drawMessages(after)];
-  return [
-    text(7, 112, 'buffer', 'start'), text(353, 112, `read ${turn + 1} of ${reads.length}`, 'end blue'),
-    box(4, bufferTop - 5, 351, 38, 'hollow grid'), drawBytes(from, to, streamTop, 'blue bold'),
-    progress < 0.5 ? arriving : decoded,
+  const captionY = serverTop + 12;
+  const shapes = [
+    text([left, captionY], 'buffer', 'start'),
+    text([right, captionY], `read ${turn + 1} of ${reads.length}`, 'end blue'),
+    box({ x: 4, y: bufferTop - 5, width: 351, height: cellHeight + 10 }, 'hollow grid'),
+    ...drawBytes({ start, end, top: streamTop, style: 'blue bold' }),
   ];
+
+  if (progress >= isDecodedAt) {
+    return [...shapes, ...drawBuffer(states[turn], end), ...drawMessages(states[turn])];
+  }
+
+  const previous = turn > 0 ? states[turn - 1] : stateBeforeFirstRead;
+  const top = streamTop + (bufferTop - streamTop) * Math.min(1, progress / arrivesAt);
+  const arriving = drawBytes({ start, end, top, style: 'blue' });
+  return [...shapes, ...drawBuffer(previous, start), ...arriving, ...drawMessages(previous)];
 }
 
-function outcomeOf({messages, buffer, rejectedLength}) {
-  const found = `In the end, the server has found ${listOf(messages)}`;
-  if (rejectedLength) return `${found}. It mistakes other bytes for a length of ${rejectedLength.toLocaleString('en-US')} and gives up.`;
-  if (listOf(messages) === listOf(sent)) return `${found}, which is what the register sent.`;
-  return `${found}, but the register sent ${listOf(sent)}.${buffer.length ? ` ${buffer.length} bytes are stuck in the buffer.` : ''}`;
+/** @param {ServerState} finalState */
+function summarize({ messages, buffer, rejectedLength }) {
+  const found = `In the end, the server has found ${quote(...messages) || 'nothing'}`;
+
+  if (rejectedLength) {
+    const length = rejectedLength.toLocaleString('en-US');
+    return `${found}. It mistakes other bytes for a length of ${length} and gives up.`;
+  }
+
+  const isCorrect = quote(...messages) === quote(...sent);
+  if (isCorrect) return `${found}, which is what the register sent.`;
+
+  const leftovers = buffer.length > 0 ? ` ${buffer.length} bytes are stuck in the buffer.` : '';
+  return `${found}, but the register sent ${quote(...sent)}.${leftovers}`;
 }
 
 function draw() {
-  const cuts = settings.cuts.map(Number), reads = readsOf(stream, cuts), states = serve(settings.server, reads);
-  return {
-    shapes: [drawFrames(), drawBytes(0, stream.length, streamTop, 'gray'), drawCuts(cuts), drawServer(reads, states)],
-    summary: outcomeOf(states.at(-1)),
-  };
+  const cuts = settings.cuts.map(Number);
+  const reads = readsOf(stream, cuts);
+  const states = serve(settings.server, reads);
+
+  const shapes = [
+    ...drawFrames(),
+    ...drawBytes({ start: 0, end: stream.length, top: streamTop, style: 'gray' }),
+    ...drawCuts(cuts),
+    ...drawServer(reads, states),
+  ];
+  return { shapes, summary: summarize(states[states.length - 1]) };
 }
 
 const panel = new Panel({
-  title: 'A stream of bytes, cut into reads', height: 212, settings, draw,
+  title: 'A stream of bytes, cut into reads',
+  height: 212,
+  settings,
   controls: [
-    choices('radio', 'server', 'The server', Object.keys(servers)),
-    choices('checkbox', 'cuts', 'A read ends after byte', stream.slice(1).map((_, i) => i + 1)),
+    radioButtons({ name: 'server', title: 'The server', values: Object.keys(servers) }),
+    checkboxes({ name: 'cuts', title: 'A read ends after byte', values: possibleCuts.map(String) }),
   ],
+  draw,
 });
-panel.addClock({speed: 1, skip: {label: 'Next read', ms: msPerRead}, advance: ms => { now += ms; }});
-panel.onTap((x, y) => {
-  const cut = Math.round((x - edgeOf(0)) / byteWidth);
-  if (y < 100) panel.form.querySelector(`[name=cuts][value="${cut}"]`)?.click();
+
+onTap(panel.picture, ([x, y]) => {
+  const nearestCut = Math.round((x - left) / byteWidth);
+  if (y < serverTop) panel.toggleCheckbox('cuts', String(nearestCut));
 });
+
+const clock = new Clock(panel, {
+  advance: (ms) => {
+    now += ms;
+  },
+  speed: 1,
+  skip: { label: 'Next read', ms: msPerRead },
+});
+clock.start();

@@ -1,55 +1,165 @@
 // The lesson's space-time diagram, in which the reader drags the ends of the messages.
-const settings = {clock: 'Lamport', ...lessonSlots};
-const names = Object.keys(events), slotWidth = 50, lastSlot = 6;
 
-const rowOf = process => 52 + 68 * processes.indexOf(process);
-const pointOf = name => [4 + slotWidth * timeOf(settings, name), rowOf(events[name].process)];
-const timestampText = timestamp => Array.isArray(timestamp) ? `(${timestamp.join(', ')})` : String(timestamp);
+import { group, radioButtons, slider } from '../../../tools/student/book/experiment/controls.js';
+import { onHorizontalDrag } from '../../../tools/student/book/experiment/gestures.js';
+import { Panel } from '../../../tools/student/book/experiment/panel.js';
+import { arrow, circle, line, text } from '../../../tools/student/book/experiment/shapes.js';
+import {
+  eventNames,
+  events,
+  happenedBefore,
+  keepCausal,
+  lamportClock,
+  lessonSlots,
+  processes,
+  timeOf,
+  timestampsOf,
+  vectorClock,
+} from './model.mjs';
 
-// How far below its event a timestamp goes, to stay clear of the arrows and of the process's other timestamp.
-const labelOffsets = {a: -24, b: 24, c: 24, d: -24, e: 40, f: -40};
+/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {EventName} from './model.mjs' */
 
-function drawEvent(name, timestamp) {
-  const [x, y] = pointOf(name), isInPast = happenedBefore(settings, name, 'd');
+const left = 2;
+const right = 358;
+const firstRowY = 52;
+const rowHeight = 68;
+const legendY = 252;
+const slotWidth = 50;
+const slotCount = 6;
+const eventRadius = 12;
+
+/** How far below its event each timestamp goes, to stay clear of arrows and other timestamps. */
+const labelOffsets = { a: -24, b: 24, c: 24, d: -24, e: 40, f: -40 };
+
+const settings = { clock: 'Lamport', ...lessonSlots };
+
+/** @param {string} process */
+function yOf(process) {
+  return firstRowY + rowHeight * processes.indexOf(process);
+}
+
+/**
+ * @param {EventName} name
+ * @returns {Point}
+ */
+function positionOf(name) {
+  return [4 + slotWidth * timeOf(settings, name), yOf(events[name].process)];
+}
+
+/**
+ * Returns an event's timestamp under the chosen clock, as text.
+ * @param {EventName} name
+ */
+function timestampOf(name) {
+  if (settings.clock === 'Lamport') return String(timestampsOf(settings, lamportClock)[name]);
+
+  const vector = timestampsOf(settings, vectorClock)[name];
+  return `(${vector.join(', ')})`;
+}
+
+/** @param {string} process */
+function drawProcess(process) {
+  const y = yOf(process);
+  return [text([left, y], process, 'start'), line([38, y], [right, y], 'grid')];
+}
+
+/**
+ * Draws the message that an event receives, if any.
+ * @param {EventName} name
+ */
+function drawMessage(name) {
+  const { send } = events[name];
+  return send ? [arrow(positionOf(send), positionOf(name), eventRadius + 1, 'gray')] : [];
+}
+
+/** @param {EventName} name */
+function drawEvent(name) {
+  const [x, y] = positionOf(name);
+  const isHighlighted = happenedBefore(settings, name, 'd');
+
   return [
-    disk(x, y, 12, isInPast ? 'blue' : 'hollow'), text(x, y - 1, name, isInPast ? 'inverse' : ''),
-    text(x, y + labelOffsets[name], timestampText(timestamp), 'bold halo orange'),
+    circle([x, y], eventRadius, isHighlighted ? 'blue' : 'hollow'),
+    text([x, y - 1], name, isHighlighted ? 'inverse' : ''),
+    text([x, y + labelOffsets[name]], timestampOf(name), 'bold halo orange'),
   ];
 }
 
-function relationOf(one, other) {
+function drawLegend() {
+  return [
+    circle([10, legendY], 7, 'blue'),
+    text([22, legendY], 'happened before d', 'start'),
+    text([right, legendY], 'time →', 'end'),
+  ];
+}
+
+/**
+ * @param {EventName} one
+ * @param {EventName} other
+ */
+function describeOrder(one, other) {
   if (happenedBefore(settings, one, other)) return `${one} happened before ${other}`;
   if (happenedBefore(settings, other, one)) return `${other} happened before ${one}`;
   return `${one} and ${other} are concurrent`;
 }
 
-function draw(changed) {
-  keepCausal(settings, changed);
-  const timestamps = timestampsOf(settings, clocks[settings.clock]);
-  return {
-    shapes: [
-      processes.map(process => [text(2, rowOf(process), process, 'start'), line([[38, rowOf(process)], [358, rowOf(process)]], 'grid')]),
-      names.filter(name => events[name].send).map(name => arrow(pointOf(events[name].send), pointOf(name), 13, 'gray')),
-      names.map(name => drawEvent(name, timestamps[name])),
-      disk(10, 252, 7, 'blue'), text(22, 252, 'happened before d', 'start'), text(358, 252, 'time →', 'end'),
-    ],
-    summary: `Here, ${relationOf('c', 'd')}. The timestamps are ${names.map(name => `${name}\u00a0=\u00a0${timestampText(timestamps[name])}`).join(', ')}.`,
-  };
+function summarize() {
+  // The nonbreaking spaces keep each timestamp next to its event's name.
+  const timestamps = eventNames.map((name) => `${name}\u00a0=\u00a0${timestampOf(name)}`);
+  return `Here, ${describeOrder('c', 'd')}. The timestamps are ${timestamps.join(', ')}.`;
 }
 
-// A send leaves room for its receive, and vice versa.
-function sliderOf(name) {
-  const {process, send} = events[name];
-  return send ? slider(name, `${process} receives (${name}) at`, 2, lastSlot, 1) : slider(name, `${process} sends (${name}) at`, 1, lastSlot - 1, 1);
+/** @param {string} [changedSetting] */
+function draw(changedSetting) {
+  if (changedSetting) keepCausal(settings, changedSetting);
+
+  const shapes = [
+    ...processes.flatMap(drawProcess),
+    ...eventNames.flatMap(drawMessage),
+    ...eventNames.flatMap(drawEvent),
+    ...drawLegend(),
+  ];
+  return { shapes, summary: summarize() };
+}
+
+/** @param {EventName} name */
+function sliderFor(name) {
+  const { process, send } = events[name];
+  const isReceive = send !== undefined;
+
+  return slider({
+    name,
+    title: `${process} ${isReceive ? 'receives' : 'sends'} (${name})`,
+    // A receive leaves a slot for its send, and vice versa.
+    min: isReceive ? 2 : 1,
+    max: isReceive ? slotCount : slotCount - 1,
+    // The slot's number would be mistaken for a timestamp.
+    showsValue: false,
+  });
+}
+
+/** @param {Point} point */
+function eventNearest([x, y]) {
+  const distances = eventNames.map((name) => {
+    const [eventX, eventY] = positionOf(name);
+    return Math.hypot(x - eventX, y - eventY);
+  });
+  return eventNames[distances.indexOf(Math.min(...distances))];
 }
 
 const panel = new Panel({
-  title: 'Three processes, their messages and their timestamps', height: 264, settings, draw,
-  controls: [choices('radio', 'clock', 'Clock', Object.keys(clocks)), ...names.map(sliderOf)],
+  title: 'Three processes, their messages and their timestamps',
+  height: 264,
+  settings,
+  controls: [
+    radioButtons({ name: 'clock', title: 'Clock', values: ['Lamport', 'vector'] }),
+    group('Move an event earlier or later', eventNames.map(sliderFor)),
+  ],
+  draw,
 });
-panel.onDrag((x, y) => {
-  const distanceTo = name => Math.hypot(x - pointOf(name)[0], y - pointOf(name)[1]);
-  const nearest = names.reduce((best, name) => distanceTo(name) < distanceTo(best) ? name : best);
-  const slot = settings[nearest];
-  return distance => panel.set(nearest, slot + Math.round(distance / slotWidth));
+
+onHorizontalDrag(panel.picture, (start) => {
+  const name = eventNearest(start);
+  const startSlot = settings[name];
+  return (distance) => panel.moveSlider(name, startSlot + Math.round(distance / slotWidth));
 });

@@ -1,76 +1,243 @@
 // A ring with 1,000 keys, to which the reader adds nodes and tokens.
-const colors = {A: 'blue', B: 'orange', C: 'green', D: 'purple', E: 'olive', F: 'gray'};
-const keys = Array.from({length: 1000}, (_, i) => hash(`photo${i}`));
-const settings = {placement: 'ring', nodes: ['A', 'B', 'C'], tokensPerNode: 1, key: 'sunset.jpg'};
-const namePrefix = 'rack335-';  // gives typical shares, and first tokens whose labels don't overlap
+
+import {
+  checkboxes,
+  radioButtons,
+  slider,
+  textField,
+} from '../../../tools/student/book/experiment/controls.js';
+import { Panel } from '../../../tools/student/book/experiment/panel.js';
+import {
+  box,
+  circle,
+  line,
+  polyline,
+  text,
+} from '../../../tools/student/book/experiment/shapes.js';
+import {
+  hash,
+  indexOfNextToken,
+  ownerByRemainder,
+  ownerOnRing,
+  preferenceList,
+  tokensOf,
+} from './model.mjs';
+
+/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Token} from './model.mjs' */
+
+/**
+ * @typedef {object} PlacedKey
+ * @property {bigint} position
+ * @property {string} owner
+ * @property {boolean} hasMoved whether the reader's latest change gave it a new owner
+ */
+
+/** @type {Record<string, string>} */
+const nodeColors = { A: 'blue', B: 'orange', C: 'green', D: 'purple', E: 'olive', F: 'gray' };
+const keyPositions = Array.from({ length: 1000 }, (_, index) => hash(`photo${index}`));
+const replicaCount = 3;
+
+/** This prefix gives the nodes typical shares, and first tokens whose labels don't overlap. */
+const namePrefix = 'rack335-';
+
+// From the center outward, the picture has a band of keys, the ring, and the reader's own key.
+const centerX = 180;
+const centerY = 142;
+const keyBand = { radius: 68, width: 35 };
+const ringRadius = 116;
+const lookupRadius = 135;
+const segmentsPerTurn = 90;
+const maxLabeledTokens = 18;
+
+// A bar chart of the nodes' shares goes below the ring.
+const bars = { bottom: 332, maxHeight: 44, width: 40, spacing: 58 };
+
+const settings = { placement: 'ring', nodes: ['A', 'B', 'C'], tokensPerNode: 1, key: 'sunset.jpg' };
+
+/** @type {string[]} the owner of each key in the previous picture */
 let previousOwners = [];
 
-// Angles are fractions of a clockwise turn from the top.
-const angleOf = position => Number(position) / 2 ** 64;
-const point = (angle, radius) => [180 + radius * Math.sin(2 * Math.PI * angle), 142 - radius * Math.cos(2 * Math.PI * angle)];
-
-function arc(from, to, radius, style) {
-  const length = to > from ? to - from : to - from + 1, steps = Math.ceil(90 * length);
-  return line(Array.from({length: steps + 1}, (_, i) => point(from + length * i / steps, radius)), style);
+/**
+ * Returns an angle as a fraction of a clockwise turn from the top.
+ * @param {bigint} position
+ */
+function angleOf(position) {
+  return Number(position) / 2 ** 64;
 }
 
-function drawTokens(tokens) {
-  const angles = tokens.map(token => angleOf(token.position));
-  const label = ({node}, i) => [disk(...point(angles[i], 116), 10, `hollow ${colors[node]}`), text(...point(angles[i], 116), node)];
-  return [
-    tokens.map(({node}, i) => arc(angles.at(i - 1), angles[i], 116, `thick ${colors[node]}`)),
-    tokens.length <= 18 ? tokens.map(label) : [],
-  ];
+/**
+ * @param {number} angle
+ * @param {number} radius
+ * @returns {Point}
+ */
+function pointAt(angle, radius) {
+  const radians = 2 * Math.PI * angle;
+  return [centerX + radius * Math.sin(radians), centerY - radius * Math.cos(radians)];
 }
 
-// The walk from the reader's key to the next token.
+/**
+ * Draws a clockwise arc between two angles, which is a full circle if they are equal.
+ * @param {{from: number, to: number, radius: number, style: string}} options
+ */
+function arc({ from, to, radius, style }) {
+  const length = to > from ? to - from : to - from + 1;
+  const segmentCount = Math.ceil(segmentsPerTurn * length);
+
+  const points = [];
+  for (let index = 0; index <= segmentCount; index++) {
+    points.push(pointAt(from + (length * index) / segmentCount, radius));
+  }
+  return polyline(points, style);
+}
+
+function drawEmptyRing() {
+  return [arc({ from: 0, to: 0, radius: ringRadius, style: 'grid' })];
+}
+
+/**
+ * Colors each arc of the ring by the token at its end.
+ * @param {Token[]} tokens
+ */
+function drawRing(tokens) {
+  const arcs = tokens.map(({ node, position }, index) => {
+    const previous = tokens[(index + tokens.length - 1) % tokens.length];
+    const from = angleOf(previous.position);
+    const style = `thick ${nodeColors[node]}`;
+    return arc({ from, to: angleOf(position), radius: ringRadius, style });
+  });
+  if (tokens.length > maxLabeledTokens) return arcs;
+
+  const labels = tokens.flatMap(({ node, position }) => {
+    const center = pointAt(angleOf(position), ringRadius);
+    return [circle(center, 10, `hollow ${nodeColors[node]}`), text(center, node)];
+  });
+  return [...arcs, ...labels];
+}
+
+/**
+ * Draws the walk from the reader's key to the next token, and lists the key's replicas.
+ * @param {Token[]} tokens
+ * @param {bigint} position
+ */
 function drawLookup(tokens, position) {
-  const from = angleOf(position), to = angleOf(tokens[nextToken(tokens, position)].position);
+  const nextToken = tokens[indexOfNextToken(tokens, position)];
+  const to = angleOf(nextToken.position);
+  const replicas = preferenceList(tokens, position).slice(0, replicaCount);
+
   return [
-    arc(from, to, 135, 'dashed'), line([point(to, 136), point(to, 125)], ''),
-    text(180, 152, 'preference list:'), text(180, 170, preferenceList(tokens, position).slice(0, 3).join(', ')),
+    arc({ from: angleOf(position), to, radius: lookupRadius, style: 'dashed' }),
+    line(pointAt(to, lookupRadius + 1), pointAt(to, lookupRadius - 10)),
+    text([centerX, centerY + 10], 'preference list:'),
+    text([centerX, centerY + 28], replicas.join(', ')),
   ];
 }
 
-function drawShares(counts) {
-  const scale = 44 / Math.max(...counts);
-  return settings.nodes.map((node, i) => {
-    const x = 180 + 58 * (i - (counts.length - 1) / 2), height = scale * counts[i];
-    return [box(x - 20, 332 - height, 40, height, colors[node]), text(x, 344, `${node}: ${counts[i]}`)];
+/** @param {PlacedKey[]} keys */
+function drawKeys(keys) {
+  return keys.map(({ position, owner, hasMoved }, index) => {
+    const radius = keyBand.radius + (index % keyBand.width);
+    return circle(pointAt(angleOf(position), radius), hasMoved ? 2.6 : 1.2, nodeColors[owner]);
   });
 }
 
+/**
+ * @param {bigint} position
+ * @param {string} owner
+ */
+function drawReadersKey(position, owner) {
+  return [
+    circle(pointAt(angleOf(position), lookupRadius), 5),
+    text([centerX, centerY - 30], '● your key'),
+    text([centerX, centerY - 12], `belongs to ${owner}`),
+  ];
+}
+
+/** @param {number[]} shares the number of keys that each node owns */
+function drawShares(shares) {
+  const heightPerKey = bars.maxHeight / Math.max(...shares);
+  const middleIndex = (shares.length - 1) / 2;
+
+  return settings.nodes.flatMap((node, index) => {
+    const x = centerX + bars.spacing * (index - middleIndex);
+    const height = heightPerKey * shares[index];
+    const bar = { x: x - bars.width / 2, y: bars.bottom - height, width: bars.width, height };
+    return [box(bar, nodeColors[node]), text([x, bars.bottom + 12], `${node}: ${shares[index]}`)];
+  });
+}
+
+/** @param {PlacedKey[]} keys */
+function describeMoves(keys) {
+  const moved = keys.filter((key) => key.hasMoved);
+  if (moved.length === 0) return 'Each dot is one of 1,000 keys.';
+
+  const destinations = [...new Set(moved.map((key) => key.owner))].sort();
+  return `${moved.length} of 1,000 keys moved (large dots), to ${destinations.join(', ')}.`;
+}
+
+/** @param {number[]} shares */
+function describeShares(shares) {
+  const smallest = Math.min(...shares);
+  const largest = Math.max(...shares);
+  return `The smallest share is ${smallest} keys, and the largest is ${largest}.`;
+}
+
+/**
+ * Assigns the keys to their owners, and remembers those for the next call.
+ * @param {(position: bigint) => string} ownerOf
+ * @returns {PlacedKey[]}
+ */
+function placeKeys(ownerOf) {
+  const keys = keyPositions.map((position, index) => {
+    const owner = ownerOf(position);
+    const hasMoved = previousOwners.length > 0 && previousOwners[index] !== owner;
+    return { position, owner, hasMoved };
+  });
+
+  previousOwners = keys.map((key) => key.owner);
+  return keys;
+}
+
 function draw() {
-  const {nodes} = settings, isRing = settings.placement === 'ring';
-  if (!nodes.length) {
+  const { nodes } = settings;
+  if (nodes.length === 0) {
     previousOwners = [];
-    return {shapes: [arc(0, 0, 116, 'grid')], summary: 'Without nodes, no key has an owner.'};
+    return { shapes: drawEmptyRing(), summary: 'Without nodes, no key has an owner.' };
   }
-  const tokens = tokensOf(nodes, settings.tokensPerNode, namePrefix), position = hash(settings.key);
-  const ownerOf = key => isRing ? ownerOnRing(tokens, key) : ownerByRemainder(nodes, key);
-  const owners = keys.map(ownerOf), hasMoved = previousOwners.map((owner, i) => owner !== owners[i]);
-  const destinations = owners.filter((_, i) => hasMoved[i]);
-  const counts = nodes.map(node => owners.filter(owner => owner === node).length);
-  const moves = `${destinations.length} of 1,000 keys moved (large dots), to ${[...new Set(destinations)].sort().join(', ')}.`;
-  previousOwners = owners;
-  return {
-    shapes: [
-      keys.map((key, i) => disk(...point(angleOf(key), 68 + i % 35), hasMoved[i] ? 2.6 : 1.2, colors[owners[i]])),
-      isRing ? [drawTokens(tokens), drawLookup(tokens, position)] : arc(0, 0, 116, 'grid'),
-      disk(...point(angleOf(position), 135), 5, ''), text(180, 112, '● your key'), text(180, 130, `belongs to ${ownerOf(position)}`),
-      drawShares(counts),
-    ],
-    summary: `${destinations.length ? moves : 'Each dot is one of 1,000 keys.'} The smallest share is ${Math.min(...counts)} ` +
-             `keys, and the largest is ${Math.max(...counts)}. Your key belongs to ${ownerOf(position)}.`,
-  };
+
+  const usesRing = settings.placement === 'ring';
+  const tokens = tokensOf(nodes, settings.tokensPerNode, namePrefix);
+
+  /** @param {bigint} position */
+  const ownerOf = (position) =>
+    usesRing ? ownerOnRing(tokens, position) : ownerByRemainder(nodes, position);
+
+  const keys = placeKeys(ownerOf);
+  const shares = nodes.map((node) => keys.filter((key) => key.owner === node).length);
+  const readersKey = hash(settings.key);
+  const owner = ownerOf(readersKey);
+
+  const shapes = drawKeys(keys);
+  if (usesRing) {
+    shapes.push(...drawRing(tokens), ...drawLookup(tokens, readersKey));
+  } else {
+    shapes.push(...drawEmptyRing());
+  }
+  shapes.push(...drawReadersKey(readersKey, owner), ...drawShares(shares));
+
+  const summary = `${describeMoves(keys)} ${describeShares(shares)} Your key belongs to ${owner}.`;
+  return { shapes, summary };
 }
 
 new Panel({
-  title: 'Keys and their owners on a hash ring', height: 354, settings, draw,
+  title: 'Keys and their owners on a hash ring',
+  height: 354,
+  settings,
   controls: [
-    choices('checkbox', 'nodes', 'Nodes', Object.keys(colors)),
-    choices('radio', 'placement', 'Placement', ['ring', 'hash % n']),
-    slider('tokensPerNode', 'Tokens per node', 1, 100, 1),
-    '<label class="field"><span>Your key:</span><input type="text" name="key" maxlength="40"></label>',
+    checkboxes({ name: 'nodes', title: 'Nodes', values: Object.keys(nodeColors) }),
+    radioButtons({ name: 'placement', title: 'Placement', values: ['ring', 'hash % n'] }),
+    slider({ name: 'tokensPerNode', title: 'Tokens per node', min: 1, max: 100 }),
+    textField({ name: 'key', title: 'Your key', maxLength: 40 }),
   ],
+  draw,
 });

@@ -1,50 +1,159 @@
 // The festival's three gates. The reader counts visitors and plays the network.
-const settings = {rule: 'add the numbers'};
-const opening = [{phone: 'Ann', visitors: 5}, {phone: 'Bob', visitors: 3}, {from: 'Ann', to: 'Bob'}];
+
+import { radioButtons } from '../../../tools/student/book/experiment/controls.js';
+import { Panel } from '../../../tools/student/book/experiment/panel.js';
+import { arrow, box, text } from '../../../tools/student/book/experiment/shapes.js';
+import { counterValue, growOnlyCounter, phones, replay, rules } from './model.mjs';
+
+/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Message, State, Step} from './model.mjs' */
+
+/**
+ * @typedef {object} Display
+ * @property {string} phone
+ * @property {State} state
+ * @property {number} shown the number on the phone's screen
+ * @property {number} expected the number of visitors that the phone has heard about
+ */
+
+/** @type {Record<string, Point>} */
+const centers = { Ann: [180, 46], Bob: [62, 196], Cem: [298, 196] };
+const phoneWidth = 112;
+const phoneHeight = 80;
+const lineHeight = 25;
+
+/** @type {Step[]} */
+const opening = [
+  { kind: 'count', phone: 'Ann', visitors: 5 },
+  { kind: 'count', phone: 'Bob', visitors: 3 },
+  { kind: 'send', from: 'Ann', to: 'Bob' },
+];
+
+const settings = { rule: 'add the numbers' };
 let steps = [...opening];
 
-const centers = {Ann: [180, 46], Bob: [62, 196], Cem: [298, 196]};
-const stateText = state => Array.isArray(state) ? `(${state.join(', ')})` : String(state);
-
-// `known` is the number of visitors whose news has reached the phone, which is what it ought to display.
-function drawPhone(phone, state, value, known) {
-  const [x, y] = centers[phone], style = value === known ? 'green' : 'red';
-  const note = value !== known ? `should be ${known}` : Array.isArray(state) ? stateText(state) : '';
-  return [box(x - 56, y - 40, 112, 80, `hollow ${style}`), text(x, y - 25, phone), text(x, y, value, 'large'), text(x, y + 25, note, style)];
+/** @param {State} state */
+function formatState(state) {
+  return state.length === 1 ? String(state[0]) : `(${state.join(', ')})`;
 }
 
-function drawMessage({from, to, state}, isCopy) {
-  const [x, y] = [0, 1].map(axis => (centers[from][axis] + centers[to][axis]) / 2), isLevel = centers[from][1] === centers[to][1];
-  const words = (isCopy ? 'old copy: ' : '') + stateText(state);
-  const label = isLevel ? text(x, y - 16, words, 'blue') : x < 180 ? text(x - 14, y - 12, words, 'blue end') : text(x + 14, y - 12, words, 'blue start');
-  return [arrow(centers[from], centers[to], isLevel ? 60 : 56, isCopy ? 'blue dashed' : 'blue'), label];
+/** @param {Display} display */
+function noteFor({ state, shown, expected }) {
+  if (shown !== expected) return `should be ${expected}`;
+  return state.length > 1 ? formatState(state) : '';
+}
+
+/** @param {Display} display */
+function drawPhone(display) {
+  const [x, y] = centers[display.phone];
+  const color = display.shown === display.expected ? 'green' : 'red';
+  const corner = { x: x - phoneWidth / 2, y: y - phoneHeight / 2 };
+
+  return [
+    box({ ...corner, width: phoneWidth, height: phoneHeight }, `hollow ${color}`),
+    text([x, y - lineHeight], display.phone),
+    text([x, y], display.shown, 'large'),
+    text([x, y + lineHeight], noteFor(display), color),
+  ];
+}
+
+/**
+ * @param {Message} message
+ * @param {{isDuplicate: boolean}} options
+ */
+function drawMessage({ from, to, state }, { isDuplicate }) {
+  const [fromX, fromY] = centers[from];
+  const [toX, toY] = centers[to];
+  const isHorizontal = fromY === toY;
+
+  const margin = isHorizontal ? 60 : 56;
+  const shaft = arrow(centers[from], centers[to], margin, isDuplicate ? 'blue dashed' : 'blue');
+
+  // The label goes above a horizontal arrow, and on the outer side of a slanted one.
+  const label = isDuplicate ? `old copy: ${formatState(state)}` : formatState(state);
+  const x = (fromX + toX) / 2;
+  const y = (fromY + toY) / 2;
+  const [apexX] = centers.Ann;
+
+  if (isHorizontal) return [shaft, text([x, y - 16], label, 'blue')];
+  if (x < apexX) return [shaft, text([x - 14, y - 12], label, 'blue end')];
+  return [shaft, text([x + 14, y - 12], label, 'blue start')];
+}
+
+function countVisitors() {
+  let total = 0;
+  for (const step of steps) {
+    if (step.kind === 'count') total += step.visitors;
+  }
+  return total;
+}
+
+/** @param {Display} display */
+function describePhone({ phone, shown, expected }) {
+  const correction = shown === expected ? '' : ` instead of ${expected}`;
+  return `${phone} shows ${shown}${correction}`;
+}
+
+/**
+ * @param {Display[]} displays
+ * @param {number} total
+ */
+function summarize(displays, total) {
+  const hasConverged = displays.every(
+    ({ shown, expected }) => shown === total && expected === total,
+  );
+  if (hasConverged) return `${total} visitors have entered. All three phones show that number.`;
+  return `${total} visitors have entered. ${displays.map(describePhone).join(', ')}.`;
 }
 
 function draw() {
-  const rule = rules[settings.rule], {states, messages} = replay(steps, rule), exact = replay(steps, growOnlyCounter).states;
-  const shown = phone => rule.value(states[phone]), known = phone => growOnlyCounter.value(exact[phone]);
-  const total = steps.reduce((sum, {visitors = 0}) => sum + visitors, 0), last = steps.at(-1);
+  const { states, messages } = replay(steps, rules[settings.rule]);
+  const correctStates = replay(steps, growOnlyCounter).states;
+  const displays = phones.map((phone) => ({
+    phone,
+    state: states[phone],
+    shown: counterValue(states[phone]),
+    expected: counterValue(correctStates[phone]),
+  }));
 
-  const report = phone => `${phone} shows ${shown(phone)}${shown(phone) === known(phone) ? '' : ` instead of ${known(phone)}`}`;
-  const hasConverged = phones.every(phone => shown(phone) === total && known(phone) === total);
-  return {
-    shapes: [
-      text(2, 18, 'visitors', 'start'), text(2, 42, total, 'start large'),
-      last.phone ? [] : drawMessage(messages.at(-1), 'repeats' in last),
-      phones.map(phone => drawPhone(phone, states[phone], shown(phone), known(phone))),
-    ],
-    summary: `${total} visitors have entered. ${hasConverged ? 'All three phones show that number' : phones.map(report).join(', ')}.`,
-  };
+  const total = countVisitors();
+  const shapes = [text([2, 18], 'visitors', 'start'), text([2, 42], total, 'start large')];
+
+  const lastStep = steps[steps.length - 1];
+  if (lastStep.kind !== 'count') {
+    const isDuplicate = lastStep.kind === 'duplicate';
+    shapes.push(...drawMessage(messages[messages.length - 1], { isDuplicate }));
+  }
+
+  shapes.push(...displays.flatMap(drawPhone));
+  return { shapes, summary: summarize(displays, total) };
 }
 
 const panel = new Panel({
-  title: 'Three replicas of a counter', height: 240, settings, draw,
-  controls: [choices('radio', 'rule', 'Merge rule', Object.keys(rules))],
+  title: 'Three replicas of a counter',
+  height: 240,
+  settings,
+  controls: [radioButtons({ name: 'rule', title: 'Merge rule', values: Object.keys(rules) })],
+  draw,
 });
-for (const from of phones) {
-  panel.addButton(`${from} +1`, () => steps.push({phone: from, visitors: 1}));
-  for (const to of phones.filter(phone => phone !== from)) panel.addButton(`${from} → ${to}`, () => steps.push({from, to}));
-  panel.startRow();
+
+/**
+ * @param {string} label
+ * @param {Step} step
+ */
+function addStepButton(label, step) {
+  panel.addButton(label, () => steps.push(step));
 }
-panel.addButton('Duplicate the first message', () => steps.push({repeats: 0}));
-panel.addButton('Restart', () => { steps = [...opening]; });
+
+for (const phone of phones) {
+  addStepButton(`${phone} +1`, { kind: 'count', phone, visitors: 1 });
+  for (const to of phones) {
+    if (to !== phone) addStepButton(`${phone} → ${to}`, { kind: 'send', from: phone, to });
+  }
+  panel.startButtonRow();
+}
+
+addStepButton('Duplicate the first message', { kind: 'duplicate', messageIndex: 0 });
+panel.addButton('Restart', () => {
+  steps = [...opening];
+});

@@ -1,48 +1,159 @@
-// The ticket shop in slow motion. The reader chooses the algorithm, the load and the speed of each host.
-const settings = {algorithm: 'round robin', rate: 100, A: 20, B: 20, C: 60};
-let shop;
+// The ticket shop in slow motion. The reader chooses the algorithm, the load and the speed of each
+// host.
 
-function restart() {
-  shop = new Shop(settings, Math.random);
-  shop.advance(200);
+import { chart } from '../../../tools/student/book/experiment/chart.js';
+import { Clock } from '../../../tools/student/book/experiment/clock.js';
+import { radioButtons, slider } from '../../../tools/student/book/experiment/controls.js';
+import { Panel } from '../../../tools/student/book/experiment/panel.js';
+import { box, circle, polyline, text } from '../../../tools/student/book/experiment/shapes.js';
+import { algorithms, Shop, samplePeriodMs } from './model.mjs';
+
+/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Host} from './model.mjs' */
+
+// Requests flow from left to right: into the balancer, along a wire, and into a host.
+const right = 358;
+const headingY = 10;
+const balancer = { left: 46, width: 68, y: 92 };
+const hostColumn = { left: 268, width: 52, firstY: 42, spacing: 50 };
+const boxHeight = 38;
+const requestRadius = 5.5;
+const maxVisibleWaiting = 9;
+
+const settings = { algorithm: 'round robin', rate: 100, A: 20, B: 20, C: 60 };
+let shop = openShop();
+
+/** Returns a shop that has run just long enough for the chart to have a line. */
+function openShop() {
+  const opened = new Shop(settings, Math.random);
+  opened.advance(2 * samplePeriodMs);
+  return opened;
 }
 
-// Requests wait to the left of their host, and the one that it is working on shrinks.
-function drawHost(host, row) {
-  const y = 42 + 50 * row, waiting = host.queue.slice(1), remaining = Math.max(0, 1 - host.worked / settings[host.name]);
+/** The nearest request disappears behind the balancer at the moment when it arrives. */
+function drawIncomingRequests() {
+  return [0, 1, 2].map((place) => {
+    const distance = 22 * (place + shop.waitForNextRequest);
+    return circle([balancer.left + 6 - distance, balancer.y], requestRadius, 'blue');
+  });
+}
+
+function drawBalancer() {
+  const { left, width, y } = balancer;
   return [
-    line([[114, 92], [146, y], [268, y]], host === shop.last ? 'blue' : 'grid'),
-    waiting.slice(0, 9).map((_, i) => disk(258 - 13 * i, y, 5.5, 'orange')),
-    waiting.length ? text(262, y - 16, `${waiting.length} waiting`, 'end') : [],
-    box(268, y - 19, 52, 38, 'hollow'), text(309, y, host.name),
-    host.queue.length ? disk(286, y, 13 * Math.sqrt(remaining), 'blue') : [],
-    text(358, y, host.received, 'end'),
+    box({ x: left, y: y - boxHeight / 2, width, height: boxHeight }, 'hollow'),
+    text([left + width / 2, y], 'balancer'),
   ];
 }
 
-function draw() {
-  const capacity = Math.round(shop.hosts.reduce((sum, host) => sum + 1000 / settings[host.name], 0));
-  const loads = shop.hosts.map(host => `${host.queue.length} at ${host.name}`).join(', ');
-  return {
-    shapes: [
-      [0, 1, 2].map(i => disk(52 - 22 * (i + shop.untilNext / 1000), 92, 5.5, 'blue')),
-      shop.hosts.map(drawHost), box(46, 73, 68, 38, 'hollow'), text(80, 92, 'balancer'),
-      text(2, 10, `${(shop.now / 1000).toFixed(2)} s`, 'start'), text(358, 10, 'received', 'end'),
-      text(198, 182, 'worst latency of new requests, in ms'), chart(200, 200, {orange: shop.worst}),
-    ],
-    summary: `In progress: ${loads}. The slowest of the new requests will take ${shop.worst.at(-1)} ms. ` +
-             `Together, the hosts can serve ${capacity} requests per second.`,
-  };
+/**
+ * Draws the wire to a host, on which its requests wait.
+ * @param {Host} host
+ * @param {number} y
+ */
+function drawQueue(host, y) {
+  const start = balancer.left + balancer.width;
+
+  /** @type {Point[]} */
+  const wire = [
+    [start, balancer.y],
+    [start + 32, y],
+    [hostColumn.left, y],
+  ];
+  const shapes = [polyline(wire, host === shop.lastChosen ? 'blue' : 'grid')];
+
+  const waitingCount = host.load - 1;
+  for (let place = 0; place < Math.min(waitingCount, maxVisibleWaiting); place++) {
+    shapes.push(circle([hostColumn.left - 10 - 13 * place, y], requestRadius, 'orange'));
+  }
+  if (waitingCount > 0) {
+    shapes.push(text([hostColumn.left - 6, y - 16], `${waitingCount} waiting`, 'end'));
+  }
+  return shapes;
 }
 
-restart();
+/**
+ * @param {Host} host
+ * @param {number} row
+ */
+function drawHost(host, row) {
+  const { left, width } = hostColumn;
+  const y = hostColumn.firstY + hostColumn.spacing * row;
+  const shapes = [
+    ...drawQueue(host, y),
+    box({ x: left, y: y - boxHeight / 2, width, height: boxHeight }, 'hollow'),
+    text([left + 41, y], host.name),
+  ];
+
+  // The current request shrinks, so that its area is proportional to the work that remains.
+  if (host.load > 0) {
+    const remaining = Math.max(0, 1 - host.workedMs / settings[host.name]);
+    shapes.push(circle([left + 18, y], 13 * Math.sqrt(remaining), 'blue'));
+  }
+
+  shapes.push(text([right, y], host.receivedCount, 'end'));
+  return shapes;
+}
+
+function drawHeadings() {
+  const seconds = (shop.now / 1000).toFixed(2);
+  return [text([2, headingY], `${seconds} s`, 'start'), text([right, headingY], 'received', 'end')];
+}
+
+function drawLatencies() {
+  const series = [{ style: 'orange', values: shop.worstLatencies }];
+  return [
+    text([198, 182], 'worst latency of new requests, in ms'),
+    ...chart({ top: 200, axisStep: 200, series }),
+  ];
+}
+
+function summarize() {
+  const loads = shop.hosts.map((host) => `${host.load} at ${host.name}`);
+  const capacity = shop.hosts.reduce((sum, host) => sum + 1000 / settings[host.name], 0);
+
+  return (
+    `In progress: ${loads.join(', ')}. ` +
+    `The slowest of the new requests will take ${shop.worstLatencies.at(-1)} ms. ` +
+    `Together, the hosts can serve ${Math.round(capacity)} requests per second.`
+  );
+}
+
+function draw() {
+  const shapes = [
+    ...drawIncomingRequests(),
+    ...shop.hosts.flatMap(drawHost),
+    ...drawBalancer(),
+    ...drawHeadings(),
+    ...drawLatencies(),
+  ];
+  return { shapes, summary: summarize() };
+}
+
+/** @param {Host} host */
+function speedSlider({ name }) {
+  return slider({ name, title: `${name}’s ms per request`, min: 10, max: 90, step: 5 });
+}
+
 const panel = new Panel({
-  title: 'A balancer and the queues of three hosts', height: 290, settings, draw,
+  title: 'A balancer and the queues of three hosts',
+  height: 290,
+  settings,
   controls: [
-    choices('radio', 'algorithm', 'Algorithm', Object.keys(algorithms)),
-    slider('rate', 'Requests per second', 20, 200, 10),
-    ...shop.hosts.map(({name}) => slider(name, `${name}’s ms per request`, 10, 90, 5)),
+    radioButtons({ name: 'algorithm', title: 'Algorithm', values: Object.keys(algorithms) }),
+    slider({ name: 'rate', title: 'Requests per second', min: 20, max: 200, step: 10 }),
+    ...shop.hosts.map(speedSlider),
   ],
+  draw,
 });
-panel.addClock({speed: 1 / 8, skip: {label: 'Skip 1 s', ms: 1000}, advance: ms => shop.advance(ms)});
-panel.addButton('Restart', restart);
+
+const clock = new Clock(panel, {
+  advance: (ms) => shop.advance(ms),
+  speed: 1 / 8,
+  skip: { label: 'Skip 1 s', ms: 1000 },
+});
+clock.start();
+
+panel.addButton('Restart', () => {
+  shop = openShop();
+});

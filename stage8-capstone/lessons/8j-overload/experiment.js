@@ -1,55 +1,163 @@
 // A server that the reader can overload, and then rescue with a better queue.
-const settings = {policy: 'unbounded', rate: 60, attempts: 1};
-let server;
 
-function restart() {
-  server = new Server(settings, Math.random);
-  server.advance(5000);
+import { chart, visibleValueCount } from '../../../tools/student/book/experiment/chart.js';
+import { Clock } from '../../../tools/student/book/experiment/clock.js';
+import { radioButtons, slider } from '../../../tools/student/book/experiment/controls.js';
+import { Panel } from '../../../tools/student/book/experiment/panel.js';
+import { box, circle, line, text } from '../../../tools/student/book/experiment/shapes.js';
+import { policies, Server } from './model.mjs';
+
+/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Attempt} from './model.mjs' */
+
+const headingY = 10;
+const queueBox = { x: 2, y: 22, width: 284, height: 74 };
+const workerBox = { x: 300, y: 22, width: 56, height: 74 };
+
+// The queue is a grid of dots, which fills column by column from the right.
+const dots = { firstX: 276, firstY: 31, spacing: 11, radius: 4, perColumn: 6, maxCount: 150 };
+
+const styles = {
+  waiting: 'blue',
+  expired: 'hollow red',
+  offered: 'orange dashed',
+  goodput: 'green',
+};
+
+const settings = { policy: 'unbounded', rate: 60, attempts: 1 };
+let server = startServer();
+
+/** Returns a server that has run long enough for the chart to show its normal state. */
+function startServer() {
+  const started = new Server(settings, Math.random);
+  started.advance(5000);
+  return started;
 }
 
-const styleOf = request => server.isExpired(request) ? 'hollow red' : 'blue';
+/** @param {Attempt} request */
+function styleOf(request) {
+  return server.isExpired(request) ? styles.expired : styles.waiting;
+}
 
-// The oldest requests are on the right. In a long queue, each dot stands for several.
+/**
+ * @param {Attempt} request
+ * @param {number} place 0 for the oldest
+ */
+function drawDot(request, place) {
+  const x = dots.firstX - dots.spacing * Math.floor(place / dots.perColumn);
+  const y = dots.firstY + dots.spacing * (place % dots.perColumn);
+  return circle([x, y], dots.radius, styleOf(request));
+}
+
 function drawQueue() {
-  const {queue} = server, perDot = Math.max(1, Math.ceil(queue.length / 150));
-  const shown = queue.filter((_, i) => i % perDot === 0);
+  const { queue } = server;
+  const requestsPerDot = Math.max(1, Math.ceil(queue.length / dots.maxCount));
+  const sample = queue.filter((_, index) => index % requestsPerDot === 0);
+  const scale = requestsPerDot > 1 ? ` (${requestsPerDot} per dot)` : '';
+
   return [
-    text(2, 10, `queue: ${queue.length}${perDot > 1 ? ` (${perDot} per dot)` : ''}`, 'start'), text(286, 10, 'oldest', 'end'),
-    box(2, 22, 284, 74, 'hollow grid'),
-    shown.map((request, i) => disk(276 - 11 * Math.floor(i / 6), 31 + 11 * (i % 6), 4, styleOf(request))),
-    disk(8, 110, 4, 'blue'), text(18, 110, 'customer is waiting', 'start'),
-    disk(168, 110, 4, 'hollow red'), text(178, 110, 'has timed out', 'start'),
+    text([queueBox.x, headingY], `queue: ${queue.length}${scale}`, 'start'),
+    text([queueBox.x + queueBox.width, headingY], 'oldest', 'end'),
+    box(queueBox, 'hollow grid'),
+    ...sample.map(drawDot),
   ];
 }
 
-function draw() {
-  const {running} = server, seconds = server.seconds.slice(-30), {offered, served, late, rejected} = seconds.at(-1);
-  return {
-    shapes: [
-      drawQueue(), text(328, 10, 'worker'), box(300, 22, 56, 74, 'hollow'),
-      running ? disk(328, 59, 8, styleOf(running)) : text(328, 59, 'idle'),
-      text(198, 144, 'requests per second, over the last 30 s'),
-      chart(164, 200, {'orange dashed': seconds.map(second => second.offered), green: seconds.map(second => second.served)}),
-      line([[44, 262], [66, 262]], 'orange dashed'), text(72, 262, 'offered, with retries', 'start'),
-      line([[230, 262], [252, 262]], 'green'), text(258, 262, 'goodput', 'start'),
-    ],
-    summary: `In second ${server.seconds.length}, ${offered} requests arrived. The server finished ${served} in time and ` +
-             `${late} too late, and rejected ${rejected}.${server.now < server.spikeEnd ? ' A spike is under way.' : ''}`,
-  };
+function drawQueueLegend() {
+  const y = 110;
+  return [
+    circle([8, y], dots.radius, styles.waiting),
+    text([18, y], 'customer is waiting', 'start'),
+    circle([168, y], dots.radius, styles.expired),
+    text([178, y], 'has timed out', 'start'),
+  ];
 }
 
-restart();
+function drawWorker() {
+  const x = workerBox.x + workerBox.width / 2;
+
+  /** @type {Point} */
+  const center = [x, workerBox.y + workerBox.height / 2];
+  const { running } = server;
+
+  return [
+    text([x, headingY], 'worker'),
+    box(workerBox, 'hollow'),
+    running ? circle(center, 2 * dots.radius, styleOf(running)) : text(center, 'idle'),
+  ];
+}
+
+function drawChart() {
+  const series = [
+    { style: styles.offered, values: server.history.map((counts) => counts.offered) },
+    { style: styles.goodput, values: server.history.map((counts) => counts.served) },
+  ];
+
+  return [
+    text([198, 144], `requests per second, over the last ${visibleValueCount} s`),
+    ...chart({ top: 164, axisStep: 200, series }),
+  ];
+}
+
+function drawChartLegend() {
+  const y = 262;
+  return [
+    line([44, y], [66, y], styles.offered),
+    text([72, y], 'offered, with retries', 'start'),
+    line([230, y], [252, y], styles.goodput),
+    text([258, y], 'goodput', 'start'),
+  ];
+}
+
+function summarize() {
+  const second = server.history.length;
+  const { offered, served, late, rejected } = server.history[second - 1];
+
+  const sentences = [
+    `In second ${second}, ${offered} requests arrived.`,
+    `The server finished ${served} in time and ${late} too late, and rejected ${rejected}.`,
+  ];
+  if (server.isInSpike) sentences.push('A spike is under way.');
+  return sentences.join(' ');
+}
+
+function draw() {
+  const shapes = [
+    ...drawQueue(),
+    ...drawQueueLegend(),
+    ...drawWorker(),
+    ...drawChart(),
+    ...drawChartLegend(),
+  ];
+  return { shapes, summary: summarize() };
+}
+
 const panel = new Panel({
-  title: 'The queue and goodput of a server', height: 274, settings, draw,
+  title: 'The queue and goodput of a server',
+  height: 274,
+  settings,
   controls: [
-    choices('radio', 'policy', 'Queue', Object.keys(policies)),
-    slider('rate', 'Customers per second', 20, 300, 10),
-    slider('attempts', 'Attempts per customer', 1, 3, 1),
+    radioButtons({ name: 'policy', title: 'Queue', values: Object.keys(policies) }),
+    slider({ name: 'rate', title: 'Customers per second', min: 20, max: 300, step: 10 }),
+    slider({ name: 'attempts', title: 'Attempts per customer', min: 1, max: 3 }),
   ],
+  draw,
 });
-panel.addClock({speed: 1, skip: {label: 'Skip 5 s', ms: 5000}, advance: ms => server.advance(ms)});
+
+const clock = new Clock(panel, {
+  advance: (ms) => server.advance(ms),
+  speed: 1,
+  skip: { label: 'Skip 5 s', ms: 5000 },
+});
+clock.start();
+
 panel.addButton('Spike', () => {
-  server.spike();
-  if (!panel.isPlaying) server.advance(1000);
+  server.startSpike();
+
+  // The button must have a visible effect even while the clock is stopped.
+  if (!clock.isPlaying) server.advance(1000);
 });
-panel.addButton('Restart', restart);
+
+panel.addButton('Restart', () => {
+  server = startServer();
+});

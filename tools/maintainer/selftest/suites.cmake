@@ -3,7 +3,7 @@
 add_suite(format format --only sources ENV OCTET_NO_INSTALL=1 SUITE quick
           READS *.cc *.h *CMakeLists.txt .clang-format)
 register_test(format.javascript COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/check-javascript LABELS format
-              READS *.js *.mjs *.css biome.json jsconfig.json */check-javascript)
+              READS *.js *.mjs *.css biome.json *jsconfig*.json */check-javascript)
 add_suite(docs docs READS * LABELS quick)
 add_suite(digests digests READS */starter/* *.digests stage*/CMakeLists.txt LABELS quick)
 register_test(build COMMAND true BUILDS all LABELS build PROPERTIES COST 2000)

@@ -1,49 +1,115 @@
-// Makes the theme's mouse-only controls accessible to keyboards and screen readers, on both Debian 12 and 13.
+// Adapts the theme on every page of the book, mainly so that its mouse-only controls work with
+// keyboards and screen readers. It has to suit the versions in both Debian 12 and Debian 13.
+//
+// MkDocs loads this file as a classic script, so it can't import anything.
 
-// An overflowing box must be focusable to scroll by keyboard. We recheck when the window resizes or an answer unfolds.
-const overflowWatcher = new ResizeObserver(changes => {
-  for (const {target} of changes) {
-    if (target.scrollWidth > target.clientWidth) target.tabIndex = 0;
-    else target.removeAttribute('tabindex');
+/** Makes each box focusable while it overflows, so that a keyboard can scroll it. */
+function makeScrollingBoxesFocusable() {
+  // A box changes size when the window does, and when the answer that contains it unfolds.
+  const observer = new ResizeObserver((entries) => {
+    for (const { target } of entries) {
+      if (target.scrollWidth > target.clientWidth) {
+        target.setAttribute('tabindex', '0');
+      } else {
+        target.removeAttribute('tabindex');
+      }
+    }
+  });
+
+  for (const box of document.querySelectorAll('pre > code, .md-typeset__scrollwrap')) {
+    observer.observe(box);
   }
-});
-addEventListener('load', () => {
-  for (const box of document.querySelectorAll('pre > code, .md-typeset__scrollwrap')) overflowWatcher.observe(box);
-  for (const picture of document.querySelectorAll('img.wide')) overflowWatcher.observe(picture.parentNode);
-});
-document.querySelector('.md-search__scrollwrap').tabIndex = 0;
-document.querySelector('.md-search').ariaLabel = 'Search';
+  for (const picture of document.querySelectorAll('img.wide')) {
+    if (picture.parentElement) observer.observe(picture.parentElement);
+  }
+}
 
-// The chapters, the drawer and the search button are labels of invisible checkboxes.
-const toggles = '.md-nav__item--nested > label, .md-nav__item--nested > nav > label, label.md-header__button:not([for^=__palette])';
-for (const label of document.querySelectorAll(toggles)) {
-  const input = label.control;
-  Object.assign(label, {tabIndex: 0, role: 'button'});
-  label.ariaLabel = {__drawer: 'Contents', __search: 'Search'}[input.id] ?? null;
-  label.addEventListener('keydown', event => {
+function makeSearchAccessible() {
+  document.querySelector('.md-search')?.setAttribute('aria-label', 'Search');
+  document.querySelector('.md-search__scrollwrap')?.setAttribute('tabindex', '0');
+}
+
+/**
+ * Makes the label of an invisible checkbox behave like a button that expands something.
+ * @param {HTMLLabelElement} label
+ */
+function makeLabelActAsButton(label) {
+  /** @type {Record<string, string>} */
+  const namesOfIcons = { __drawer: 'Contents', __search: 'Search' };
+  const checkbox = /** @type {HTMLInputElement} */ (label.control);
+
+  label.tabIndex = 0;
+  label.role = 'button';
+  label.ariaLabel = namesOfIcons[checkbox.id] ?? null;
+
+  label.addEventListener('keydown', (event) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    event.stopPropagation();  // the newer theme would click a second time
+    event.stopPropagation(); // the newer theme would click a second time
     label.click();
   });
-  label.ariaExpanded = input.checked;
-  input.addEventListener('change', () => { label.ariaExpanded = input.checked; });
+
+  const showState = () => {
+    label.ariaExpanded = String(checkbox.checked);
+  };
+  checkbox.addEventListener('change', showState);
+  showState();
 }
 
-// Tours report their height, which we also request in case a tour loaded before this script.
-for (const frame of document.querySelectorAll('.player')) {
-  addEventListener('message', ({source, data}) => { if (source === frame.contentWindow) frame.style.height = data.height + 'px'; });
-  frame.contentWindow.postMessage('height', '*');
+/** The theme uses labels for the chapters, the drawer and the search button. */
+function makeTogglesAccessible() {
+  const selectors = [
+    '.md-nav__item--nested > label',
+    '.md-nav__item--nested > nav > label',
+    'label.md-header__button:not([for^=__palette])',
+  ];
+
+  for (const label of document.querySelectorAll(selectors.join(', '))) {
+    if (label instanceof HTMLLabelElement) makeLabelActAsButton(label);
+  }
 }
 
-// Puzzles are pages of their own, which learn the color scheme from their address (scheme.js).
-for (const link of document.querySelectorAll('a.puzzle')) {
-  link.addEventListener('click', () => { link.search = 'scheme=' + getComputedStyle(document.body).colorScheme; });
+/** Gives each tour's frame the height that the tour reports. */
+function fitFramesToTours() {
+  /** @type {NodeListOf<HTMLIFrameElement>} */
+  const frames = document.querySelectorAll('.player');
+
+  for (const frame of frames) {
+    addEventListener('message', ({ source, data }) => {
+      if (source === frame.contentWindow) frame.style.height = `${data.height}px`;
+    });
+
+    // The tour may have sent its first report before this script ran.
+    frame.contentWindow?.postMessage('height', '*');
+  }
 }
 
-// Always print in the light color scheme.
-addEventListener('beforeprint', () => {
-  const {dataset} = document.body, scheme = dataset.mdColorScheme;
+/** A puzzle is a page of its own, which reads the color scheme from its address (scheme.js). */
+function passColorSchemeToPuzzles() {
+  /** @type {NodeListOf<HTMLAnchorElement>} */
+  const links = document.querySelectorAll('a.puzzle');
+
+  for (const link of links) {
+    link.addEventListener('click', () => {
+      link.search = `scheme=${getComputedStyle(document.body).colorScheme}`;
+    });
+  }
+}
+
+function useLightColorsUntilPrinted() {
+  const { dataset } = document.body;
+  const chosenScheme = dataset.mdColorScheme;
+  const restore = () => {
+    dataset.mdColorScheme = chosenScheme;
+  };
+
   dataset.mdColorScheme = 'default';
-  addEventListener('afterprint', () => { dataset.mdColorScheme = scheme; }, {once: true});
-});
+  addEventListener('afterprint', restore, { once: true });
+}
+
+makeSearchAccessible();
+makeTogglesAccessible();
+fitFramesToTours();
+passColorSchemeToPuzzles();
+addEventListener('load', makeScrollingBoxesFocusable);
+addEventListener('beforeprint', useLightColorsUntilPrinted);

@@ -1,44 +1,106 @@
-// Turns the plot collapse.svg of lesson 8k into a panel of switches. The script element #recorded-defenses has the data:
-//
-//   defenses   their names
-//   runs       [{svg, miss}], where miss is the first objective that the run has missed, or ""
-//   incidents  [{name, runs}], where runs[n] is the index of the run that has defense i if bit i of n is set
-(() => {
-  const data = JSON.parse(document.getElementById("recorded-defenses").textContent);
-  const image = document.querySelector('img[src$="collapse.svg"]');
+// Turns the plot collapse.svg of lesson 8k into a panel of switches, with which the reader chooses
+// an incident and a set of defenses. Every combination has been recorded in advance.
 
-  function element(tag, properties, ...children) {
-    const made = Object.assign(document.createElement(tag), properties);
-    made.append(...children);
-    return made;
+import { element, find } from './dom.js';
+
+/**
+ * The contents of defenses.json, which stage8-capstone/reference/tests/plots.cc writes.
+ * @typedef {object} Recordings
+ * @property {string[]} defenses their names
+ * @property {Incident[]} incidents
+ * @property {Run[]} runs
+ *
+ * @typedef {object} Incident
+ * @property {string} name
+ * @property {number[]} runs The index of the run for each set of defenses. A set is a bit mask, in
+ *   which bit i stands for defense i.
+ *
+ * @typedef {object} Run
+ * @property {string} svg its plot
+ * @property {string} miss the first objective that it missed, or an empty string
+ */
+
+/** @type {Recordings} */
+const recordings = JSON.parse(find('#recorded-defenses').textContent);
+
+/** @type {HTMLImageElement} */
+const plot = find('img[src$="collapse.svg"]');
+const form = element('form', { autocomplete: 'off' });
+const verdict = element('output');
+const description = element('p');
+
+/**
+ * Creates a group of inputs, whose values are the indexes of their labels.
+ * @param {object} group
+ * @param {string} group.name
+ * @param {'radio' | 'checkbox'} group.type
+ * @param {string[]} group.labels
+ * @param {(index: number) => boolean} group.isChecked
+ */
+function createSwitches({ name, type, labels, isChecked }) {
+  const fieldset = element('fieldset', {}, element('legend', {}, name));
+  for (const [index, label] of labels.entries()) {
+    const input = element('input', { type, name, value: String(index), checked: isChecked(index) });
+    fieldset.append(element('label', {}, input, label));
+  }
+  return fieldset;
+}
+
+function readSelection() {
+  const values = new FormData(form);
+  const incident = recordings.incidents[Number(values.get('Incident'))];
+
+  let defenseMask = 0;
+  for (const index of values.getAll('Defenses')) {
+    defenseMask |= 1 << Number(index);
   }
 
-  function choices(title, type, names, isChecked) {
-    const labels = names.map((name, value) =>
-      element("label", {}, element("input", {type, name: title, value, checked: isChecked(value)}), name));
-    return element("fieldset", {}, element("legend", {}, title), ...labels);
-  }
+  return { incident, run: recordings.runs[incident.runs[defenseMask]] };
+}
 
-  const form = element("form", {autocomplete: "off", onchange: show, onsubmit: () => false},
-    choices("Incident", "radio", data.incidents.map(incident => incident.name), i => i === 0),
-    choices("Defenses", "checkbox", data.defenses, i => i !== 0));
-  const verdict = element("output", {});
-  const numbers = element("p", {});
+function showSelectedRun() {
+  const { incident, run } = readSelection();
 
-  function show() {
-    const chosen = new FormData(form);
-    const incident = data.incidents[chosen.get("Incident")];
-    const run = data.runs[incident.runs[chosen.getAll("Defenses").reduce((bits, i) => bits | 1 << i, 0)]];
-    image.src = `data:image/svg+xml,${encodeURIComponent(run.svg)}`;
-    image.alt = `${incident.name}: load, goodput, latency and queues over time. The numbers follow below.`;
-    verdict.value = run.miss ? `✗ Missed an objective: ${run.miss}.` : "✓ Met every objective.";
-    numbers.textContent = new DOMParser().parseFromString(run.svg, "image/svg+xml").querySelector("desc").textContent;
-  }
+  const subject = `${incident.name}: load, goodput, latency and queues over time.`;
+  plot.src = `data:image/svg+xml,${encodeURIComponent(run.svg)}`;
+  plot.alt = `${subject} The numbers follow below.`;
+  verdict.value = run.miss ? `✗ Missed an objective: ${run.miss}.` : '✓ Met every objective.';
 
-  const panel = element("div", {className: "defenses"});
-  image.closest("p").nextElementSibling.remove();  // the caption of the static plot
-  image.closest("p").replaceWith(panel);
-  const details = element("details", {}, element("summary", {}, "This run in numbers"), numbers);
-  panel.append(form, element("div", {}, image, verdict, details));
-  show();
-})();
+  // Screen readers can't reach the description inside an image, so we repeat it on the page.
+  const svg = new DOMParser().parseFromString(run.svg, 'image/svg+xml');
+  description.textContent = find('desc', svg).textContent;
+}
+
+function fillForm() {
+  const incidents = createSwitches({
+    name: 'Incident',
+    type: 'radio',
+    labels: recordings.incidents.map((incident) => incident.name),
+    isChecked: (index) => index === 0,
+  });
+  const defenses = createSwitches({
+    name: 'Defenses',
+    type: 'checkbox',
+    labels: recordings.defenses,
+    isChecked: (index) => index !== 0,
+  });
+
+  form.append(incidents, defenses);
+  form.addEventListener('change', showSelectedRun);
+  form.addEventListener('submit', (event) => event.preventDefault());
+}
+
+function replaceStaticPlot() {
+  const paragraph = /** @type {HTMLElement} */ (plot.closest('p'));
+  const caption = paragraph.nextElementSibling;
+
+  const summary = element('summary', {}, 'This run in numbers');
+  const result = element('div', {}, plot, verdict, element('details', {}, summary, description));
+
+  paragraph.replaceWith(element('div', { className: 'defenses' }, form, result));
+  caption?.remove();
+}
+
+fillForm();
+replaceStaticPlot();
+showSelectedRun();

@@ -8,6 +8,8 @@ import subprocess
 import zlib
 from pathlib import Path
 
+from modules import script_for
+
 ROOT = Path(__file__).resolve().parents[3]
 RULE = r"\d[a-z]\.\d+"
 DEFINITION = rf"(?<=^- )\*\*({RULE})\b[^*]*\*\*"
@@ -107,22 +109,22 @@ def switches(page):
     data = page.parent / "defenses.json"
     if not data.exists():
         return ""
-    script = Path(__file__).with_name("defenses.js").read_text()
-    return f'\n<script type="application/json" id="recorded-defenses">{data.read_text()}</script>\n\n<script>{script}</script>\n'
+    script = script_for(ROOT / "tools/student/book/defenses.js")
+    return f'\n<script type="application/json" id="recorded-defenses">{data.read_text()}</script>\n{script}'
 
 
 def with_experiment(page, text):
     """A lesson's experiment takes the place of the note that sends readers to the book."""
-    scripts = [Path(__file__).with_name("experiment.js"), page.with_name("model.js"), page.with_name("experiment.js")]
-    if not scripts[-1].exists():
+    experiment = page.with_name("experiment.js")
+    if not experiment.exists():
         return text
     text = re.sub(r"^This experiment runs in the book.*\n(.+\n)*", r"\g<0>{#experiment}\n", text, flags=re.M)
-    return f'{text}\n<script type="module">{"".join(script.read_text() for script in scripts)}</script>\n'
+    return text + script_for(experiment)
 
 
 def opening_story(page):
     """The script that makes the book's first paragraph playable."""
-    return f"\n<script>{Path(__file__).with_name('bill.js').read_text()}</script>\n" if page == ROOT / "docs/README.md" else ""
+    return script_for(ROOT / "tools/student/book/bill/main.js") if page == ROOT / "docs/README.md" else ""
 
 
 def title_of(puzzle):

@@ -1,0 +1,85 @@
+// The shapes from which an experiment draws its picture. Each function returns SVG markup, and its
+// `style` is a list of classes from experiment.css, such as "hollow blue".
+
+/** @typedef {[x: number, y: number]} Point */
+
+/** The width of every picture, in the units of its coordinates. */
+export const pictureWidth = 360;
+
+const arrowheadLength = 11;
+const arrowheadWidth = 10;
+
+/**
+ * Text is centered on its position, unless its style is "start" or "end".
+ * @param {Point} position
+ * @param {string | number} content
+ * @param {string} [style]
+ */
+export function text([x, y], content, style = '') {
+  const escaped = String(content).replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  return `<text x="${x}" y="${y}" class="${style}">${escaped}</text>`;
+}
+
+/**
+ * @param {Point} center
+ * @param {number} radius
+ * @param {string} [style]
+ */
+export function circle([x, y], radius, style = '') {
+  return `<circle cx="${x}" cy="${y}" r="${radius}" class="${style}"/>`;
+}
+
+/**
+ * @param {{x: number, y: number, width: number, height: number}} bounds
+ * @param {string} style
+ */
+export function box({ x, y, width, height }, style) {
+  return `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" class="${style}"/>`;
+}
+
+/**
+ * @param {Point[]} points
+ * @param {string} [style]
+ */
+export function polyline(points, style = '') {
+  return `<polyline points="${points.join(' ')}" class="${style}"/>`;
+}
+
+/**
+ * @param {Point} from
+ * @param {Point} to
+ * @param {string} [style]
+ */
+export function line(from, to, style = '') {
+  return polyline([from, to], style);
+}
+
+/**
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} margin the gap between each of these points and the arrow
+ * @param {string} style
+ */
+export function arrow([fromX, fromY], [toX, toY], margin, style) {
+  const length = Math.hypot(toX - fromX, toY - fromY);
+  const unitX = (toX - fromX) / length;
+  const unitY = (toY - fromY) / length;
+
+  /** @type {(along: number, aside?: number) => Point} */
+  const pointAt = (along, aside = 0) => [
+    fromX + along * unitX - aside * unitY,
+    fromY + along * unitY + aside * unitX,
+  ];
+
+  const tip = length - margin;
+  const base = tip - arrowheadLength;
+  const head = [
+    pointAt(tip),
+    pointAt(base, arrowheadWidth / 2),
+    pointAt(base, -arrowheadWidth / 2),
+  ];
+
+  // The shaft reaches a little way into the head, so that there is no seam between them.
+  const shaft = line(pointAt(margin), pointAt(base + 3), style);
+  return `${shaft}<polygon points="${head.join(' ')}" class="${style}"/>`;
+}

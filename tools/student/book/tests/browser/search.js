@@ -1,0 +1,43 @@
+// Checks that a search for a topic or a rule lists the right lesson first.
+
+import { find } from '../../dom.js';
+import { nextAnimationFrame } from './frame.js';
+import { expect } from './problems.js';
+
+const searches = [
+  { query: 'raft', lesson: /4[a-d]-/ },
+  { query: '4b.3', lesson: /4b-/ },
+  { query: 'split brain', lesson: /4a-|8g-/ },
+  { query: 'figure 8', lesson: /4b-/ },
+  { query: 'swim', lesson: /5b-/ },
+];
+
+/**
+ * Types a query and returns the path of its first result.
+ * @param {Window} window
+ * @param {string} query
+ */
+async function searchFor(window, query) {
+  const results = find('.md-search-result__list', window.document);
+  const previousLink = results.querySelector('a');
+
+  /** @type {HTMLInputElement} */
+  const input = find('.md-search__input', window.document);
+  input.focus();
+  input.value = query;
+  input.dispatchEvent(new Event('keyup'));
+
+  for (;;) {
+    await nextAnimationFrame(window);
+    const link = results.querySelector('a');
+    if (link && link !== previousLink) return link.pathname;
+  }
+}
+
+/** @param {Window} window any page of the book */
+export async function checkSearch(window) {
+  for (const { query, lesson } of searches) {
+    const path = await searchFor(window, query);
+    expect(lesson.test(path), `a search for "${query}" finds ${path} first`);
+  }
+}

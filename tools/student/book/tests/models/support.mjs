@@ -1,0 +1,33 @@
+// Helpers for the tests in this folder, which check that the models behind the experiments
+// reproduce the lessons' examples and what our C++ solutions measure.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+
+const root = new URL('../../../../../', import.meta.url);
+
+/** @param {string} path relative to the root of the tree */
+export function readFile(path) {
+  return readFileSync(new URL(path, root), 'utf8');
+}
+
+/** Returns a repeatable substitute for Math.random, which is the same as std::minstd_rand. */
+export function seededRandom() {
+  const multiplier = 48271;
+  const modulus = 2 ** 31 - 1;
+
+  let state = 12345;
+  return () => {
+    state = (state * multiplier) % modulus;
+    return state / modulus;
+  };
+}
+
+/**
+ * @param {number} actual
+ * @param {number} expected
+ * @param {number} margin
+ */
+export function assertNear(actual, expected, margin) {
+  assert(Math.abs(actual - expected) <= margin, `expected about ${expected}, got ${actual}`);
+}
