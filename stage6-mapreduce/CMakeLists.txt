@@ -1,12 +1,13 @@
 add_part(6a mapreduce "MapReduce" POINTS 20 HOURS 6 MAIN_PATH
   SUITES Splits Partitions MapReduce WordCount
-  SAFETY 1 3 4 6 7 9 Partitions.EqualInEveryProcess MapReduce.AFailureKeepsEarlierOutput)
-add_part(6b scheduling "Coordinator and workers" POINTS 22 HOURS 7 MAIN_PATH HEADLINE SUITES Scheduling SAFETY 1 2)
-add_part(6c lineage "A data flow graph" POINTS 14 HOURS 4 SUITES Lineage SAFETY 2 5 6 7)
+  SAFETY 1 3 4 6 7 9 Partitions.EqualInEveryProcess MapReduce.AFailureKeepsEarlierOutput COST 5)
+add_part(6b scheduling "Coordinator and workers" POINTS 22 HOURS 7 MAIN_PATH HEADLINE SUITES Scheduling
+  SAFETY 1 2 COST 4 10)
+add_part(6c lineage "A data flow graph" POINTS 14 HOURS 4 SUITES Lineage SAFETY 2 5 6 7 COST 1 4)
 add_part(6d topics "A replicated log" POINTS 22 HOURS 12 RECOMMENDED SUITES Topics Replicas Groups
   SAFETY 2 3 4 8 12 13 Replicas.ANewMember* Replicas.ReplicasDiverge Replicas.ARestartBeforeAFailover
          Replicas.ATruncationSurvivesARestart)
-add_part(6e windows "Windows" POINTS 12 HOURS 3 SUITES Windows SAFETY 1 2 3 4 5 6 8)
+add_part(6e windows "Windows" POINTS 12 HOURS 3 SUITES Windows SAFETY 1 2 3 4 5 6 8 COST 7)
 add_part(6f checkpoints "Checkpoints" POINTS 10 HOURS 2 SUITES Checkpoints SAFETY 1 2 3 5 6)
 add_stage(NUMBER 6 NAME mapreduce NODES FILES)
 

@@ -11,7 +11,7 @@
 namespace octet::store::grader {
 
 CausalSessions::CausalSessions(StoreCluster& store) : store_(store) {
-  store.check_on_completion("a causal read shows all that its session depends on" + cite("3g.2"),
+  store.check_on_completion("a causal read shows all that its session depends on",
                             [this](std::size_t request) { return end(request); });
 }
 
@@ -72,7 +72,7 @@ bool CausalSessions::is_idle(Id session) const {
 
 /// Updates the session whose request has finished and describes any violation. Unknown and Failed
 /// writes don't become dependencies, because those responses carry no session.
-Description CausalSessions::end(std::size_t request) {
+Violation CausalSessions::end(std::size_t request) {
   const auto found = std::ranges::find(sessions_, std::optional(request), &Session::request);
   if (found == sessions_.end()) return "";
 
@@ -92,18 +92,18 @@ Description CausalSessions::end(std::size_t request) {
   return "";
 }
 
-Description CausalSessions::check_read(Id id, const std::string& key, const GetResult& got) {
+Violation CausalSessions::check_read(Id id, const std::string& key, const GetResult& got) {
   Session& session = sessions_[id];
   Writes shown;
   for (const std::string& value : got.values) {
     const auto write = by_value_.find({key, value});
     if (write == by_value_.end())
-      return describe("{} was never written to {}", quote(value), quote(key));
+      return describe("{} was never written to {}", quote(value), quote(key)) + cite("3g.2");
     shown.insert(write->second);
   }
 
-  if (const Description missing = check_dependencies(session, key, shown); !missing.empty()) {
-    return describe("session {} reads {} and gets {}, but {}", id, quote(key), got.values, missing);
+  if (const Violation missing = check_dependencies(session, key, shown); !missing.empty()) {
+    return describe("session {} reads {} and gets {}, but ", id, quote(key), got.values) + missing;
   }
 
   observe_deletions(session, key, shown);

@@ -69,8 +69,8 @@ class CausalSessions {
   };
 
   std::size_t write(Id session, Write write);
-  Description end(std::size_t request);
-  Description check_read(Id id, const std::string& key, const GetResult& got);
+  Violation end(std::size_t request);
+  Violation check_read(Id id, const std::string& key, const GetResult& got);
   Violation check_dependencies(const Session& session, const std::string& key,
                                const Writes& shown) const;
   bool shows(const Writes& shown, std::size_t write) const;

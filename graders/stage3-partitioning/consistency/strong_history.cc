@@ -18,7 +18,7 @@ std::string tagged(const std::string& value) {
 }  // namespace
 
 StrongHistory::StrongHistory(StoreCluster& store) : store_(store) {
-  store.check_on_completion("strong requests are linearizable" + cite("3g.1"),
+  store.check_on_completion("strong requests are linearizable",
                             [this](std::size_t request) { return end(request); });
 }
 
@@ -59,7 +59,8 @@ Violation StrongHistory::end(std::size_t request) {
 
   history_.ok(request, value);
   if (weakly_written_.contains(key)) return "";
-  return history_.why_not_linearizable(key, relevant_operations(key));
+  const Description why = history_.why_not_linearizable(key, relevant_operations(key));
+  return why.empty() ? "" : why + cite("3g.1");
 }
 
 /// Omits unfinished reads and indeterminate writes whose value was never read, which can't affect

@@ -21,7 +21,7 @@ void InvariantChecker::check_now() {
   if (const Violation violation = check_all(); !violation.empty()) world_.fail(property, violation);
 }
 
-Description InvariantChecker::check_all() {
+Violation InvariantChecker::check_all() {
   // A gap this long means that the nemesis paused all leaders. They couldn't persist anything
   // meanwhile, so we stop expecting their recent updates to be on disk.
   constexpr Duration longest_gap_without_a_pause = std::chrono::minutes(1);
@@ -47,12 +47,11 @@ Violation InvariantChecker::check_node(NodeId id, Leader& leader) {
 
   const auto [shown, violation] = writes_.shown_in(view);
   if (!violation.empty())
-    return describe("leaders must show only what clients wrote, but leader {} shows {}", id,
-                    violation) +
-           cite("3d.2");
-  if (Description lost = check_no_lost_writes(id, leader, shown); !lost.empty()) return lost;
+    return describe("leaders must show only what clients wrote, but leader {} shows ", id) +
+           violation + cite("3d.2");
+  if (Violation lost = check_no_lost_writes(id, leader, shown); !lost.empty()) return lost;
   if (config_.causal) {
-    if (Description early = check_causality(id, shown); !early.empty()) return early;
+    if (Violation early = check_causality(id, shown); !early.empty()) return early;
   }
 
   if (has_restarted) {

@@ -43,7 +43,7 @@ class InvariantChecker {
     Writes::Numbers on_disk = {};  // writes that have to survive a restart
   };
 
-  Description check_all();
+  Violation check_all();
   Violation check_node(NodeId id, Leader& leader);
   Violation check_no_lost_writes(NodeId id, const Leader& leader,
                                  const Writes::Numbers& shown) const;

@@ -123,9 +123,10 @@ View Group::expect_agreement(Duration within) {
   if (is_reached) world_.run_for(intervals_to_watch * config_.sync_interval);
   if (agree()) return view(leaders().front());
 
-  fail(describe("all leaders must agree {} in a {}, but {}",
+  fail(describe("all leaders must agree {} in a {}, but ",
                 is_reached ? "permanently" : fmt::format("within {}", codec::duration_text(within)),
-                topology_.name, disagreement()));
+                topology_.name) +
+       disagreement());
 }
 
 /// Updates might have to pass through every leader in turn, and for each hop we allow three sync

@@ -87,10 +87,9 @@ void Writes::decode(const std::string& counter, std::int64_t sum, Shown& shown) 
     const std::int64_t bit = rest & 1;
     if (bit != 0 && (adds == adds_.end() || digit >= adds->second.size())) {
       shown.violation = describe(
-                            "{} for the counter {}, which is not a sum of distinct Adds: an Add "
-                            "was counted twice or its amount was changed",
-                            sum, in_quotes(counter)) +
-                        cite("3d.2");
+          "{} for the counter {}, which is not a sum of distinct Adds: an Add "
+          "was counted twice or its amount was changed",
+          sum, in_quotes(counter));
       return;
     }
 

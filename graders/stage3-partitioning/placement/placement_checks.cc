@@ -193,10 +193,11 @@ Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& ke
 void expect_same(const Lists& expected, const Lists& got, const std::string& when) {
   for (const auto& [key, list] : expected) {
     if (got.at(key) == list) continue;
-    fail(
-        fmt::format("the same members must give the same lists, but for the key {} they give "
-                    "(3a.1):\n  added one by one   {}\n  {:<18} {}",
-                    quote_key(key), to_text(list), when, to_text(got.at(key))));
+    fail(fmt::format("the same members must give the same lists, but for the key {} they differ",
+                     quote_key(key)) +
+         cite("3a.1") +
+         fmt::format(":\n  added one by one   {}\n  {:<18} {}", to_text(list), when,
+                     to_text(got.at(key))));
   }
 }
 
@@ -229,7 +230,7 @@ void with_every_hash(const std::function<void(HashKind, Random&)>& check) {
     try {
       check(hash, random);
     } catch (const Failed& failed) {
-      fail(fmt::format("with {}, {}", name, failed.what()));
+      fail(fmt::format("with {}, ", name) + failed.violation);
     }
   }
 }

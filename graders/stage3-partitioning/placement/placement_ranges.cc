@@ -51,9 +51,8 @@ void expect_all_keys(const std::vector<Range>& ranges, const std::string& when) 
     has_all = has_all && is_above && ranges[i - 1].end == ranges[i].begin;
   }
   if (has_all) return;
-  fail(
-      fmt::format("{} each key must be in exactly one range, in order (3a.7), but the ranges are{}",
-                  when, all_bounds(ranges)));
+  fail(fmt::format("{} each key must be in exactly one range, in order", when) + cite("3a.7") +
+       ", but the ranges are" + all_bounds(ranges));
 }
 
 std::string with_epoch(const Range& range) {
@@ -93,8 +92,8 @@ CheckedRanges::CheckedRanges(NodeId first_owner, Epochs epochs)
   const std::vector<Range> first = ranges();
   const Range all_keys = {.begin = {}, .end = {}, .owner = first_owner};
   if (first.size() == 1 && has_same_bounds(first[0], all_keys)) return;
-  fail(fmt::format("at first {} must have all keys in one range (3a.7), but the ranges are{}",
-                   to_text(first_owner), all_bounds(first)));
+  fail(fmt::format("at first {} must have all keys in one range", to_text(first_owner)) +
+       cite("3a.7") + ", but the ranges are" + all_bounds(first));
 }
 
 void CheckedRanges::split(std::string_view at, NodeId upper_owner) {
@@ -159,10 +158,12 @@ void CheckedRanges::make(const Change& change) {
   const std::vector<Range> old = without(after, before);
   const std::vector<Range> now = without(before, after);
   if (change.is_possible ? change.holds(old, now) : old.empty() && now.empty()) return;
-  fail(
-      fmt::format("{} must {} (3a.11), but the ranges were{}\nand now they are{}", change.call,
-                  change.is_possible ? change.rule + ", and change nothing else" : "change nothing",
-                  all_bounds(before), all_bounds(after)));
+  fail(fmt::format(
+           "{} must {}", change.call,
+           change.is_possible ? change.rule + ", and change nothing else" : "change nothing") +
+       cite("3a.11") +
+       fmt::format(", but the ranges were{}\nand now they are{}", all_bounds(before),
+                   all_bounds(after)));
 }
 
 bool CheckedRanges::has_begin(std::string_view key) const {

@@ -24,6 +24,10 @@ Copies reachable_copies(const RandomStore& store, const std::string& key) {
   return copies;
 }
 
+Citation quorum_rules(const RandomStore& store) {
+  return store.config().sloppy ? cite("3e.1", "3e.7") : cite("3e.1");
+}
+
 /// In a bare quorum every node counts, so a read must return whatever they held throughout.
 void expect_merged(const RandomStore& store, const std::string& key, const Copies& before,
                    const GetResult& got) {
@@ -32,8 +36,9 @@ void expect_merged(const RandomStore& store, const std::string& key, const Copie
     if (store.checker().may_be_replaced(key, value)) continue;
     fail(
         describe("node {} counted toward a read and holds {}, which no write has replaced, but the "
-                 "read omits that value ({})",
-                 node, quote(value), store.config().sloppy ? "3e.1, 3e.7" : "3e.1"));
+                 "read omits that value",
+                 node, quote(value)) +
+        quorum_rules(store));
   }
 }
 
@@ -43,10 +48,9 @@ void expect_durable(RandomStore& store, const Put& put) {
   const Copies copies = reachable_copies(store, put.key);
   const auto holders = std::ranges::count(copies, put.value, &Copies::value_type::second);
   if (std::cmp_greater_equal(holders, store.config().writes)) return;
-  fail(
-      describe("{} was Stored with W = {}, but after a power failure it is on {} of the disks ({})",
-               quote(put.value), store.config().writes, holders,
-               store.config().sloppy ? "3e.1, 3e.7" : "3e.1"));
+  fail(describe("{} was Stored with W = {}, but after a power failure it is on {} of the disks",
+                quote(put.value), store.config().writes, holders) +
+       quorum_rules(store));
 }
 
 /// Lets each request reach either exactly a quorum or one node fewer.

@@ -104,10 +104,12 @@ class Outages {
       const ClientCall& call = store_.call_record(request);
       if (time <= limit || call.at + timeout_ < deadline) continue;
       if (call.end && is_success(*call.end) && call.ended_at <= deadline) continue;
-      fail(describe(
-          "node {} could reach all replicas for {}, but its request {} did not succeed in that "
-          "time ({})",
-          node_, duration_text(limit), call.number, limit == timeout_ ? "3e.6, 3e.8" : "3e.6"));
+      fail(
+          describe(
+              "node {} could reach all replicas for {}, but its request {} did not succeed in that "
+              "time",
+              node_, duration_text(limit), call.number) +
+          (limit == timeout_ ? cite("3e.6", "3e.8") : cite("3e.6")));
     }
   }
 

@@ -30,11 +30,11 @@ class SequentialClient {
     shown.erase(std::ranges::unique(shown).begin(), shown.end());  // equal siblings may repeat
     if (std::ranges::equal(shown, expected)) return;
 
-    fail(
-        describe("a read must return the values that no write has replaced, in byte order (3e.2, "
-                 "3e.3, 3e.9)\nnode {} returns {} instead of {}",
-                 node, grading::shortened(codec::to_json(shown), 100),
-                 grading::shortened(codec::to_json(expected), 100)));
+    fail("a read must return the values that no write has replaced, in byte order" +
+         cite("3e.2", "3e.3", "3e.9") +
+         describe("\nnode {} returns {} instead of {}", node,
+                  grading::shortened(codec::to_json(shown), 100),
+                  grading::shortened(codec::to_json(expected), 100)));
   }
 
   /// Writes or deletes with the context of a random earlier read, usually a recent one.

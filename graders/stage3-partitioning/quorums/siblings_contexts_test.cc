@@ -22,8 +22,8 @@ void connect_only(World& world, const std::vector<NodeId>& group) {
   world.partition({group});
 }
 
-void expect_value(const Values& values, const std::string& value, const char* why) {
-  if (!contains(values, value)) fail(describe("{} is missing: {}", quote(value), why));
+void expect_value(const Values& values, const std::string& value, const Violation& why) {
+  if (!contains(values, value)) fail(describe("{} is missing: ", quote(value)) + why);
 }
 
 /// Catches contexts that claim more than the reader saw:

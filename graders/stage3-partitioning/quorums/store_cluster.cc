@@ -25,8 +25,9 @@ trace::Outcome outcome_of(const Output& output) {
 }
 
 [[noreturn]] void fail_with_outcome(const ClientCall& asked, const char* why) {
-  fail(describe("{} at node {} {}, but it ended as {} ({})", to_string(asked.what), asked.node, why,
-                codec::shown(*asked.end).name, is_success(*asked.end) ? "3e.1" : "3e.6, 3e.1"));
+  fail(describe("{} at node {} {}, but it ended as {}", to_string(asked.what), asked.node, why,
+                codec::shown(*asked.end).name) +
+       (is_success(*asked.end) ? cite("3e.1") : cite("3e.6", "3e.1")));
 }
 
 }  // namespace
@@ -84,9 +85,9 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
       checker_(!setup.sloppy && setup.reads + setup.writes > setup.replicas) {
   check_on_completion("a read shows what was written", [this](std::size_t request) {
     const ClientCall& asked = calls_[request];
-    const Violation violation = checker_.end(request, *asked.end);
-    if (violation.empty()) return Description();
-    return describe("node {} responded to {}: {}", asked.node, to_string(asked.what), violation);
+    Violation violation = checker_.end(request, *asked.end);
+    if (violation.empty()) return violation;
+    return describe("node {} responded to {}: ", asked.node, to_string(asked.what)) + violation;
   });
 
   for (const NodeId id : nodes_) {
@@ -124,7 +125,7 @@ void StoreCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 }
 
 void StoreCluster::check_on_completion(std::string property,
-                                       std::function<Description(std::size_t)> check) {
+                                       std::function<Violation(std::size_t)> check) {
   checks_.emplace_back(std::move(property), std::move(check));
 }
 
@@ -164,7 +165,7 @@ std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
 void StoreCluster::on_output(NodeId node, const Output& output) {
   const auto request = calls_.end(node, number_of(output), output);
   if (!request) {
-    world_.fail("each request ends exactly once (3e.6)",
+    world_.fail("each request ends exactly once",
                 describe("node {} responds with {}, but has no such request in flight", node,
                          to_string(output)) +
                     cite("3e.6").as(FailureKind::safety));

@@ -138,7 +138,7 @@ class StoreCluster {
   void wait_for_all();
 
   /// Calls `check` for every completed request. It should describe a violation or return "".
-  void check_on_completion(std::string property, std::function<Description(std::size_t)> check);
+  void check_on_completion(std::string property, std::function<Violation(std::size_t)> check);
 
   const SiblingChecker& checker() const { return checker_; }
 
@@ -153,7 +153,7 @@ class StoreCluster {
   std::vector<NodeId> nodes_;
   Calls calls_;
   SiblingChecker checker_;
-  std::vector<std::pair<std::string, std::function<Description(std::size_t)>>> checks_;
+  std::vector<std::pair<std::string, std::function<Violation(std::size_t)>>> checks_;
 };
 
 }  // namespace octet::store::grader

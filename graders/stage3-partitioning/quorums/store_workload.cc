@@ -12,7 +12,7 @@ constexpr std::string_view keys = "abcdefgh";  // each letter is one key
 }  // namespace
 
 StoreWorkload::StoreWorkload(std::size_t nodes, grading::Random random)
-    : Workload(nodes_of_size(nodes), nodes_of_size(nodes), "3e.6", random),
+    : Workload(nodes_of_size(nodes), nodes_of_size(nodes), cite("3e.6"), random),
       config_(config_of({.nodes = nodes,
                          .partitions = 8,
                          .request_timeout = 250ms,
@@ -64,8 +64,8 @@ bool StoreWorkload::on_end(NodeId id, std::size_t call, const Output& output) {
   const auto* get = std::get_if<Get>(&asked);
   const std::string key = get != nullptr ? get->key : std::get<Put>(asked).key;
   if (const Violation violation = checker_.end(call, output); !violation.empty()) {
-    fail(describe("node {} responded to a {} of {:?}: {}", id, get != nullptr ? "Get" : "Put", key,
-                  violation));
+    fail(describe("node {} responded to a {} of {:?}: ", id, get != nullptr ? "Get" : "Put", key) +
+         violation);
   }
 
   // While draining, we only retry failed reads. Otherwise, seven in eight successful reads lead to

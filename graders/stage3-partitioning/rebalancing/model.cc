@@ -127,9 +127,9 @@ model_checker::Model one_slot(const std::vector<NodeId>& servers,
     model.inputs.push_back(append(id, 2));
   }
 
-  model.invariant("a slot has one server at most (3b.2)", check_single_owner);
-  model.invariant("nothing acknowledged is lost (3b.1)", check_no_lost_append);
-  model.invariant("somebody has the content (3b.4)", check_slot_is_held);
+  model.invariant("a slot has one server at most", check_single_owner);
+  model.invariant("nothing acknowledged is lost", check_no_lost_append);
+  model.invariant("somebody has the content", check_slot_is_held);
   return model;
 }
 

@@ -22,10 +22,11 @@ constexpr Duration reply_timeout = 200ms;
 constexpr std::uint64_t max_unanswered = 25;
 
 void expect_result(const Operation& operation, const Result& result, const Result& expected,
-                   const std::string& why) {
+                   const Violation& why) {
   if (result == expected) return;
-  fail(fmt::format("{} must get {}, but gets {}: {}{}", to_string(operation), to_string(expected),
-                   to_string(result), why, why.ends_with(')') ? "" : cite("3b.3")));
+  fail(fmt::format("{} must get {}, but gets {}: ", to_string(operation), to_string(expected),
+                   to_string(result)) +
+       (why.rules.empty() ? why + cite("3b.3") : why));
 }
 
 std::string client_name(std::uint64_t client) {
@@ -47,9 +48,9 @@ ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
     world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
 
-  world.always("a slot has one server at most (3b.2)", [this] { return check_single_owner(); });
-  world.always("a slot has a copy (3b.1, 3b.4)", [this] { return check_dropped_slots(); });
-  world.always("a server keeps its latest map (3b.5)", [this] { return check_map_epochs(); });
+  world.always("a slot has one server at most", [this] { return check_single_owner(); });
+  world.always("a slot has a copy", [this] { return check_dropped_slots(); });
+  world.always("a server keeps its latest map", [this] { return check_map_epochs(); });
   world.allow_playback<Input>({"3b.1", "3b.2", "3b.3", "3b.5"},
                               std::bind_front(&ShardCluster::play_back, this));
 }
@@ -294,8 +295,8 @@ void ShardCluster::end(std::size_t call, const Result& result) {
   }
 
   history_.done(call, result);
-  if (Description problem = history_.problem(call); !problem.empty()) {
-    world_.fail("nothing is lost or done twice (3b.1, 3b.3)", std::move(problem));
+  if (Violation problem = history_.problem(call); !problem.empty()) {
+    world_.fail("nothing is lost or done twice", std::move(problem));
   }
 }
 
@@ -344,12 +345,12 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
 }
 
 void ShardCluster::expect(std::uint64_t client, const Operation& operation, const Result& expected,
-                          const std::string& why) {
+                          const Violation& why) {
   expect_result(operation, execute(client, operation), expected, why);
 }
 
 void ShardCluster::expect_at(NodeId server, RequestId id, const Operation& operation,
-                             const Result& expected, const std::string& why) {
+                             const Result& expected, const Violation& why) {
   expect_result(operation, ask_until_done(server, id, operation), expected, why);
 }
 

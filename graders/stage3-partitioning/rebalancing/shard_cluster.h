@@ -90,9 +90,9 @@ class ShardCluster {
   /// Like execute() and ask_until_done(), but fail the test unless the result is `expected`. We
   /// append "(3b.3)" to `why` unless it already cites a rule.
   void expect(std::uint64_t client, const Operation& operation, const Result& expected,
-              const std::string& why = one_version_each);
+              const Violation& why = one_version_each);
   void expect_at(NodeId server, RequestId id, const Operation& operation, const Result& expected,
-                 const std::string& why = one_version_each);
+                 const Violation& why = one_version_each);
 
   /// Triggers log compaction by overwriting a key 300 times with small values and `large_values`
   /// times with 100 kB values. Returns the key's final state. Don't use the key with call()

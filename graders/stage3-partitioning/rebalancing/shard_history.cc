@@ -51,10 +51,12 @@ void ShardHistory::done(std::size_t call, const Result& result) {
   history_.ok(call, found != nullptr ? found->value.value_or("") : "");
 }
 
-Description ShardHistory::problem(std::size_t call) const {
-  if (std::string text = check_versions(call); !text.empty()) return text;
-  if (Description text = check_value(call); !text.empty()) return text;
-  return history_.why_not_linearizable(history_.key(call));
+Violation ShardHistory::problem(std::size_t call) const {
+  if (Violation violation = check_versions(call); !violation.empty()) return violation;
+  if (Violation violation = check_value(call); !violation.empty()) return violation;
+
+  const Description why = history_.why_not_linearizable(history_.key(call));
+  return why.empty() ? "" : why + cite("3b.1", "3b.3");
 }
 
 /// Checks that writes receive distinct versions, which respect real-time order and don't exceed the

@@ -23,7 +23,7 @@ class ShardHistory {
 
   /// Describes a wrong version, wrong value or linearizability violation, or returns "" if the
   /// result is valid.
-  Description problem(std::size_t call) const;
+  Violation problem(std::size_t call) const;
 
  private:
   struct CallRecord {

@@ -65,7 +65,7 @@ class SingleServer {
     return cluster_.ask_until_done(6, {client, number}, operation);
   }
   void expect(std::uint64_t client, std::uint64_t number, const Operation& operation,
-              const Result& expected, const std::string& why = one_version_each) {
+              const Result& expected, const Violation& why = one_version_each) {
     cluster_.expect_at(6, {client, number}, operation, expected, why);
   }
 
@@ -237,7 +237,7 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
       return cluster.ask_until_done(server, {alice, ++asked}, operation);
     };
     const auto expect = [&](NodeId server, const Operation& operation, const Result& expected,
-                            const std::string& why = "a key must move with its value and version") {
+                            const Violation& why = "a key must move with its value and version") {
       cluster.expect_at(server, {alice, ++asked}, operation, expected, why);
     };
 
@@ -309,7 +309,7 @@ GRADED_TEST(Shards, RetryAtTheNewOwner, 3,
     const std::string other = key_in(map, Slot{1}, 1);
     const std::string elsewhere = key_in(map, Slot{2});
     const auto expect = [&](std::uint64_t client, std::uint64_t number, const Operation& operation,
-                            const Result& expected, const std::string& why = one_version_each) {
+                            const Result& expected, const Violation& why = one_version_each) {
       cluster.expect_at(owner_of(map, Slot{1}), {client, number}, operation, expected, why);
     };
 

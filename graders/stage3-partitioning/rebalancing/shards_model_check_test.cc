@@ -33,20 +33,20 @@ GRADED_TEST(Shards, ModelCheck, 4,
              [](const Snapshot& at) { return count_done(at, 4) > 0 && count_done(at, 21) > 0; });
   there.goal("the old owner has crashed, and the slot moves",
              [](const Snapshot& at) { return !at.is_up(21) && serves(at, 4); });
-  check_model(there, max_states, "3b.7");
+  check_model(there, max_states, cite("3b.7"));
 
   // The slot moves there and back.
   const SlotMap third = reassigned(second, {21});
   model_checker::Model back = one_slot({21, 4}, {{21, {second, third}}, {4, {second, third}}});
   back.goal("the slot moves", [](const Snapshot& at) { return serves(at, 4); });
-  check_model(back, max_states, "3b.7");
+  check_model(back, max_states, cite("3b.7"));
 
   // A later map redirects the slot to server 9.
   model_checker::Model on =
       one_slot({21, 4, 9}, {{21, {second, reassigned(second, {9})}}, {4, {}}, {9, {}}});
   on.goal("the slot moves to server 4", [](const Snapshot& at) { return serves(at, 4); });
   on.goal("the slot moves to server 9", [](const Snapshot& at) { return serves(at, 9); });
-  check_model(on, max_states, "3b.7");
+  check_model(on, max_states, cite("3b.7"));
 }
 
 }  // namespace

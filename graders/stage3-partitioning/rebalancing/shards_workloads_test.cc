@@ -134,10 +134,9 @@ class SequentialClients {
   static void compare(const Operation& operation, const Result& result, const Result& expected,
                       const char* prefix) {
     if (result == expected) return;
-    fail(describe(
-        "a key must reflect each of its writes once (3b.1, 3b.3)\n{}{} must get {}, but gets {}",
-        prefix, grader::to_string(operation), grader::to_string(expected),
-        grader::to_string(result)));
+    fail("a key must reflect each of its writes once" + cite("3b.1", "3b.3") +
+         describe("\n{}{} must get {}, but gets {}", prefix, grader::to_string(operation),
+                  grader::to_string(expected), grader::to_string(result)));
   }
 
   World& world_;

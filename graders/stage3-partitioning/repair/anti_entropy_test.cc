@@ -65,8 +65,9 @@ void expect_complete_context(World& world, StoreCluster& store, NodeId here, Nod
     store.write(there, key, "in the end", context);
     wait_until_held(store, there, key, {"in the end"},
                     describe("the write used a context from {}, which should have learned every "
-                             "version of the key through anti-entropy (3f.3: {})",
-                             name(here), difference.what));
+                             "version of the key through anti-entropy, when they differed in {}",
+                             name(here), difference.what) +
+                        cite("3f.3"));
   }
 }
 

@@ -75,8 +75,9 @@ inline void ask_one_replica(World& world, bool sloppy, Level level) {
       if (!is_success(store.wait(asked))) continue;
       fail(
           describe("a request at {} must not succeed: it needs two replicas and reaches one; hints "
-                   "do not count ({})",
-                   name(node), level == Level::strong ? "3g.4" : "3f.2"));
+                   "do not count",
+                   name(node)) +
+          (level == Level::strong ? cite("3g.4") : cite("3f.2")));
     }
   }
   if (sloppy) store.write(owners[0], "", "by a sloppy quorum");

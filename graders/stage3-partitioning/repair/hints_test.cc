@@ -61,7 +61,7 @@ void hint_and_hand_off(World& world, std::uint32_t replicas, std::uint32_t other
   store.write(other_writer, two, "b");
 
   store.reconnect_owner();
-  const std::string why = "a fallback has a hint for it" + cite("3f.2");
+  const Violation why = "a fallback has a hint for it" + cite("3f.2");
   for (const auto& [key, value] : puts) {
     const Values all = key == two ? Values{"a", "b"} : Values{value};
     wait_until_held(store, store.away, key, all, why);

@@ -45,10 +45,9 @@ void repair_after_faults(World& world) {
   RandomStore store(
       world, random_setup(world, /*sloppy=*/world.seed() % 3 > 0, /*repair_interval=*/700ms));
   for (const NodeId node : store.nodes()) {
-    world.always("a repair undoes nothing (3f.1)",
-                 [&store, node, history = ReplicaHistory()]() mutable {
-                   return check_replicas(store, node, history);
-                 });
+    world.always("a repair undoes nothing", [&store, node, history = ReplicaHistory()]() mutable {
+      return check_replicas(store, node, history);
+    });
   }
 
   Nemesis nemesis = store.nemesis(/*moves=*/world.seed() % 2 == 0);
@@ -70,7 +69,7 @@ void repair_after_faults(World& world) {
     const Values values = local_values(store, owners_of(store.latest_map(), key).front(), key);
     const Violation violation = store.checker().check_final_values(key, values);
     if (!violation.empty())
-      fail(describe("after all repairs a replica is wrong: {}", violation) + cite("3f.4"));
+      fail("after all repairs a replica is wrong: " + violation + cite("3f.4"));
   }
 }
 

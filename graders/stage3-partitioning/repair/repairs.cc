@@ -123,20 +123,21 @@ void wait_for_handoff(const StoreCluster& store) {
 }
 
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
-                     const Values& values, const Description& why, std::optional<Duration> within) {
+                     const Values& values, const Violation& why, std::optional<Duration> within) {
   const Duration bound = within.value_or(store.repair_bound());
   const std::string found = wait(store.world(), bound, [&]() -> Description {
     const Values now = local_values(store, node, key);
     return now == values ? "" : to_string(now);
   });
   if (found.empty()) return;
-  fail(describe("the replica at {} must have {} for key {} after {}, but has {}: {}", name(node),
-                to_string(values), in_quotes(key), codec::duration_text(bound), found, why));
+  fail(describe("the replica at {} must have {} for key {} after {}, but has {}: ", name(node),
+                to_string(values), in_quotes(key), codec::duration_text(bound), found) +
+       why);
 }
 
 void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
                     const std::string& key, const Values& values) {
-  store.world().always("a repair undoes nothing (3f.1)", [=, &store]() -> Violation {
+  store.world().always("a repair undoes nothing", [=, &store]() -> Violation {
     for (const NodeId node : nodes) {
       if (!store.world().is_up(node)) continue;
       const Values now = local_values(store, node, key);

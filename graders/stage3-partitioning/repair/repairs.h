@@ -22,7 +22,7 @@ void wait_until_equal(const StoreCluster& store, const std::vector<NodeId>& exce
 void wait_for_handoff(const StoreCluster& store);
 /// Waits until the node holds exactly `values`. The timeout defaults to repair_bound() (3f.4).
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
-                     const Values& values, const Description& why,
+                     const Values& values, const Violation& why,
                      std::optional<Duration> within = {});
 
 /// Adds the invariant that these nodes, whenever they are up, hold exactly `values` for the key.

@@ -55,7 +55,7 @@ void check_one_epoch() {
     return somebody_leads_in(at, /*epoch=*/1) &&
            std::ranges::any_of(at.nodes(), [&](NodeId id) { return !at.is_up(id); });
   });
-  check_model(model, /*max_states=*/60'000, "3c.12");
+  check_model(model, /*max_states=*/60'000, cite("3c.12"));
 }
 
 /// Explores a write that races with the next failover.
@@ -75,7 +75,7 @@ void check_two_epochs() {
       return std::ranges::any_of(at.view<View>(id)->log, has_write);
     });
   });
-  check_model(model, /*max_states=*/60'000, "3c.12");
+  check_model(model, /*max_states=*/60'000, cite("3c.12"));
 }
 
 GRADED_TEST(FailOver, ModelCheck, 3,

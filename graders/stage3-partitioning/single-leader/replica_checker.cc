@@ -62,7 +62,7 @@ Violation ReplicaChecker::refused(const Write& write) {
   return "";
 }
 
-Description ReplicaChecker::check_all() {
+Violation ReplicaChecker::check_all() {
   for (auto& [id, known] : known_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != known.handled) {
@@ -81,7 +81,7 @@ Description ReplicaChecker::check_all() {
   return "";
 }
 
-Description ReplicaChecker::check_node(NodeId id) {
+Violation ReplicaChecker::check_node(NodeId id) {
   Observed& known = known_.at(id);
   known.handled = world_.handled(id);
   if (known.incarnation != world_.incarnation(id)) {
@@ -239,7 +239,7 @@ Violation ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t c
   return "";
 }
 
-Description ReplicaChecker::check_values(NodeId id, const Observed& known, const View& now) const {
+Violation ReplicaChecker::check_values(NodeId id, const Observed& known, const View& now) const {
   if (known.values == now.values) return "";
   for (const Values* all : {&known.values, &now.values}) {
     for (const auto& [key, value] : *all) {
@@ -247,9 +247,10 @@ Description ReplicaChecker::check_values(NodeId id, const Observed& known, const
       const auto here = value_of(now.values, key);
       if (there == here) continue;
       return describe(
-          "{}, which has applied its log up to index {}, must show {} for {}, but shows {} ({})",
-          name(id), number(now.applied), to_string(there), to_string(std::optional(key)),
-          to_string(here), there ? "3c.3" : "3c.3, 3c.6");
+                 "{}, which has applied its log up to index {}, must show {} for {}, but shows {}",
+                 name(id), number(now.applied), to_string(there), to_string(std::optional(key)),
+                 to_string(here)) +
+             (there ? cite("3c.3") : cite("3c.3", "3c.6"));
     }
   }
   return "";

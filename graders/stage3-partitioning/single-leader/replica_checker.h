@@ -26,7 +26,7 @@ class ReplicaChecker {
 
   /// Checks the replicas that have changed and returns a violation or "". Although this runs after
   /// every event, output handlers also call it because they can run earlier.
-  Description check_all();
+  Violation check_all();
 
   /// Returns the leaders observed so far, by epoch.
   const std::map<Epoch, NodeId>& leaders() const { return leaders_; }
@@ -74,14 +74,14 @@ class ReplicaChecker {
     Epoch in{};  // that replica's epoch at the time
   };
 
-  Description check_node(NodeId id);
+  Violation check_node(NodeId id);
   void remember(Observed& known, const View& view, std::size_t common_prefix);
   Violation check_epoch(NodeId id, const Observed& known, const View& now) const;
   Violation check_applied(NodeId id, const Observed& known, const View& now) const;
   Violation check_log_change(NodeId id, const Observed& known, const View& now,
                              std::size_t common_prefix) const;
   Violation check_writes(NodeId id, Observed& known, std::size_t common_prefix);
-  Description check_values(NodeId id, const Observed& known, const View& now) const;
+  Violation check_values(NodeId id, const Observed& known, const View& now) const;
   Violation check_log_matching(NodeId id) const;
   Violation check_leader(NodeId id, const Observed& known);
   Violation check_leader_completeness(NodeId id, const Observed& known) const;

@@ -150,7 +150,7 @@ void Replicas::on_output(NodeId id, const Output& output) {
   }
 
   const Request& request = requests_[*answered];
-  Description problem = checker_.check_all();
+  Violation problem = checker_.check_all();
   if (problem.empty()) problem = unexpected_answer(request, output);
   if (problem.empty()) {
     problem = std::visit([&](const auto& answer) { return check_answer(request, answer); }, output);
@@ -160,7 +160,7 @@ void Replicas::on_output(NodeId id, const Output& output) {
 
 Violation Replicas::check_answer(const Request& request, const Acknowledged& answer) {
   const auto& submit = std::get<Submit>(request.what);
-  if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
+  if (Violation problem = check_token(request, answer.token); !problem.empty()) return problem;
 
   const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
@@ -176,7 +176,7 @@ Violation Replicas::check_answer(const Request& request, const Acknowledged& ans
 
 /// We skip replicas that don't hold the entry, since they might be relaying another replica's
 /// response.
-Description Replicas::check_durable(const Request& request, Token token) {
+Violation Replicas::check_durable(const Request& request, Token token) {
   if (config_.min_replicas == 1 || !has(checker_.log_of(request.node), token)) return "";
   return checker_.mark_committed(request.node, token.index);
 }
@@ -190,14 +190,14 @@ Violation Replicas::check_token(const Request& request, Token token) {
          cite("3c.7");
 }
 
-Description Replicas::check_answer(const Request& request, const NotLeader&) {
+Violation Replicas::check_answer(const Request& request, const NotLeader&) {
   return checker_.refused(std::get<Submit>(request.what).write);
 }
 
 /// Accepts the key's value at any log position between the request's token and the response's.
 Violation Replicas::check_answer(const Request& request, const Value& answer) {
   const auto& read = std::get<Read>(request.what);
-  if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
+  if (Violation problem = check_token(request, answer.token); !problem.empty()) return problem;
 
   const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
@@ -257,9 +257,9 @@ void Replicas::wait_for_answer(std::size_t number, const std::string& kind) {
 }
 
 void Replicas::fail_with_answer(std::size_t number, const std::string& kind) const {
-  fail(describe("{} must be the response to {}, but it is {} ({})", kind,
-                describe_request(request(number)), kind_of(*request(number).end),
-                std::holds_alternative<Read>(request(number).what) ? "3c.7" : "3c.11"));
+  fail(describe("{} must be the response to {}, but it is {}", kind,
+                describe_request(request(number)), kind_of(*request(number).end)) +
+       (std::holds_alternative<Read>(request(number).what) ? cite("3c.7") : cite("3c.11")));
 }
 
 void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {

@@ -115,7 +115,7 @@ class Replicas {
   Violation check_answer(const Request& request, const Lost& answer);
   Violation check_answer(const Request& request, const Busy& answer);
   Violation check_token(const Request& request, Token token);
-  Description check_durable(const Request& request, Token token);
+  Violation check_durable(const Request& request, Token token);
   void wait_for_answer(std::size_t number, const std::string& kind);
   [[noreturn]] void fail_with_answer(std::size_t number, const std::string& kind) const;
 

@@ -119,7 +119,7 @@ void Executors::join(ExecutorId id) {
 }
 
 void Executors::on_compute(const Compute& request) {
-  const std::string problem = check_compute(request);
+  const Violation problem = check_compute(request);
   if (!problem.empty()) {
     world_.fail("the driver computes what is needed and possible", problem);
     return;
@@ -159,8 +159,8 @@ Violation Executors::check_compute(const Compute& request) const {
 
   for (const Partition& input : inputs_of(request.what)) {
     if (can_use(input)) continue;
-    return fmt::format("the driver computes {} although its input, {}, {}", what, to_string(input),
-                       why_unavailable(input));
+    return fmt::format("the driver computes {} although its input, {}, ", what, to_string(input)) +
+           why_unavailable(input);
   }
 
   if (allows_waste_) return "";
@@ -293,7 +293,7 @@ void Executors::report_missing(std::uint64_t number, const Partition& input) {
 }
 
 void Executors::on_collected(DatasetId dataset) {
-  const std::string problem = check_collected(dataset);
+  const Violation problem = check_collected(dataset);
   if (!problem.empty()) world_.fail("a collected dataset is there", problem);
   requested_.erase(dataset);
 }
@@ -307,8 +307,8 @@ Violation Executors::check_collected(DatasetId dataset) {
   Versions versions;
   for (const Partition& partition : partitions_of(dataset)) {
     if (!can_use(partition)) {
-      return fmt::format("the driver reports dataset {}, but {} {}", dataset, to_string(partition),
-                         why_unavailable(partition));
+      return fmt::format("the driver reports dataset {}, but {} ", dataset, to_string(partition)) +
+             why_unavailable(partition);
     }
     copies_.at(partition).is_used = true;
     for (const auto& [source, attempt_ids] : copies_.at(partition).versions) {

@@ -20,6 +20,7 @@
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "runtime/check.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::mapreduce::grader {
 namespace {
@@ -63,21 +64,32 @@ void set_limits(const AttemptLimits& limits) {
       cite("6a.5"));
 }
 
+/// Encodes or decodes what an exception needs to cross the pipe.
+struct Thrown {
+  Violation& error;
+
+  void serialize(auto& archive) {
+    archive(static_cast<std::string&>(error.text), error.rules, error.kind);
+  }
+};
+
 /// Runs the task and returns an exit status, after writing any exception to `errors`.
 int execute(const std::function<void()>& task, int errors) {
   int status = exit_threw;
-  std::string message;
+  Violation error;
   try {
     task();
     return exit_returned;
   } catch (const NotWritten& unwritten) {
     status = exit_not_written;
-    message = unwritten.what();
+    error = unwritten.what();
   } catch (const grading::Failed& failed) {
-    message = failed.what();
+    error = failed.violation;
   } catch (...) {
-    message = grading::describe_current_exception();
+    error = grading::describe_current_exception();
   }
+
+  const Bytes message = encode(Thrown{error});
   const bool is_reported = write(errors, message.data(), message.size()) >= 0;
   return is_reported ? status : exit_threw;
 }
@@ -140,8 +152,9 @@ void Attempt::wait() {
   }
 
   if (WEXITSTATUS(status) == exit_returned) return;
-  error_ = read_all(errors_.number());
-  if (WEXITSTATUS(status) == exit_not_written) throw NotWritten(error_);
+  Thrown thrown{error_};
+  if (const Bytes message = read_all(errors_.number()); !message.empty()) decode(message, thrown);
+  if (WEXITSTATUS(status) == exit_not_written) throw NotWritten(error_.text);
 }
 
 }  // namespace octet::mapreduce::grader

@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <functional>
 #include <limits>
-#include <string>
 
 #include "runtime/descriptor.h"
+#include "runtime/violation.h"
 
 namespace octet::mapreduce::grader {
 
@@ -33,7 +33,7 @@ class Attempt {
   bool has_ended() const { return has_ended_; }
 
   /// Describes the exception that the task threw, or is empty if there was none.
-  const std::string& error() const { return error_; }
+  const Violation& error() const { return error_; }
 
  private:
   void wait();
@@ -41,7 +41,7 @@ class Attempt {
   pid_t pid_ = -1;
   Descriptor errors_;
   bool has_ended_ = false;
-  std::string error_;
+  Violation error_;
 };
 
 }  // namespace octet::mapreduce::grader

@@ -20,13 +20,13 @@ using grading::fail;
 void expect_error(const std::string& what, const std::string& path,
                   const std::function<void()>& task, AttemptLimits limits = {}) {
   const Attempt attempt(task, limits);
-  if (attempt.error().find(path) != std::string::npos) return;
+  if (attempt.error().text.find(path) != std::string::npos) return;
 
   // Ignoring the error violates safety, since the output is wrong. A vague message does not.
-  const std::string error = attempt.error().empty()
-                                ? "it returns" + cite("6a.8").as(FailureKind::safety)
-                                : "it says: " + attempt.error() + cite("6a.8");
-  fail(fmt::format("{} must throw an exception that names {}, but {}", what, path, error));
+  const Violation error = attempt.error().empty()
+                              ? "it returns" + cite("6a.8").as(FailureKind::safety)
+                              : "it says: " + attempt.error() + cite("6a.8");
+  fail(fmt::format("{} must throw an exception that names {}, but ", what, path) + error);
 }
 
 /// Checks that a failed reduce task left the output folder empty.
@@ -79,7 +79,7 @@ GRADED_TEST(MapReduce, AnInputTooLargeToMap, 1,
   const Attempt map([&] { run_map(run.job, line, {.folder = output_folder, .max_memory = 1000}); },
                     {.addresses = 200 << 20});
 
-  if (!map.error().empty() && map.error().find(folder.path()) == std::string::npos)
+  if (!map.error().empty() && map.error().text.find(folder.path()) == std::string::npos)
     fail("the map task must succeed or throw an exception that names the file" + cite("6a.8") +
          ": " + map.error());
 }

@@ -103,7 +103,7 @@ void expect_success(const std::string& who, const Attempt& attempt) {
   if (!attempt.has_ended())
     fail(fmt::format("{} must end without waiting for other attempts", who) + cite("6a.6"));
   if (attempt.error().empty()) return;
-  fail(fmt::format("{} must succeed, whatever others do, but: {}", who, attempt.error()) +
+  fail(fmt::format("{} must succeed, whatever others do, but: ", who) + attempt.error() +
        cite("6a.6"));
 }
 

@@ -102,7 +102,7 @@ void Cluster::start_job(std::vector<std::set<NodeId>> splits) {
 }
 
 void Cluster::execute(NodeId worker, const Execute& what) {
-  const Description problem = check_execute(worker, what);
+  const Violation problem = check_execute(worker, what);
   if (!problem.empty()) {
     world_.fail("workers get tasks that they can execute", problem);
     return;
@@ -254,7 +254,7 @@ void Cluster::release(NodeId worker) {
 }
 
 void Cluster::on_job_end(const CoordinatorOutput& output) {
-  Description problem = std::visit([this](const auto& any) { return check_outcome(any); }, output);
+  Violation problem = std::visit([this](const auto& any) { return check_outcome(any); }, output);
   if (outcome_) problem = "the coordinator reports the end of the job twice" + cite("6b.2", "6b.7");
   if (!problem.empty()) world_.fail("the coordinator reports the truth", problem);
   outcome_ = output;
@@ -370,14 +370,15 @@ void Cluster::expect_released() {
 
 void Cluster::fail_late(const Description& expected) const {
   const auto [what, rule] = find_obstacle();
-  fail(describe("{}, but {} ({})", expected, what, rule));
+  fail(describe("{}, but {}", expected, what) + rule);
 }
 
 Cluster::Obstacle Cluster::find_obstacle() const {
   for (const Task& task : tasks_of(load_)) {
     if (!is_done(task)) return obstacle_of(task);
   }
-  return {"all tasks have been executed, and the coordinator does not report it", "6b.9, 6b.2"};
+  return {"all tasks have been executed, and the coordinator does not report it",
+          cite("6b.9", "6b.2")};
 }
 
 Cluster::Obstacle Cluster::obstacle_of(const Task& task) const {
@@ -391,20 +392,21 @@ Cluster::Obstacle Cluster::obstacle_of(const Task& task) const {
     const Duration time = world_.now() - attempt.since;
     return {describe("{} has been executing {} for {}", to_string(worker), to_string(task),
                      codec::duration_text(std::chrono::round<std::chrono::milliseconds>(time))),
-            time > 2 * load_.task_time ? "6b.6" : "6b.3"};
+            time > 2 * load_.task_time ? cite("6b.6") : cite("6b.3")};
   }
 
   const std::string nobody = "nobody executes " + to_string(task);
   if (crashed) {
     return {describe("{} again; {} crashed while executing it{}", nobody, to_string(*crashed),
                      world_.is_up(*crashed) ? ", and has since restarted" : ""),
-            "6b.5"};
+            cite("6b.5")};
   }
 
-  if (fetch_failures_.contains(task)) return {nobody + "; " + fetch_failures_.at(task), "6b.5"};
+  if (fetch_failures_.contains(task))
+    return {nobody + "; " + fetch_failures_.at(task), cite("6b.5")};
   if (task.phase == Phase::map && octet::contains(lost_outputs(), task.number))
-    return {"an output is lost, and " + nobody + " again", "6b.5"};
-  return {nobody, "6b.3"};
+    return {"an output is lost, and " + nobody + " again", cite("6b.5")};
+  return {nobody, cite("6b.3")};
 }
 
 }  // namespace octet::mapreduce::grader

@@ -127,7 +127,7 @@ class Cluster {
   /// Explains why the job hasn't finished, and which rule is violated if that persists.
   struct Obstacle {
     Description what;
-    const char* rule;
+    Citation rule;
   };
 
   // The environment of a worker.

@@ -16,14 +16,14 @@ std::string name(const Batch& batch) {
                             max_length);
 }
 
-Description CommittedLog::record(NodeId leader, const Batch& batch) {
+Violation CommittedLog::record(NodeId leader, const Batch& batch) {
   const auto known = batches_.find(batch.offset);
   if (known != batches_.end() && known->second == batch) return "";
-  std::string problem = check_overlap(batch);
+  Violation problem = check_overlap(batch);
   if (problem.empty()) problem = check_producer(batch);
   if (!problem.empty()) {
-    return describe("leader {} has {} at offset {}, but {}", leader, name(batch), batch.offset,
-                    problem);
+    return describe("leader {} has {} at offset {}, but ", leader, name(batch), batch.offset) +
+           problem;
   }
 
   batches_.emplace(batch.offset, batch);

@@ -14,7 +14,7 @@ namespace octet::topics::grader {
 class CommittedLog {
  public:
   /// Records that `leader` has exposed this batch, and describes any conflict with earlier batches.
-  Description record(NodeId leader, const Batch& batch);
+  Violation record(NodeId leader, const Batch& batch);
 
   const std::map<Offset, Batch>& batches() const { return batches_; }
 

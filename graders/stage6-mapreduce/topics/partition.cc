@@ -155,14 +155,14 @@ Offset Partition::append_committed(const Batch& batch) {
   return wait_for_acknowledgement(append(batch, Acks::all));
 }
 
-void Partition::expect_refusal(std::uint64_t call, Reason reason, const std::string& why) {
+void Partition::expect_refusal(std::uint64_t call, Reason reason, const Violation& why) {
   wait_for_answer(call);
   const Answer response = *answer(call);
   const auto* const refused = std::get_if<Refused>(&response);
   if (refused != nullptr && refused->reason == reason) return;
-  fail(describe("{}, so replica {} must reject {} with the reason {}, but it responds with {}", why,
-                calls_.at(call).at, codec::to_json(calls_.at(call).what), to_string(reason),
-                codec::to_json(response)));
+  fail(why + describe(", so replica {} must reject {} with the reason {}, but it responds with {}",
+                      calls_.at(call).at, codec::to_json(calls_.at(call).what), to_string(reason),
+                      codec::to_json(response)));
 }
 
 Records Partition::read_now(Offset offset, std::size_t max_bytes) {
@@ -231,12 +231,12 @@ void Partition::on_response(NodeId id, const Answer& answer) {
   Call& call = found->second;
   call.answer = answer;
   world_.end(call.trace_id, trace::Outcome::ok, answer);
-  const Description problem = check_response(call, answer);
+  const Violation problem = check_response(call, answer);
   if (!problem.empty()) world_.fail("clients can rely on the log", problem);
 }
 
 /// Describes the rule that the response violates, if any.
-Description Partition::check_response(const Call& call, const Answer& answer) {
+Violation Partition::check_response(const Call& call, const Answer& answer) {
   if (std::holds_alternative<Refused>(answer)) return "";
   if (call.known.epoch > 0 && call.known.leader != call.at) {
     return describe("replica {} must reject {}, because it knew that {} leads; it does not",
@@ -266,7 +266,7 @@ Violation Partition::check_records(NodeId leader, const Read& read, const Record
                  read.offset, name(batch), batch.offset, next) +
              cite("6d.3");
     }
-    const Description problem = committed_.record(leader, batch);
+    const Violation problem = committed_.record(leader, batch);
     if (!problem.empty()) return problem;
     next = batch.offset + batch.count;
     bytes += batch.records.size();

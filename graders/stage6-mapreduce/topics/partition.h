@@ -89,7 +89,7 @@ class Partition {
   bool is_acknowledged(std::uint64_t call) const;
   Offset wait_for_acknowledgement(std::uint64_t call);
   /// Waits for the response to an Append or a Read, which must be a rejection for this reason.
-  void expect_refusal(std::uint64_t call, Reason reason, const std::string& why);
+  void expect_refusal(std::uint64_t call, Reason reason, const Violation& why);
 
   /// Sends a Read to a replica (by default the leader) and returns the call number.
   std::uint64_t read(Offset offset, std::size_t max_bytes = 1'000, std::optional<NodeId> at = {});
@@ -117,7 +117,7 @@ class Partition {
   void on_output(NodeId id, const Output& output);
   void on_output(NodeId id, const AlterIsr& request);
   void on_response(NodeId id, const Answer& answer);
-  Description check_response(const Call& call, const Answer& answer);
+  Violation check_response(const Call& call, const Answer& answer);
   Violation check_records(NodeId leader, const Read& read, const Records& records);
 
   sim::World& world_;

@@ -7,7 +7,7 @@
 namespace octet::topics::grader {
 namespace {
 
-void expect_pending(const Partition& partition, std::uint64_t call, const std::string& why) {
+void expect_pending(const Partition& partition, std::uint64_t call, const Violation& why) {
   if (!partition.is_acknowledged(call)) return;
   fail("the leader acknowledges a record as committed, but " + why);
 }

@@ -60,7 +60,7 @@ GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
             "a replica that is not the leader rejects appends and reads" + cite("6d.5")) {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, /*replicas=*/3);
-    const std::string too_early = "the controller has appointed no leader yet" + cite("6d.5");
+    const Violation too_early = "the controller has appointed no leader yet" + cite("6d.5");
     partition.expect_refusal(partition.append(partition.batch(), Acks::leader, first),
                              Reason::not_leader, too_early);
     partition.expect_refusal(partition.read(/*offset=*/0, /*max_bytes=*/100, first),
@@ -71,7 +71,7 @@ GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
       partition.append_committed(partition.batch());
       for (const NodeId id : partition.replicas()) {
         if (id == leader) continue;
-        const std::string why = "replica " + std::to_string(leader.value) + " leads" + cite("6d.5");
+        const Violation why = "replica " + std::to_string(leader.value) + " leads" + cite("6d.5");
         const auto append = partition.append(partition.batch(), Acks::leader, id);
         partition.expect_refusal(append, Reason::not_leader, why);
         partition.expect_refusal(partition.read(/*offset=*/0, /*max_bytes=*/100, id),

@@ -76,10 +76,11 @@ void WindowsStream::receive(std::size_t input, const Item& item,
   const std::string problem = grading::mismatch(outputs, expected, output_text);
   if (!problem.empty()) {
     const bool has_sessions = std::holds_alternative<Sessions>(config_.windows);
-    const char* rules = has_sessions ? "6e.2, 6e.4" : "6e.1, 6e.4";
-    if (outputs.empty() != expected.empty()) rules = config_.inputs > 1 ? "6e.3, 6e.4" : "6e.4";
-    if (event != nullptr) rules = has_sessions ? "6e.5, 6e.6" : "6e.5";
-    grading::fail(fmt::format("after {}, the operator {} ({})", what, problem, rules));
+    Citation rules = has_sessions ? cite("6e.2", "6e.4") : cite("6e.1", "6e.4");
+    if (outputs.empty() != expected.empty())
+      rules = config_.inputs > 1 ? cite("6e.3", "6e.4") : cite("6e.4");
+    if (event != nullptr) rules = has_sessions ? cite("6e.5", "6e.6") : cite("6e.5");
+    grading::fail(fmt::format("after {}, the operator {}", what, problem) + rules);
   }
 
   constexpr std::size_t max_shadow_items = 60;  // the extra checks are too slow for every item
