@@ -1,7 +1,7 @@
 add_part(5a detectors "Failure detectors" POINTS 12 HOURS 3 SUITES Heartbeats Phi SAFETY 2 4)
-add_part(5b swim "SWIM" POINTS 22 HOURS 6 MAIN_PATH HEADLINE USES 5g SUITES Swim SAFETY 4)
+add_part(5b swim "SWIM" POINTS 22 HOURS 6 MAIN_PATH HEADLINE USES 5g SUITES Swim SAFETY 4 COST 6)
 add_part(5c snapshots "Snapshots" POINTS 18 HOURS 9 RECOMMENDED NEEDS 4c HAS_FOLDERS USES 5d
-  SUITES Snapshots SAFETY 2 3 4 6 7)
+  SUITES Snapshots SAFETY 2 3 4 6 7 COST 1)
 add_part(5d members "Changing the members" POINTS 16 HOURS 5 NEEDS 5c EXTENDS 5c SUITES Members
   SAFETY 3 4 Members.*AtATime)
 add_part(5e transactions "Transactions" POINTS 14 HOURS 7 RECOMMENDED SUITES TwoPhase ThreePhase

@@ -122,10 +122,11 @@ void ListAppend::check(bool is_complete) {
     const bool is_extra =
         found.anomaly.starts_with("duplicate") || found.anomaly.starts_with("garbage");
     const bool has_moved = store_.map().epoch != store_.config().initial_map.epoch;
-    const std::string rules =
-        fmt::format(" ({}{})\n", is_extra ? "5i.3, 5i.1" : "5i.2", has_moved ? ", 5i.6" : "");
-    store_.world().fail("strict serializability (5i.2)",
-                        found.anomaly + rules + proof + legend_of(proof));
+    const Citation repeated = has_moved ? cite("5i.3", "5i.1", "5i.6") : cite("5i.3", "5i.1");
+    const Citation reordered = has_moved ? cite("5i.2", "5i.6") : cite("5i.2");
+    store_.world().fail(
+        "strict serializability",
+        found.anomaly + (is_extra ? repeated : reordered) + "\n" + proof + legend_of(proof));
   }
 
   if (found.verdict == checker::Isolation::Verdict::undecided && is_complete) {

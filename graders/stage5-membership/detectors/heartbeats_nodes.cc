@@ -68,7 +68,7 @@ sim::Observation HeartbeatNodes::expect_steady_heartbeats() {
   });
 }
 
-void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Description& because,
+void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Violation& because,
                                       const std::vector<NodeId>& cut_off) {
   for (const NodeId id : grading::without(world_.ids(), cut_off)) {
     if (!world_.is_up(id)) continue;
@@ -77,8 +77,8 @@ void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Descr
 
     const std::set<NodeId> shown = world_.view<HeartbeatView>(id).suspected;
     if (shown != expected) {
-      grading::fail(describe("node {} must suspect {}, because {}; but it suspects {}", id,
-                             format_nodes(expected), because, format_nodes(shown)));
+      grading::fail(describe("node {} must suspect {}, because ", id, format_nodes(expected)) +
+                    because + "; but it suspects " + format_nodes(shown));
     }
     if (reported(id) != expected) {
       grading::fail(describe("the view of node {} says that it suspects {}, but its outputs say "

@@ -25,7 +25,7 @@ class HeartbeatNodes {
   const std::vector<NodeId>& ids() const { return config_.nodes; }
 
   /// Checks that every live node outside `cut_off` suspects exactly `nodes`, excluding itself.
-  void expect_suspected(const std::set<NodeId>& nodes, const Description& because,
+  void expect_suspected(const std::set<NodeId>& nodes, const Violation& because,
                         const std::vector<NodeId>& cut_off = {});
 
   /// Requires every node to send to every peer in each interval until the returned object is

@@ -54,7 +54,7 @@ GRADED_TEST(
     const HeartbeatConfig config = {};
     HeartbeatNodes nodes(world, /*size=*/3, config, /*absent=*/true);
     const NodeId absent = nodes.ids().back();
-    const Description why = describe("node {} has never sent anything", absent) + cite("5a.1");
+    const Violation why = describe("node {} has never sent anything", absent) + cite("5a.1");
 
     world.run_for(config.timeout - 1ns);
     nodes.expect_suspected({}, "all nodes started less than `timeout` ago" + cite("5a.1"));

@@ -36,7 +36,7 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
         << cite("5g.1");
 
     world.heal();
-    group.expect_convergence(group.rejoin_time(), "5b.8");
+    group.expect_convergence(group.rejoin_time(), cite("5b.8"));
   });
 }
 
@@ -92,7 +92,7 @@ void accuse_again(World& world, bool duplicates) {
   world.drop([=](const sim::Envelope& sent) { return sent.to == victim; });
   world.run_for(group.periods(12));
   world.heal();
-  group.expect_convergence(group.rejoin_time(), "5b.8");
+  group.expect_convergence(group.rejoin_time(), cite("5b.8"));
 
   const Duration crash = world.now();
   world.crash(group.ids()[1]);
@@ -180,7 +180,7 @@ GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 3,
 void let_the_last_two_accuse(World& world, std::size_t size) {
   ConvergedGroup group(world, size, {.lifeguard = true});
   for (std::size_t i = 3; i < size; ++i) world.crash(group.ids()[i]);
-  group.expect_convergence(group.periods(200), "5g.2");
+  group.expect_convergence(group.periods(200), cite("5g.2"));
   world.run_for(group.periods(60));
   world.crash(group.ids()[2]);
   group.expect_failed(group.ids()[2], group.periods(17));
@@ -242,7 +242,7 @@ GRADED_TEST(Lifeguard, BuddySystem, 3,
         << "probed it" << cite("5g.3");
 
     world.heal();
-    group.expect_convergence(group.rejoin_time(), "5b.8");
+    group.expect_convergence(group.rejoin_time(), cite("5b.8"));
   });
 }
 

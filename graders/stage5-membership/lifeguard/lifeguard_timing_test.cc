@@ -49,7 +49,7 @@ GRADED_TEST(Lifeguard, ASlowMemberRecovers, 2,
     EXPECT_GE(count_messages(world, group, member, /*periods=*/30), min_messages)
         << name(member) << " has received acks for 60 periods, so it must probe at the normal rate "
         << "again; it sends too few probes and acks in 30 periods" << cite("5g.1");
-    group.expect_convergence(group.rejoin_time(), "5b.8");
+    group.expect_convergence(group.rejoin_time(), cite("5b.8"));
   });
 }
 

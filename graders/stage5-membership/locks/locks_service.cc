@@ -76,11 +76,11 @@ void LockService::run(Operation operation, std::vector<Event> expected) {
   const bool grants_wrongly = std::ranges::any_of(actual, [&](const Event& event) {
     return std::holds_alternative<Granted>(event) && !octet::contains(expected, event);
   });
-  const char* const rules =
+  const Citation rules =
       std::holds_alternative<Release>(operation) ? cite("5f.1", "5f.5") : cite("5f.1");
   if (!problem.empty())
-    fail(fmt::format("after {}, the table {}{}", shown(operation), problem,
-                     grants_wrongly ? rules : ""));
+    fail(fmt::format("after {}, the table {}", shown(operation), problem) +
+         (grants_wrongly ? rules : Citation()));
 
   for (const Event& event : events) {
     if (const auto* const granted = std::get_if<Granted>(&event)) check_token(*granted);
@@ -124,10 +124,11 @@ void LockService::expect_equal_replica() const {
   for (const auto& [command, events] : log_) {
     const auto again = replica->apply(command);
     if (again == events) continue;
-    fail(
-        fmt::format("replicas with the same log must produce the same events for {} (5f.7), but "
-                    "one produces {} and another {}",
-                    shown(command.what), codec::to_json(events), codec::to_json(again)));
+    fail(fmt::format("replicas with the same log must produce the same events for {}",
+                     shown(command.what)) +
+         cite("5f.7") +
+         fmt::format(", but one produces {} and another {}", codec::to_json(events),
+                     codec::to_json(again)));
   }
 }
 

@@ -51,7 +51,7 @@ GRADED_TEST(Members, APartialPartitionBlocksNoElection, 1,
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       SnapshotCluster cluster(world, {.members = members, .spares = 1});
       cluster.change_to({cluster.servers().begin(), cluster.servers().end()});
-      elect_despite_a_partial_partition(world, cluster, "5d.7");
+      elect_despite_a_partial_partition(world, cluster, cite("5d.7"));
     });
   }
 }

@@ -200,9 +200,10 @@ GRADED_TEST(Moves, WhileClientsWrite, 2,
       constexpr Duration max_latency = 2s;  // as 5h.8 allows
       if (latency <= max_latency) return;
       world.fail(
-          "a call waits only for its shard (5h.8)",
+          "a call waits only for its shard",
           fmt::format("{} takes {}, although shard {} is served all that time",
-                      to_string(call.what), codec::duration_text(latency), slots::number(shard)));
+                      to_string(call.what), codec::duration_text(latency), slots::number(shard)) +
+              cite("5h.8"));
     });
 
     schedule_calls(store, /*interval=*/20ms, /*time=*/4s,

@@ -30,16 +30,16 @@ std::string names_of(const std::vector<Group>& groups) {
 
 OwnershipChecker::OwnershipChecker(World& world, const Config& config) : world_(world) {
   for (const NodeId id : all_servers(config)) servers_.push_back({id, group_of(id)});
-  world.always("one group serves a shard (5h.4)", [this] { return check(); });
+  world.always("one group serves a shard", [this] { return check(); });
 }
 
-std::string OwnershipChecker::check() {
+Violation OwnershipChecker::check() {
   for (Server& server : servers_) {
     const std::uint64_t handled = world_.handled(server.id);
     if (std::exchange(server.handled, handled) == handled) continue;
     if (!world_.is_up(server.id)) {
       has_missed_a_view_ = true;
-    } else if (std::string problem = observe(server.group, world_.view<View>(server.id));
+    } else if (Violation problem = observe(server.group, world_.view<View>(server.id));
                !problem.empty()) {
       return problem;
     }
@@ -47,7 +47,7 @@ std::string OwnershipChecker::check() {
   return "";
 }
 
-std::string OwnershipChecker::observe(Group group, View view) {
+Violation OwnershipChecker::observe(Group group, View view) {
   const auto [known, is_first] = latest_.try_emplace(group);
   if (!is_first && view.applied <= known->second.applied) return "";
 
@@ -63,20 +63,21 @@ std::string OwnershipChecker::observe(Group group, View view) {
 
   for (const auto& [shard, held] : after.held) {
     if (!held.serves || is_serving(before, shard)) continue;
-    if (std::string problem = begin_to_serve(group, shard); !problem.empty()) return problem;
+    if (Violation problem = begin_to_serve(group, shard); !problem.empty()) return problem;
   }
   return "";
 }
 
-std::string OwnershipChecker::begin_to_serve(Group group, Shard shard) {
+Violation OwnershipChecker::begin_to_serve(Group group, Shard shard) {
   note(group, "begins to serve", shard);
   ShardLog& log = shard_logs_[shard];
   log.since = world_.now();
 
   if (!log.groups.empty() && log.groups.back() == group) return "";
   if (!log.groups.empty() && serves(log.groups.back(), shard) && !has_missed_a_view_) {
-    return fmt::format("groups {} and {} both serve shard {} (5h.4){}", log.groups.back().value,
-                       group.value, slots::number(shard), recent_events(shard));
+    return fmt::format("groups {} and {} both serve shard {}", log.groups.back().value, group.value,
+                       slots::number(shard)) +
+           cite("5h.4") + recent_events(shard);
   }
 
   if (octet::contains(log.groups, group)) grading::mark("a shard returns to a group");

@@ -55,11 +55,11 @@ class OwnershipChecker {
   // These three describe a violation of 5h.4, or return "" if there is none.
 
   /// Passes the view of every server that has handled an event since the last check to observe().
-  std::string check();
+  Violation check();
   /// Adopts the view if it is the group's newest, and notes which shards have come and gone.
-  std::string observe(Group group, View view);
+  Violation observe(Group group, View view);
   /// Records a shard's new owner, provided that the previous one has stopped serving it.
-  std::string begin_to_serve(Group group, Shard shard);
+  Violation begin_to_serve(Group group, Shard shard);
 
   /// Adds a line such as "group 3 deletes shard 0" to the trace and to the shard's events.
   void note(Group group, std::string_view what, Shard shard);

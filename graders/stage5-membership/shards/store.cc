@@ -124,9 +124,10 @@ void Store::on_output(NodeId client, const ClientOutput& output) {
   }
 
   world_.fail(
-      "a call ends once (5h.2)",
+      "a call ends once",
       fmt::format("client {} reports the outcome of call {}, but has no such call in flight",
-                  client.value, number));
+                  client.value, number) +
+          cite("5h.2"));
 }
 
 void Store::end(std::size_t call, const ClientOutput& output) {
@@ -151,10 +152,11 @@ void Store::end(std::size_t call, const ClientOutput& output) {
   const bool is_late = took > config_.request_timeout + disk_allowance;
   const bool gives_up_early = done == nullptr && took < config_.request_timeout;
   if (is_late || gives_up_early) {
-    world_.fail("a client retries until request_timeout (5h.2)",
+    world_.fail("a client retries until request_timeout",
                 fmt::format("request_timeout is {}, but {} ends after {}",
                             codec::duration_text(config_.request_timeout), to_string(record.what),
-                            codec::duration_text(took)));
+                            codec::duration_text(took)) +
+                    cite("5h.2"));
   }
 
   for (const std::string& key : keys_of(record.what)) {
@@ -169,9 +171,10 @@ void Store::end(std::size_t call, const ClientOutput& output) {
 void Store::check_result(std::size_t call, const Result& result) {
   const Operation& operation = calls_[call].what;
   if (!matches_operation(operation, result)) {
-    world_.fail("a result fits its call (5h.1)",
+    world_.fail("a result fits its call",
                 fmt::format("{} returns {}, which is not a possible result of that operation",
-                            to_string(operation), to_string(result)));
+                            to_string(operation), to_string(result)) +
+                    cite("5h.1"));
   } else if (std::holds_alternative<Change>(operation)) {
     check_changes();
   } else if (history_) {
@@ -179,12 +182,13 @@ void Store::check_result(std::size_t call, const Result& result) {
     const std::string problem = history_->why_not_linearizable(keys_of(operation).front());
     if (problem.empty()) return;
     const bool has_moved = maps_.size() > 1 || !changes_.empty();
-    world_.fail("linearizability (5h.1)",
-                problem.substr(0, problem.find_last_not_of('\n') + 1) +
-                    (has_moved ? "\nvalues and the results of calls must survive a move" +
-                                     cite("5h.1", "5h.5")
-                               : "") +
-                    recent_events(operation));
+    world_.fail(
+        "linearizability",
+        problem.substr(0, problem.find_last_not_of('\n') + 1) +
+            (has_moved
+                 ? "\nvalues and the results of calls must survive a move" + cite("5h.1", "5h.5")
+                 : "\nevery call must take effect at a single instant" + cite("5h.1")) +
+            recent_events(operation));
   }
 }
 
@@ -199,25 +203,25 @@ void Store::check_changes() {
     const std::string problem =
         check_map_change(std::get<Change>(calls_[call].what), map(), map_of(call));
     if (!problem.empty()) {
-      world_.fail("a change makes the next map (5h.3)", problem);
+      world_.fail("a change makes the next map", problem + cite("5h.3"));
       return;
     }
     maps_.push_back(map_of(call));
   }
 
   const std::string violation = ownership_.check_owner_order(maps_);
-  if (!violation.empty()) world_.fail("shards follow the maps (5h.4)", violation);
+  if (!violation.empty()) world_.fail("shards follow the maps", violation + cite("5h.4"));
 }
 
-Result Store::wait_for(std::size_t call, std::string why) {
+Result Store::wait_for(std::size_t call, Violation why) {
   world_.run_until([&] { return has_ended(call); }, liveness_bound);
   if (result_of(call) != nullptr && world_.failure().empty()) return *result_of(call);
-  if (!why.ends_with(')'))
-    why += history_ ? cite("5h.9")
+  if (why.rules.empty())
+    why += history_ ? Violation(cite("5h.9"))
                     : "; a transaction is stuck or has left a lock behind" + cite("5i.4");
-  fail(describe("{} of client {} is not done within {}, although {}{}",
-                to_string(calls_[call].what), calls_[call].node,
-                codec::duration_text(liveness_bound), why, recent_events(calls_[call].what)));
+  fail(describe("{} of client {} is not done within {}, although ", to_string(calls_[call].what),
+                calls_[call].node, codec::duration_text(liveness_bound)) +
+       why + recent_events(calls_[call].what));
 }
 
 std::string Store::recent_events(const Operation& operation) const {

@@ -54,7 +54,7 @@ class Store {
   /// Runs until the call succeeds, failing the test after `liveness_bound`. The failure message
   /// uses `why` to explain why the call shouldn't have blocked. If `why` ends with a rule number in
   /// parentheses, we cite that rule instead of the default.
-  Result wait_for(std::size_t call, std::string why = "all faults have ended");
+  Result wait_for(std::size_t call, Violation why = "all faults have ended");
 
   /// Waits for all open calls, accepting a timeout from those whose request_timeout is near.
   void wait_for_all();

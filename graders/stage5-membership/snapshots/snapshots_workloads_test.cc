@@ -88,7 +88,7 @@ void run_drawn_snapshots(World& world) {
   const Setup setup = draw_setup(random);
   SnapshotCluster cluster(world, setup, randomized(Config(), random));
 
-  check_recovery_throughout(world, cluster, "5c.3");
+  check_recovery_throughout(world, cluster, cite("5c.3"));
   const sim::Observation sizes = check_chunk_sizes(world, setup.max_bytes);
 
   grading::Nemesis nemesis = nemesis_of(world, cluster);

@@ -25,7 +25,7 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
                            cite("5b.1", "5b.2"));
 
       world.heal();
-      group.expect_convergence(group.periods(20), "5b.3");
+      group.expect_convergence(group.periods(20), cite("5b.3"));
       EXPECT_GT(group.own_incarnation(member), number)
           << name(member) << " must refute with a higher incarnation number" << cite("5b.4");
 
@@ -66,13 +66,13 @@ void repeat_old_messages(World& world, std::size_t size, Duration end, bool leav
   const NodeId victim = group.ids().back();
   if (leaves) {
     group.leave(victim);
-    group.expect_convergence(group.dissemination_time(), "5b.9");
+    group.expect_convergence(group.dissemination_time(), cite("5b.9"));
   }
 
   world.crash(victim);
   group.expect_failed(victim, group.detection_time());
   expect_no_resurrection(world, group, victim, leaves ? "left" : "failed");
-  group.expect_convergence(1ms, "5b.10");  // 1 ms for outputs that wait for the disk
+  group.expect_convergence(1ms, cite("5b.10"));  // 1 ms for outputs that wait for the disk
 }
 
 GRADED_TEST(Swim, OldMessagesChangeNothing, 3,

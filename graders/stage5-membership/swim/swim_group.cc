@@ -124,12 +124,12 @@ std::uint64_t Group::own_incarnation(NodeId id) const {
   return world_.view<SwimView>(id).members.at(id).incarnation;
 }
 
-void Group::wait_until(const std::function<Description()>& violation, Duration within,
-                       const std::string& expected) {
-  Description what;
+void Group::wait_until(const std::function<Violation()>& violation, Duration within,
+                       const Violation& expected) {
+  Violation what;
   const auto holds = [&] { return (what = violation()).empty(); };
   if (grading::run_in_steps(world_, holds, within, config_.protocol_period / 4)) return;
-  fail(describe("within {} {}, but {}", codec::duration_text(within), expected, what));
+  fail(fmt::format("within {} ", codec::duration_text(within)) + expected + ", but " + what);
 }
 
 /// Describes what `at` wrongly believes about `about`. If other members know better, we say how
@@ -170,28 +170,28 @@ Violation Group::check_view(NodeId at) const {
   return "";
 }
 
-void Group::expect_convergence(Duration within, std::string_view rule) {
-  const auto violation = [this] {
+void Group::expect_convergence(Duration within, const Citation& rule) {
+  const auto violation = [this]() -> Violation {
     for (const NodeId id : ids_) {
       if (!is_active(id)) continue;
-      if (Description what = check_view(id); !what.empty()) return what;
+      if (Violation what = check_view(id); !what.empty()) return what;
     }
-    return Description();
+    return Violation();
   };
-  wait_until(violation, within, fmt::format("all members must agree on the membership ({})", rule));
+  wait_until(violation, within, "all members must agree on the membership" + rule);
 }
 
 void Group::expect_failed(NodeId id, Duration within) {
-  const auto violation = [&] {
+  const auto violation = [&]() -> Violation {
     for (const NodeId at : ids_) {
       if (!is_active(at) || at == id) continue;
       if (is_present(status(at, id))) return wrong_belief(at, id);
     }
-    return Description();
+    return Violation();
   };
   wait_until(violation, within,
-             describe("all others must know that {} has failed ({})", name(id),
-                      config_.lifeguard ? "5g.2" : "5b.3, 5b.5"));
+             describe("all others must know that {} has failed", name(id)) +
+                 (config_.lifeguard ? cite("5g.2") : cite("5b.3", "5b.5")));
 }
 
 void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_periods,
@@ -209,19 +209,21 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_
   const bool is_early = time <= periods(min_periods - 1);
   if (!is_early && time <= periods(max_periods + 1) + 10ms) return;
 
-  const char* const swim_rule = is_early ? "5b.3, safety" : "5b.3";
+  const Citation swim_rule = is_early ? cite("5b.3").as(FailureKind::safety) : cite("5b.3");
   fail(describe(
-      "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion ({})",
-      name(id), is_early ? "" : "at most ",
-      codec::duration_text(periods(is_early ? min_periods : max_periods)), name(failed->by),
-      codec::duration_text(time), config_.lifeguard ? "5g.2" : swim_rule));
+           "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion",
+           name(id), is_early ? "" : "at most ",
+           codec::duration_text(periods(is_early ? min_periods : max_periods)), name(failed->by),
+           codec::duration_text(time)) +
+       (config_.lifeguard ? cite("5g.2") : swim_rule));
 }
 
-void Group::expect_no_change(Duration time, const Description& because) {
+void Group::expect_no_change(Duration time, const Violation& because) {
   const std::size_t before = reports_.size();
   if (!world_.run_until([&] { return reports_.size() > before; }, time)) return;
   const Report& report = reports_[before];
-  fail(describe("no member may report a change, because {}; but {} {}", because, name(report.by),
+  fail("no member may report a change, because " + because +
+       describe("; but {} {}", name(report.by),
                 describe_status(report.change.status, report.change.node)));
 }
 
@@ -298,7 +300,7 @@ Violation Group::check_incarnations() {
   }
 
   for (const auto& [at, view] : changed) {
-    if (Description what = check_transition(at, view); !what.empty()) return what;
+    if (Violation what = check_transition(at, view); !what.empty()) return what;
     for (const auto& [id, known] : view.members) {
       if (known.incarnation <= max_incarnations_[id]) continue;
       return describe(
@@ -332,9 +334,10 @@ void expect_probing() {
     const std::size_t probes = size * periods;
     if (messages <= max_messages_per_period * probes && 2 * acks >= probes) return;
     fail(
-        fmt::format("this test counts only if each member probes one peer per period and sends at "
-                    "most 6 messages (5b.1, 5b.6); in {} quiet periods, {} members sent {} "
-                    "messages, of which {} could be acks",
+        "this test counts only if each member probes one peer per period and sends at most 6 "
+        "messages" +
+        cite("5b.1", "5b.6") +
+        fmt::format("; in {} quiet periods, {} members sent {} messages, of which {} could be acks",
                     periods, size, messages, acks));
   });
 }
@@ -370,7 +373,7 @@ void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
 
     // After the faults, stale suspicions must run out first, and Lifeguard makes those longer.
     const Duration limit = (lifeguard ? 9 : 3) * group.rejoin_time();
-    group.expect_convergence(limit, "5b.8");
+    group.expect_convergence(limit, cite("5b.8"));
 
     const NodeId victim = grading::one_of(random, group.ids());
     world.crash(victim);

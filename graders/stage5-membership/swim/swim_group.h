@@ -5,8 +5,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <string>
-#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -69,7 +67,7 @@ class Group {
   void restart(NodeId id);
 
   /// Runs until all views and reports match the actual membership, citing `rule` on a timeout.
-  void expect_convergence(Duration within, std::string_view rule);
+  void expect_convergence(Duration within, const Citation& rule);
   /// Runs until no active member considers `id` alive or suspect.
   void expect_failed(NodeId id, Duration within);
   /// Checks that a member that crashed at `crash` was suspected for about `min_periods` to
@@ -77,7 +75,7 @@ class Group {
   void expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_periods,
                                 std::size_t max_periods) const;
   /// Runs for this time and fails if any member reports a change.
-  void expect_no_change(Duration time, const Description& because);
+  void expect_no_change(Duration time, const Violation& because);
 
   /// Returns the status of `about` in the view of `at`, or nullopt if unknown.
   std::optional<Status> status(NodeId at, NodeId about) const;
@@ -97,8 +95,8 @@ class Group {
   }
 
   /// Runs until `violation` returns "", or fails with the last violation on a timeout.
-  void wait_until(const std::function<Description()>& violation, Duration within,
-                  const std::string& expected);
+  void wait_until(const std::function<Violation()>& violation, Duration within,
+                  const Violation& expected);
 
  private:
   Description wrong_belief(NodeId at, NodeId about) const;
@@ -131,7 +129,7 @@ class Group {
 struct ConvergedGroup : Group {
   ConvergedGroup(sim::World& world, std::size_t size, SwimConfig config = {})
       : Group(world, size, std::move(config)) {
-    expect_convergence(dissemination_time(), "5b.5");
+    expect_convergence(dissemination_time(), cite("5b.5"));
   }
 };
 

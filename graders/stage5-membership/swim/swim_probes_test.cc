@@ -66,10 +66,10 @@ GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
     ConvergedGroup group(world, /*size=*/6, {.relays = 1});
 
     group.leave(group.ids()[5]);
-    group.expect_convergence(group.dissemination_time(), "5b.9");
+    group.expect_convergence(group.dissemination_time(), cite("5b.9"));
     for (std::size_t i = 3; i < group.ids().size(); ++i) world.crash(group.ids()[i]);
     group.expect_convergence(group.detection_time() + group.periods(2 * group.ids().size()),
-                             "5b.5");
+                             cite("5b.5"));
     world.run_for(group.periods(20));
 
     cut(world, {group.ids()[1]}, {group.ids()[2]});
@@ -224,12 +224,13 @@ void probe_the_last_one(World& world, bool have_left) {
   for (std::size_t i = 9; i >= 2; --i) {
     if (have_left) {
       group.leave(group.ids()[i]);
-      group.expect_convergence(group.rejoin_time(), "5b.9");
+      group.expect_convergence(group.rejoin_time(), cite("5b.9"));
     }
     world.crash(group.ids()[i]);
   }
 
-  group.expect_convergence(group.detection_time() + group.periods(2 * group.ids().size()), "5b.5");
+  group.expect_convergence(group.detection_time() + group.periods(2 * group.ids().size()),
+                           cite("5b.5"));
   world.run_for(group.periods(10));
   watch_probes(world, group, /*n=*/2, {group.ids()[0]}, {group.ids()[1]},
                [&] { world.run_for(group.periods(40)); });

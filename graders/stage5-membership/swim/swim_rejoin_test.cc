@@ -18,7 +18,7 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 3,
           world.crash(member);
           group.expect_failed(member, group.detection_time());
           group.restart(member);
-          group.expect_convergence(group.rejoin_time(), "5b.8");
+          group.expect_convergence(group.rejoin_time(), cite("5b.8"));
         }
       });
     }
@@ -39,7 +39,7 @@ GRADED_TEST(Swim, AMemberRestartsManyTimes, 1,
       world.crash(member);
       group.expect_failed(member, group.detection_time());
       group.restart(member);
-      group.expect_convergence(group.rejoin_time(), "5b.8");
+      group.expect_convergence(group.rejoin_time(), cite("5b.8"));
     }
   });
   expect_probing();
@@ -57,7 +57,7 @@ GRADED_TEST(Swim, TheSeedStartsLate, 1,
     world.run_for(group.periods(10));
 
     group.restart(seed);
-    group.expect_convergence(group.rejoin_time(), "5b.8");
+    group.expect_convergence(group.rejoin_time(), cite("5b.8"));
   });
   expect_probing();
 }
@@ -68,7 +68,7 @@ void split(World& world, Group& group, const std::vector<NodeId>& one,
            const std::vector<NodeId>& other, std::size_t periods) {
   world.partition({one, other});
   for (const NodeId id : other) {
-    const auto violation = [&] {
+    const auto violation = [&]() -> Violation {
       return group.status(one.front(), id) == Status::failed || !group.status(one.front(), id)
                  ? ""
                  : name(one.front()) + " still considers it a member";
@@ -88,7 +88,7 @@ GRADED_TEST(Swim, APartitionHeals, 2,
     ConvergedGroup group(world, /*size=*/6);
     const auto& ids = group.ids();
     split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]}, /*periods=*/60);
-    group.expect_convergence(group.rejoin_time(), "5b.8");
+    group.expect_convergence(group.rejoin_time(), cite("5b.8"));
   });
   expect_probing();
 }
@@ -102,7 +102,7 @@ void split_without_the_seed(World& world, std::size_t size, std::size_t periods)
   world.crash(seed);
   split(world, group, one_side, grading::without(rest, one_side), periods);
   group.restart(seed);
-  group.expect_convergence(group.rejoin_time(), "5b.8");
+  group.expect_convergence(group.rejoin_time(), cite("5b.8"));
 }
 
 GRADED_TEST(
@@ -132,7 +132,7 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
         << cite("5b.7");
 
     group.add({absent_seed, group.ids()[0], second});
-    group.expect_convergence(group.rejoin_time(), "5b.7");
+    group.expect_convergence(group.rejoin_time(), cite("5b.7"));
   });
   expect_probing();
 }

@@ -20,7 +20,7 @@ GRADED_TEST(Swim, JoinThroughASeed, 4,
                              "all members are up and respond in time" + cite("5b.2"));
 
       group.add();
-      group.expect_convergence(group.dissemination_time(), "5b.5");
+      group.expect_convergence(group.dissemination_time(), cite("5b.5"));
 
       for (const NodeId id : group.ids()) {
         for (const SwimOutput& output : world.outputs<SwimOutput>(id)) {
@@ -41,7 +41,7 @@ void crash_one(World& world, std::size_t size, const SwimConfig& config) {
   world.crash(victim);
   group.expect_failed(victim, group.detection_time());
   group.expect_suspicion_timeout(victim, crash, config.suspicion_periods, config.suspicion_periods);
-  group.expect_convergence(1ms, "5b.10");  // 1 ms for outputs that wait for the disk
+  group.expect_convergence(1ms, cite("5b.10"));  // 1 ms for outputs that wait for the disk
 }
 
 GRADED_TEST(
@@ -93,7 +93,7 @@ GRADED_TEST(Swim, ACrashAfterARefutation, 1,
     world.run_for(group.periods(6));
     world.heal();
     world.run_for(group.periods(10));
-    group.expect_convergence(group.dissemination_time(), "5b.5");
+    group.expect_convergence(group.dissemination_time(), cite("5b.5"));
 
     const Duration crash = world.now();
     world.crash(victim);
@@ -117,7 +117,7 @@ GRADED_TEST(Swim, Dissemination, 4,
     group.expect_failed(victim, group.detection_time());
 
     group.add();
-    group.expect_convergence(group.dissemination_time(), "5b.5");
+    group.expect_convergence(group.dissemination_time(), cite("5b.5"));
   });
   expect_probing();
 }
@@ -132,7 +132,7 @@ GRADED_TEST(Swim, GracefulLeave, 2,
 
         // 1. A member that has left may shut down without being declared failed.
         group.leave(leaver);
-        group.expect_convergence(group.dissemination_time(), "5b.9");
+        group.expect_convergence(group.dissemination_time(), cite("5b.9"));
         world.crash(leaver);
         world.run_for(group.detection_time());
         if (const auto failed = group.first_report({leaver, Status::failed})) {
@@ -142,7 +142,7 @@ GRADED_TEST(Swim, GracefulLeave, 2,
 
         // 2. It can rejoin.
         group.restart(leaver);
-        group.expect_convergence(group.rejoin_time(), "5b.8");
+        group.expect_convergence(group.rejoin_time(), cite("5b.8"));
 
         // 3. It can leave again right after a restart. Group checks that it doesn't come back to
         // life.

@@ -43,7 +43,7 @@ class Churn {
                                      &Churn::leave_late, &Churn::split});
     }
 
-    converge("5b.5");
+    converge(cite("5b.5"));
     for (auto left = change_count; left > 0 && members_.size() > 1; --left) {
       if (!world_.failure().empty()) return;
       grading::shuffle(members_, random_);
@@ -57,7 +57,7 @@ class Churn {
 
   void rest() {
     constexpr std::size_t periods = 20;
-    converge("5b.5");
+    converge(cite("5b.5"));
     expect_stability(/*periods=*/40, "all members respond in time");
 
     std::size_t messages = 0;
@@ -85,7 +85,7 @@ class Churn {
     for (const NodeId id : victims)
       group_.expect_failed(id, 2 * group_.detection_time() + group_.periods(2 * victims.size()));
 
-    converge("5b.5");
+    converge(cite("5b.5"));
     for (const NodeId id : victims)
       group_.expect_suspicion_timeout(id, begin, config_.suspicion_periods,
                                       config_.suspicion_periods);
@@ -96,7 +96,7 @@ class Churn {
     const NodeId leaver = members_.back();
     members_.pop_back();
     group_.leave(leaver);
-    converge("5b.9");
+    converge(cite("5b.9"));
     world_.crash(leaver);
     EXPECT_TRUE(group_.first_report({leaver, Status::left}, begin).has_value())
         << name(leaver) << " has left, but no member reports that" << cite("5b.9");
@@ -133,7 +133,7 @@ class Churn {
     std::vector<NodeId> seeds = {NodeId(1'000), seed};
     grading::shuffle(seeds, random_);
     members_.push_back(group_.add(seeds));
-    converge("5b.7");
+    converge(cite("5b.7"));
   }
 
   /// Brings back all members that have crashed or left, including the seed.
@@ -152,7 +152,7 @@ class Churn {
     }
 
     members_ = group_.ids();
-    converge("5b.8");
+    converge(cite("5b.8"));
   }
 
   /// Cuts as many links of one member as every choice of relays can bypass.
@@ -193,7 +193,7 @@ class Churn {
   }
 
   /// Runs until all views are right, and no probe or update that could change them is under way.
-  void converge(std::string_view rule) {
+  void converge(const Citation& rule) {
     for (int tries = 0; tries < 10; ++tries) {
       group_.expect_convergence(2 * group_.rejoin_time() + group_.detection_time(), rule);
       const std::size_t reports = group_.reports().size();
@@ -215,11 +215,11 @@ class Churn {
 
     if (!world_.run_until(has_wrong_report, group_.periods(periods))) return;
     const Group::Report& report = group_.reports()[seen];
-    grading::fail(describe("{} reports a change of {}, although {}", name(report.by),
-                           name(report.change.node),
-                           world_.is_up(report.change.node)
-                               ? because + cite("5b.2")
-                               : Description("all members knew that it is gone" + cite("5b.4"))));
+    grading::fail(describe("{} reports a change of {}, although ", name(report.by),
+                           name(report.change.node)) +
+                  (world_.is_up(report.change.node)
+                       ? because + cite("5b.2")
+                       : "all members knew that it is gone" + cite("5b.4")));
   }
 
   World& world_;
@@ -255,7 +255,7 @@ void overlap_changes(World& world) {
         grading::cut(world, {id}, {one_of(random, grading::without(group.ids(), {id}))});
       }};
 
-  group.expect_convergence(group.rejoin_time(), "5b.5");
+  group.expect_convergence(group.rejoin_time(), cite("5b.5"));
   std::vector<NodeId> ids = group.ids();
   for (int left = 12; left > 0; --left) {
     if (one_in(random, 2)) grading::shuffle(ids, random);

@@ -60,7 +60,7 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
 
   const auto on_output = [this](NodeId id, const Decided& decided) {
     reported_.emplace(id, decided.number);
-    const Description problem = record_decision(id, decided);
+    const Violation problem = record_decision(id, decided);
     if (!problem.empty()) world_.fail("all nodes decide the same", problem);
   };
   for (const NodeId id : world.ids()) {
@@ -118,12 +118,11 @@ Violation Transactions::record_decision(NodeId by, const Decided& decided) {
   Decision& decision = found->second;
   if (decision.committed != committed) {
     const bool has_restarted = world_.incarnation(coordinator) > 1 || world_.incarnation(by) > 1;
-    return describe("{} {} transaction {}, which {} has {} (5e.1{})", name(by),
+    const Citation two_phase_rules = has_restarted ? cite("5e.1", "5e.2") : cite("5e.1");
+    return describe("{} {} transaction {}, which {} has {}", name(by),
                     committed ? "commits" : "aborts", number, name(decision.by.front()),
-                    committed ? "aborted" : "committed",
-                    config_.three_phase ? ", 5e.8"
-                    : has_restarted     ? ", 5e.2"
-                                        : "");
+                    committed ? "aborted" : "committed") +
+           (config_.three_phase ? cite("5e.1", "5e.8") : two_phase_rules);
   }
 
   if (octet::contains(decision.by, by)) return "";
@@ -134,14 +133,14 @@ Violation Transactions::record_decision(NodeId by, const Decided& decided) {
   return "";
 }
 
-Description Transactions::check_values() {
+Violation Transactions::check_values() {
   for (const NodeId id : participants_) {
     // Skip participants with unflushed records, whose view could still be rolled back by a crash.
     if (!world_.is_up(id) || !world_.is_durable(id)) continue;
     if (checked_at_[id] == world_.handled(id)) continue;
     checked_at_[id] = world_.handled(id);
     for (const auto& [key, value] : world_.view<ParticipantView>(id).values) {
-      const Description problem = check_value(id, key, value);
+      Violation problem = check_value(id, key, value);
       if (!problem.empty()) return problem;
     }
   }
@@ -217,9 +216,9 @@ void Transactions::wait_until_decided(const std::vector<NodeId>& cut_off) {
     world_.run_for(config_.timeout);  // outputs wait for the disk
     return;
   }
-  fail(describe("expected every transaction to end within {}; {} ({})",
-                codec::duration_text(liveness_bound()), unfinished(cut_off),
-                config_.three_phase ? "5e.8" : "5e.6"));
+  fail(describe("expected every transaction to end within {}; {}",
+                codec::duration_text(liveness_bound()), unfinished(cut_off)) +
+       cite(config_.three_phase ? "5e.8" : "5e.6"));
 }
 
 bool Transactions::is_committed(std::uint64_t transaction) const {
@@ -266,7 +265,7 @@ void Transactions::expect_aborted(std::uint64_t transaction, const Description& 
 void Transactions::expect_atomic_outcomes() {
   wait_until_decided();
   // Recheck, in case a participant has restarted since the last event.
-  if (const Description problem = check_values(); !problem.empty()) fail(problem);
+  if (const Violation problem = check_values(); !problem.empty()) fail(problem);
 
   std::set<std::tuple<NodeId, std::string, std::string>> replaced;
   for (const auto& [number, info] : transactions_) {
@@ -282,9 +281,9 @@ void Transactions::expect_atomic_outcomes() {
           !value(id, key).empty() && (drawn_values_.contains(written) ||
                                       value_history_[id][key].size() > info.values_before.at(id));
       if (has_changed && (world_.incarnation(id) > 1 || reported_.contains({id, number}))) continue;
-      fail(describe("transaction {} has committed, but {} has not {}", number, name(id),
-                    has_changed ? "told its application" + cite("5e.6")
-                                : "kept its value" + cite("5e.1", "5e.2")));
+      fail(describe("transaction {} has committed, but {} has not ", number, name(id)) +
+           (has_changed ? "told its application" + cite("5e.6")
+                        : "kept its value" + cite("5e.1", "5e.2")));
     }
   }
 }

@@ -113,7 +113,7 @@ class Transactions {
   void overlap_two_transactions(const std::string& key, Random& random);
 
   Violation record_decision(NodeId by, const Decided& decided);
-  Description check_values();
+  Violation check_values();
   Violation check_value(NodeId participant, const std::string& key, const std::string& value);
   Violation check_shadow(NodeId participant, const ParticipantView& shadow) const;
   Description unfinished(const std::vector<NodeId>& cut_off) const;

@@ -67,11 +67,11 @@ std::vector<Host> with_a_drained_host(std::vector<Host> hosts) {
 
 NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Client& client) {
   const auto host = balancer.pick(client);
-  require(host.has_value(), "pick() returned no host, although hosts are available" + cite("8a.1"));
+  require(host.has_value(), cite("8a.1"), "pick() returned no host, although hosts are available");
   const auto known = std::ranges::find(hosts, *host, &Host::id);
-  require(known != hosts.end(),
-          "a request went to host {}, which is not in the list" + cite("8a.1"), host->value);
-  require(known->weight != 0, "a request went to host {}, whose weight is 0" + cite("8a.1"),
+  require(known != hosts.end(), cite("8a.1"), "a request went to host {}, which is not in the list",
+          host->value);
+  require(known->weight != 0, cite("8a.1"), "a request went to host {}, whose weight is 0",
           host->value);
   return *host;
 }
@@ -112,8 +112,8 @@ std::string to_string(const Picks& picks) {
 
 void expect_only_listed_hosts(Algorithm algorithm) {
   const auto balancer = make_balancer(algorithm, {});
-  require(!balancer->pick(client(0)),
-          "pick() returned a host, although the host list is empty" + cite("8a.1"));
+  require(!balancer->pick(client(0)), cite("8a.1"),
+          "pick() returned a host, although the host list is empty");
 
   std::vector<Host> hosts = equal_hosts(5);
   balancer->set_hosts(hosts);
@@ -129,18 +129,17 @@ void expect_only_listed_hosts(Algorithm algorithm) {
 
   hosts.push_back(gone);
   balancer->set_hosts(hosts);
-  require(pick_many(*balancer, hosts, /*count=*/200).contains(gone.id),
-          "host {} is back in the list, but gets none of 200 requests" + cite("8a.1"),
-          gone.id.value);
+  require(pick_many(*balancer, hosts, /*count=*/200).contains(gone.id), cite("8a.1"),
+          "host {} is back in the list, but gets none of 200 requests", gone.id.value);
 
   balancer->set_hosts({});
-  require(!balancer->pick(client(0)),
-          "pick() returned a host, although all hosts were removed" + cite("8a.1"));
+  require(!balancer->pick(client(0)), cite("8a.1"),
+          "pick() returned a host, although all hosts were removed");
 
   for (Host& host : hosts) host.weight = 0;
   balancer->set_hosts(hosts);
-  require(!balancer->pick(client(0)),
-          "pick() returned a host, although every host's weight is 0" + cite("8a.1"));
+  require(!balancer->pick(client(0)), cite("8a.1"),
+          "pick() returned a host, although every host's weight is 0");
 }
 
 std::vector<Host> Choice::less_loaded_hosts() {

@@ -30,10 +30,9 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 3,
     for (AnyBalancer* const balancer : {one.get(), other.get()}) {
       const NodeId next = pick_one(*balancer, hosts, caller);
       balancer->finished(next);
-      require(next == chosen,
+      require(next == chosen, cite("8a.7"),
               "client {} must stay with host {} even on a new connection or at another balancer, "
-              "but it was sent to host {}" +
-                  cite("8a.7"),
+              "but it was sent to host {}",
               caller.address, chosen.value, next.value);
     }
   }
@@ -53,10 +52,9 @@ GRADED_TEST(
       balancer->finished(chosen);
       reached.insert(chosen);
     }
-    require(reached.size() > 1,
+    require(reached.size() > 1, cite("8a.7"),
             "the hash must cover the whole address, but clients {0}0 to {0}255 were all sent to "
-            "the same host" +
-                cite("8a.7"),
+            "the same host",
             first);
   }
 }
@@ -73,30 +71,28 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 2,
   balancer->set_hosts(fewer);
   const std::vector<NodeId> without = hosts_of_clients(*balancer, fewer);
   for (std::size_t i = 0; i < before.size(); ++i) {
-    require(before[i] == hosts[0].id || before[i] == without[i],
-            "host {} left, but client {} moved from host {} to host {}" + cite("8a.7"),
-            hosts[0].id.value, i, before[i].value, without[i].value);
+    require(before[i] == hosts[0].id || before[i] == without[i], cite("8a.7"),
+            "host {} left, but client {} moved from host {} to host {}", hosts[0].id.value, i,
+            before[i].value, without[i].value);
   }
 
   balancer->set_hosts(hosts);
-  require(hosts_of_clients(*balancer, hosts) == before,
-          "host {} is back, but not all clients have the hosts that they had before" + cite("8a.7"),
+  require(hosts_of_clients(*balancer, hosts) == before, cite("8a.7"),
+          "host {} is back, but not all clients have the hosts that they had before",
           hosts[0].id.value);
 
   // The ring need not be even (8a.7), so we reject only a hash that barely spreads the clients.
   constexpr std::size_t min_hosts_used = 3;
-  require(std::set(before.begin(), before.end()).size() >= min_hosts_used,
+  require(std::set(before.begin(), before.end()).size() >= min_hosts_used, cite("8a.7"),
           "2,000 clients must be spread around the ring, but they were sent to at most 2 of the 10 "
-          "hosts" +
-              cite("8a.7"));
+          "hosts");
 
   const std::vector<Host> changed = hosts_of({3, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1});
   const auto fresh = make_balancer(Algorithm::bounded_hash, {});
   for (AnyBalancer* const each : {balancer.get(), fresh.get()}) each->set_hosts(changed);
-  require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*fresh, changed),
+  require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*fresh, changed), cite("8a.7"),
           "two balancers have the same hosts, so they must make the same choices, even if one had "
-          "other weights before" +
-              cite("8a.7"));
+          "other weights before");
 }
 
 /// To allow for floating-point error, we tolerate one extra request when the bound is a whole
@@ -113,9 +109,9 @@ GRADED_TEST(BoundedHash, BoundsHoldAsHostsChange, 1,
 
     const std::size_t load = choice.in_progress[choice.chosen.id];
     require(100 * load * weights <= max_load_percent * requests * choice.chosen.weight,
+            cite("8a.7"),
             "host {} has weight {} out of {} and {} of the {} requests in progress, which is over "
-            "its bound of 125%, but it got the next request too" +
-                cite("8a.7"),
+            "its bound of 125%, but it got the next request too",
             choice.chosen.id.value, choice.chosen.weight, weights, load, requests - 1);
   }
 }
@@ -158,10 +154,9 @@ void expect_first_with_capacity(const std::vector<Host>& hosts, std::uint32_t pe
       const auto load = static_cast<double>(picks[host]);
       const bool is_chosen = host == requests.back();
       require(
-          is_chosen == (load < bound),
+          is_chosen == (load < bound), cite("8a.7"),
           "host {} (weight {} out of 16) is limited to {}% of its share of {} requests, which is "
-          "{}; it has {} in progress and is next on the ring, so it must {}get the new request" +
-              cite("8a.7"),
+          "{}; it has {} in progress and is next on the ring, so it must {}get the new request",
           host.value, weight, percent, requests.size(), bound, load, is_chosen ? "not " : "");
       if (is_chosen) break;
     }

@@ -40,19 +40,17 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
   constexpr std::size_t min_requests = 800;
   const Picks picks = pick_sequentially(*balancer, hosts, /*count=*/4'000);
   for (const Host& host : hosts) {
-    require(picks.contains(host.id) && picks.at(host.id) >= min_requests,
-            "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {}" +
-                cite("8a.5"),
+    require(picks.contains(host.id) && picks.at(host.id) >= min_requests, cite("8a.5"),
+            "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {}",
             to_string(picks));
   }
 
   // Ten requests that stay in progress leave the four hosts with loads of 2, 2, 3 and 3.
   pick_many(*balancer, hosts, /*count=*/10);
   const Picks busy = pick_sequentially(*balancer, hosts, /*count=*/200);
-  require(busy.size() == 2,
+  require(busy.size() == 2, cite("8a.5"),
           "two hosts have 2 requests in progress and two have 3, so the less loaded pair must "
-          "share the next requests, but the counts were {}" +
-              cite("8a.5"),
+          "share the next requests, but the counts were {}",
           to_string(busy));
 }
 

@@ -19,18 +19,17 @@ void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
   std::vector<NodeId> rotation;
   while (rotation.size() < hosts.size()) {
     const NodeId host = pick_one(balancer, hosts);
-    require(!contains(rotation, host),
-            "{0} consecutive requests must reach {0} hosts, but host {1} got two" + cite("8a.2"),
-            hosts.size(), host.value);
+    require(!contains(rotation, host), cite("8a.2"),
+            "{0} consecutive requests must reach {0} hosts, but host {1} got two", hosts.size(),
+            host.value);
     rotation.push_back(host);
   }
 
   for (std::size_t i = rotation.size(); i < requests; ++i) {
     const NodeId next = rotation[i % rotation.size()];
     const NodeId host = pick_one(balancer, hosts);
-    require(host == next,
-            "hosts must take turns, so request {} must go to host {}, but it goes to host {}" +
-                cite("8a.2"),
+    require(host == next, cite("8a.2"),
+            "hosts must take turns, so request {} must go to host {}, but it goes to host {}",
             i + 1, next.value, host.value);
   }
 }
@@ -82,10 +81,9 @@ GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 2,
       ++picks[pick_one(*balancer, hosts)];
     }
     for (const Host& host : hosts) {
-      require(picks[host.id] == 10,
+      require(picks[host.id] == 10, cite("8a.2"),
               "set_hosts() is called with the same 4 hosts before each request{}; each host must "
-              "get 10 of 40 requests, but the counts were {}" +
-                  cite("8a.2"),
+              "get 10 of 40 requests, but the counts were {}",
               growth > 0 ? ", one with a growing weight" : "", to_string(picks));
     }
   }

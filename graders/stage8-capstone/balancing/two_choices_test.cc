@@ -11,10 +11,9 @@ GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 4,
   expect_only_listed_hosts(Algorithm::two_choices);
   for (const std::uint32_t unit : {1, 1'000, 1'000'000'000}) {
     for (Choice& choice : choices_under_churn(Algorithm::two_choices, unit)) {
-      require(choice.less_loaded_hosts().size() + 1 < choice.hosts.size(),
+      require(choice.less_loaded_hosts().size() + 1 < choice.hosts.size(), cite("8a.6"),
               "host {} is the busiest one in the list for its weight, but it gets the next "
-              "request; the requests in progress are {}" +
-                  cite("8a.6"),
+              "request; the requests in progress are {}",
               choice.chosen.id.value, to_string(choice.in_progress));
     }
   }
@@ -45,10 +44,9 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
     // A tolerance of 250 is at least five standard deviations, so a correct solution fails this
     // check with a probability below 1e-6.
     constexpr double tolerance = 250;
-    require(std::abs(got - expected) <= tolerance,
+    require(std::abs(got - expected) <= tolerance, cite("8a.6"),
             "with two random candidates, the host that is busier than {} others must get about "
-            "{:.0f} of 10,000 requests, but it got {:.0f}: {}" +
-                cite("8a.6"),
+            "{:.0f} of 10,000 requests, but it got {:.0f}: {}",
             i, expected, got, to_string(picks));
   }
 }

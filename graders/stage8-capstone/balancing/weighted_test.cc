@@ -19,9 +19,8 @@ std::uint32_t total_weight(const std::vector<Host>& hosts) {
 void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_t rounds) {
   for (const Host& host : hosts) {
     const std::size_t got = picks[host.id];
-    require(got == host.weight * rounds,
-            "host {} has weight {} out of {} and must get {} of {} requests, but it got {}: {}" +
-                cite("8a.3"),
+    require(got == host.weight * rounds, cite("8a.3"),
+            "host {} has weight {} out of {} and must get {} of {} requests, but it got {}: {}",
             host.id.value, host.weight, total_weight(hosts), host.weight * rounds,
             total_weight(hosts) * rounds, got, to_string(picks));
   }
@@ -72,9 +71,9 @@ GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
     for (const Host& host : hosts) {
       const std::size_t share = requests * host.weight / total_weight(hosts);
       require(picks[host.id] + tolerance >= share && picks[host.id] <= share + tolerance,
+              cite("8a.3"),
               "after the weights changed to {}, host {} must get about {} of the next 1,003 "
-              "requests, but the counts were {}" +
-                  cite("8a.3"),
+              "requests, but the counts were {}",
               fmt::join(weights, ", "), host.id.value, share, to_string(picks));
     }
   }
@@ -97,9 +96,9 @@ GRADED_TEST(Weighted, TurnsAreSpread, 2,
       for (const Host& host : hosts) {
         const double share = static_cast<double>(i * host.weight) / total_weight(hosts);
         require(std::abs(static_cast<double>(picks[host.id]) - share) <= tolerance + rounding_error,
+                cite("8a.4"),
                 "host {} has weight {} out of {}, so it must get {:.1f} of the first {} requests, "
-                "give or take 1.5, but it got {}" +
-                    cite("8a.4"),
+                "give or take 1.5, but it got {}",
                 host.id.value, host.weight, total_weight(hosts), share, i, picks[host.id]);
       }
     }

@@ -50,8 +50,7 @@ Ledger::Evidence Ledger::journey_of(const RequestRecord& record, const Seat& sea
 }
 
 /// Fails the run with `what`, followed by the evidence and the seat's own events in order of time.
-void Ledger::fail(const Seat& seat, Evidence evidence, std::string property,
-                  const Description& what) {
+void Ledger::fail(const Seat& seat, Evidence evidence, std::string property, Violation what) {
   if (seat.paid) evidence.push_back(orders_.at(seat.paid->order).charged);
   evidence.insert(evidence.end(), {seat.confirmed, total_crash_});
 
@@ -62,9 +61,9 @@ void Ledger::fail(const Seat& seat, Evidence evidence, std::string property,
     }
   }
 
-  std::string text = what + "\nthe history of that seat:";
-  for (const auto& [time, line] : lines) text += line;
-  world_.fail(std::move(property), {text, what.mentions});
+  what += "\nthe history of that seat:";
+  for (const auto& [time, line] : lines) what += line;
+  world_.fail(std::move(property), std::move(what));
 }
 
 void Ledger::note_lost_charge(NodeId server, const Charge& charge) {
@@ -115,9 +114,9 @@ void Ledger::note_charge(NodeId server, const Charge& charge) {
              cite("8k.2"));
   } else if (seat.paid) {
     fail(seat, evidence, "no seat is sold twice",
-         describe("server {} charges order {} for {}, but order {} has already paid for it "
-                  "({})",
-                  server, order, seat_name(buy), seat.paid->order, total_crash_ ? "8k.3" : "8k.1"));
+         describe("server {} charges order {} for {}, but order {} has already paid for it", server,
+                  order, seat_name(buy), seat.paid->order) +
+             cite(total_crash_ ? "8k.3" : "8k.1"));
   } else if (found->second.turned_away) {
     fail(seat, evidence, "SoldOut is final",
          describe("server {} charges order {}, which was told that {} is sold out", server, order,
@@ -163,9 +162,9 @@ void Ledger::check_map(NodeId gateway, const RequestRecord& record, SeatMap map)
     } else if (!is_taken && seat.confirmed && record.sent - seat.confirmed->time > max_staleness) {
       fail(seat, journey_of(record, seat), "a seat map is fresh enough",
            describe("gateway {} shows {} as free, but its purchase was confirmed {:.3f} s "
-                    "before the request ({})",
-                    gateway, seat_name(place), in_seconds(record.sent - seat.confirmed->time),
-                    total_crash_ ? "8k.3" : "8k.4"));
+                    "before the request",
+                    gateway, seat_name(place), in_seconds(record.sent - seat.confirmed->time)) +
+               cite(total_crash_ ? "8k.3" : "8k.4"));
     }
   }
 }

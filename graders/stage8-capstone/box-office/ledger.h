@@ -72,7 +72,7 @@ class Ledger {
   Event event(std::string text) const { return {world_.now(), std::move(text)}; }
   std::optional<Event> last_bad_call(NodeId server, Window began);
   Evidence journey_of(const RequestRecord& record, const Seat& seat);
-  void fail(const Seat& seat, Evidence evidence, std::string property, const Description& what);
+  void fail(const Seat& seat, Evidence evidence, std::string property, Violation what);
   void check_map(NodeId gateway, const RequestRecord& record, SeatMap map);
   void check_confirmed(NodeId gateway, const RequestRecord& record);
   void check_sold_out(NodeId gateway, const RequestRecord& record);

@@ -57,10 +57,10 @@ struct Objective {
   const Day& day;
   Window period;
   std::string when;  // describes the period in messages
-  std::string_view rule;
+  Citation rule;
 
   [[noreturn]] void miss(Window window, Kind kind, const std::string& problem) const {
-    grading::fail(fmt::format("{}, {} ({})", when, problem, rule) +
+    grading::fail(fmt::format("{}, {}", when, problem) + rule +
                   print_or_attach(dashboard(day, window, kind)));
   }
 
@@ -119,7 +119,8 @@ void expect_coping(const Day& day, const Round& planned) {
 
   if (round.end - round.begin >= reaction_time + min_window) round.begin += reaction_time;
 
-  Objective coping = {day, round, "during the incident", planned.has(flood) ? "8k.9" : "8k.7"};
+  Objective coping = {day, round, "during the incident",
+                      cite(planned.has(flood) ? "8k.9" : "8k.7")};
   if (planned.has(spike, expensive_requests)) {
     coping.expect_goodput(planned.has(store_outage) ? overload_without_store_goodput_percent
                                                     : overload_goodput_percent);
@@ -134,14 +135,14 @@ void expect_coping(const Day& day, const Round& planned) {
   // We don't check for fair sales if the store is down or capacity has dropped to a tenth, because
   // so few purchases get through that their share is a matter of luck.
   if (planned.has(store_outage, expensive_requests)) return;
-  coping.rule = "8k.9";
+  coping.rule = cite("8k.9");
   coping.expect_fair_sales();
 }
 
 }  // namespace
 
 void expect_objectives(const Day& day) {
-  Objective calm = {day, {day.opening + reaction_time}, "without an incident", "8k.6"};
+  Objective calm = {day, {day.opening + reaction_time}, "without an incident", cite("8k.6")};
   Window round = {day.opening, day.closing()};
 
   for (const Round& planned : day.scenario.rounds) {
@@ -154,7 +155,7 @@ void expect_objectives(const Day& day) {
 
     calm.period.begin = round.end + day.scenario.recovery_time;
     calm.when = fmt::format("{} s after the incident", in_seconds(day.scenario.recovery_time));
-    calm.rule = "8k.8";
+    calm.rule = cite("8k.8");
   }
 
   calm.period.end = day.closing();

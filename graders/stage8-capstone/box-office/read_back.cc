@@ -45,8 +45,9 @@ Result send_with_retries(sim::World& world, Site& site, const Operation& operati
   world.fail(
       "an idle site responds",
       describe("a single user of a healthy service must be served, but her last {} requests got no "
-               "useful response within 1s each (8k.6)\nrequest {}, for {}, {}",
-               max_attempts, id, purpose, trail));
+               "useful response within 1s each",
+               max_attempts) +
+          cite("8k.6") + describe("\nrequest {}, for {}, {}", id, purpose, trail));
   return Unavailable{};
 }
 

@@ -43,15 +43,16 @@ class CacheFixture {
     return last_hit.body;
   }
 
-  void expect(const CacheRequest& request, const std::string& result, const std::string& why) {
+  void expect(const CacheRequest& request, const std::string& result, const Violation& why) {
     const std::string got = look_up(request);
     const auto what = [](const std::string& text) {
       return text == "fetch"  ? "go to an upstream"
              : text == "wait" ? "wait for the request that is in flight"
                               : fmt::format("get the response \"{:.40}\"", text);
     };
-    require(got == result, "{}: a request for {} must {}, but it is told to {}", why,
-            request.target, what(result), what(got));
+    if (got == result) return;
+    grading::fail(why + fmt::format(": a request for {} must {}, but it is told to {}",
+                                    request.target, what(result), what(got)));
   }
 
   /// Looks up a request that is expected to miss and returns the fetch number.

@@ -34,18 +34,17 @@ GRADED_TEST(Cache, RequestCoalescing, 4,
   }
 
   fixture.expect({.target = "/other"}, "fetch", "only /top is in flight" + cite("8f.1"));
-  require(fixture.complete_fetch(page("other")).respond.empty(),
-          "no client is waiting for /other, but fetched() responds to some" + cite("8f.1"));
+  require(fixture.complete_fetch(page("other")).respond.empty(), cite("8f.1"),
+          "no client is waiting for /other, but fetched() responds to some");
 
   const Fetched fetched = fixture.cache().fetched(fetch, page(drawn("top")), fixture.now);
-  require(fetched.respond.size() == waiting_clients && fetched.retry.empty(),
-          "99 clients wait for /top and must get its response, but {} do" + cite("8f.1"),
-          fetched.respond.size());
+  require(fetched.respond.size() == waiting_clients && fetched.retry.empty(), cite("8f.1"),
+          "99 clients wait for /top and must get its response, but {} do", fetched.respond.size());
   const std::set<std::uint64_t> callers(fetched.respond.begin(), fetched.respond.end());
   require(callers.size() == waiting_clients && *callers.begin() == 2 &&
               *callers.rbegin() == 1 + waiting_clients,
-          "callers 2 to 100 are waiting for /top, but fetched() returned other caller numbers" +
-              cite("8f.1"));
+          cite("8f.1"),
+          "callers 2 to 100 are waiting for /top, but fetched() returned other caller numbers");
 
   fixture.expect({.target = "/top"}, drawn("top"),
                  "the response may be cached for 60 s" + cite("8f.2"));
@@ -53,7 +52,7 @@ GRADED_TEST(Cache, RequestCoalescing, 4,
                  "the response may be shared" + cite("8f.2", "8f.3"));
   const Headers kept = page(drawn("top")).headers;  // the cache may add others, such as Age
   require(fixture.last_hit.status == 200 && std::ranges::includes(fixture.last_hit.headers, kept),
-          "a cached response must keep its status and headers" + cite("8f.2"));
+          cite("8f.2"), "a cached response must keep its status and headers");
 
   for (const char* const target : {"/top?page=2", "/Top", "/top/", "/to"}) {
     fixture.expect({.target = target}, "fetch", "only /top and /other are cached" + cite("8f.1"));
@@ -70,9 +69,8 @@ GRADED_TEST(Cache, FailuresAreNotShared, 2,
   for (const auto& bad :
        {std::optional<CacheResponse>(), std::optional(CacheResponse{.status = 503})}) {
     const Fetched fetched = fixture.complete_fetch(bad);
-    require(fetched.respond.empty() && fetched.retry.size() >= 2,
-            "a fetch failed, so the waiting clients must retry instead of sharing its error" +
-                cite("8f.1"));
+    require(fetched.respond.empty() && fetched.retry.size() >= 2, cite("8f.1"),
+            "a fetch failed, so the waiting clients must retry instead of sharing its error");
     fixture.expect({.target = "/top"}, "fetch", "this is the first client to retry" + cite("8f.1"));
     for (std::size_t i = 1; i < fetched.retry.size(); ++i) {
       fixture.expect({.target = "/top"}, "wait",
@@ -132,8 +130,8 @@ void expect_a_write_to_reach_an_upstream(const std::string& method) {
                  "a GET for this target is in flight, but this is a " + method + cite("8f.3"));
 
   fixture.cache().fetched(early, page("written"), fixture.now);
-  require(fixture.look_up({.target = "/top"}) != "written",
-          "the cache served a GET with the response to a {} request" + cite("8f.3"), method);
+  require(fixture.look_up({.target = "/top"}) != "written", cite("8f.3"),
+          "the cache served a GET with the response to a {} request", method);
 
   CacheFixture filled;  // a fresh cache, since the write might have invalidated the target
   filled.fill({.target = "/top"}, page("top"));
@@ -184,9 +182,8 @@ GRADED_TEST(Cache, PrivateResponsesAreNotShared, 3,
     if (fixture.look_up({.target = "/me"}) == "wait") ++waiting;
 
     const Fetched fetched = fixture.cache().fetched(fetch, each.response, fixture.now);
-    require(fetched.respond.empty() && fetched.retry.size() == waiting,
-            "{}, so the waiting clients must retry instead of sharing the response" + cite("8f.3"),
-            each.what);
+    require(fetched.respond.empty() && fetched.retry.size() == waiting, cite("8f.3"),
+            "{}, so the waiting clients must retry instead of sharing the response", each.what);
 
     CacheFixture later;
     later.fill(each.request, each.response);
@@ -231,10 +228,9 @@ GRADED_TEST(Cache, PublicResponsesAreShared, 1,
 
   const Fetched fetched =
       fixture.cache().fetched(fetch, page(drawn("top"), "max-age=60, Public"), fixture.now);
-  require(fetched.respond.size() == waiting,
+  require(fetched.respond.size() == waiting, cite("8f.1", "8f.3"),
           "a public response must be shared with waiting clients, but fetched() responds to {} of "
-          "them instead of {}" +
-              cite("8f.1", "8f.3"),
+          "them instead of {}",
           fetched.respond.size(), waiting);
 
   for (const CacheRequest& request : {{.target = "/top"}, logged_in}) {
@@ -263,9 +259,9 @@ void expect_separate_variants(const Headers& one, const Headers& other) {
     const CacheResponse response = with_header(page("one"), "vary", "A,b , Cookie");
     const bool is_shared = !fixture.cache().fetched(fetch, response, fixture.now).respond.empty();
     require(!is_shared && fixture.look_up({.target = "/top", .headers = other}) != "one",
+            cite("8f.3"),
             "despite \"Vary: A,b , Cookie\", a request with the headers {} got the response that "
-            "was fetched for the headers {}" +
-                cite("8f.3"),
+            "was fetched for the headers {}",
             other, one);
   }
 }
@@ -280,13 +276,11 @@ GRADED_TEST(Cache, ResponsesVary, 2,
   const bool waits = fixture.look_up(request_in("fr")) == "wait";
 
   const Fetched fetched = fixture.cache().fetched(fetch, varying(drawn("hello")), fixture.now);
-  require(!waits || fetched.retry.size() == 1,
+  require(!waits || fetched.retry.size() == 1, cite("8f.3"),
           "a client that wants French was waiting for a response that turned out to be English, so "
-          "it must be told to retry" +
-              cite("8f.3"));
-  require(fetched.respond == english,
-          "one client waits for the English response and must get it, but it goes to {} clients" +
-              cite("8f.1"),
+          "it must be told to retry");
+  require(fetched.respond == english, cite("8f.1"),
+          "one client waits for the English response and must get it, but it goes to {} clients",
           fetched.respond.size());
 
   if (waits) {

@@ -35,9 +35,8 @@ void expect_to_fit(CacheFixture& fixture) {
     if (body.starts_with('x')) bytes += target.size() + body.size() + header_bytes;
   }
 
-  require(bytes <= cache_bytes,
-          "the cached responses add up to {} bytes, but max_bytes is 100,000" + cite("8f.5"),
-          bytes);
+  require(bytes <= cache_bytes, cite("8f.5"),
+          "the cached responses add up to {} bytes, but max_bytes is 100,000", bytes);
 }
 
 GRADED_TEST(Cache, BytesAreLimited, 2,
@@ -48,13 +47,13 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
     const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
     fixture.fill({.target = target},
                  with_header(page(body), "large", std::string(header_bytes, 'x')));
-    require(fixture.cache().size() <= cache_bytes,
-            "the cache has {} bytes; max_bytes is 100,000" + cite("8f.5"), fixture.cache().size());
+    require(fixture.cache().size() <= cache_bytes, cite("8f.5"),
+            "the cache has {} bytes; max_bytes is 100,000", fixture.cache().size());
   }
 
   expect_to_fit(fixture);
-  require(fixture.cache().size() >= min_kept_bytes,
-          "the cache must keep what fits, but it is nearly empty" + cite("8f.5"));
+  require(fixture.cache().size() >= min_kept_bytes, cite("8f.5"),
+          "the cache must keep what fits, but it is nearly empty");
 
   const std::string body = drawn("n") + std::string(20'000, 'n');
   fixture.fill({.target = "/new"}, page(body));
@@ -65,15 +64,14 @@ GRADED_TEST(Cache, BytesAreLimited, 2,
   const std::string half(60'000, 'x');
   for (int i = 0; i < 2; ++i) fixture.look_up({.target = "/huge"});
   const Fetched huge = fixture.complete_fetch(with_header(page(half), "large", half));
-  require(huge.respond.size() == 1,
+  require(huge.respond.size() == 1, cite("8f.1"),
           "even a response that is too large to cache must go to the one client waiting for it, "
-          "but fetched() responds to {} clients" +
-              cite("8f.1"),
+          "but fetched() responds to {} clients",
           huge.respond.size());
-  require(fixture.cache().size() <= cache_bytes,
-          "a response of 120,000 bytes must not be cached" + cite("8f.5"));
-  require(fixture.cache().size() >= min_kept_bytes,
-          "a response that is too large to cache must not evict others" + cite("8f.5"));
+  require(fixture.cache().size() <= cache_bytes, cite("8f.5"),
+          "a response of 120,000 bytes must not be cached");
+  require(fixture.cache().size() >= min_kept_bytes, cite("8f.5"),
+          "a response that is too large to cache must not evict others");
 
   const std::string large(95'000, 'l');
   for (const char* const language : {"en", "fr", "en"}) {  // each evicts everything else

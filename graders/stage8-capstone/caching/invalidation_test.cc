@@ -41,25 +41,22 @@ struct RandomWorkload {
     const bool may_be_cached = fixture.now - completed_at[requester.page] <= max_age;
     const bool may_be_stale = fixture.now - began_at[requester.page] > earliest_refresh;
     const bool is_hit = got != "fetch" && got != "wait";
-    require(!is_hit || (got == requester.page && may_be_cached),
+    require(!is_hit || (got == requester.page && may_be_cached), cite("8f.4", "8f.3", "8f.2"),
             "look_up() may return only the current page \"{}\", and only while it is fresh, but "
-            "the result was \"{}\"" +
-                cite("8f.4", "8f.3", "8f.2"),
+            "the result was \"{}\"",
             requester.page, got);
-    require(is_hit || may_be_stale,
+    require(is_hit || may_be_stale, cite("8f.2", "8f.3", "8f.4"),
             "look_up() must return the page \"{}\" while it is cached and fresh, but the result "
-            "was \"{}\"" +
-                cite("8f.2", "8f.3", "8f.4"),
+            "was \"{}\"",
             requester.page, got);
-    require(got != "fetch" || !is_in_flight,
-            "\"{}\" is fetched again while a fetch is in flight" + cite("8f.1"), requester.page);
+    require(got != "fetch" || !is_in_flight, cite("8f.1"),
+            "\"{}\" is fetched again while a fetch is in flight", requester.page);
 
     if (got == "fetch") fetches[fixture.last_fetch] = requester;
     if (got == "wait") waiting[fixture.caller] = requester;
     const std::string in_any_language = requester.page.substr(0, requester.page.rfind(' '));
-    require(got != "wait" || has_pending_fetch(in_any_language),
-            "a client is told to wait for {}, but no fetch of its current version is in flight" +
-                cite("8f.4"),
+    require(got != "wait" || has_pending_fetch(in_any_language), cite("8f.4"),
+            "a client is told to wait for {}, but no fetch of its current version is in flight",
             target);
   }
 
@@ -88,20 +85,19 @@ struct RandomWorkload {
       const bool is_same_language = body.back() == requester.page.back();
       const bool fits =
           !fails && requester.target == node.mapped().target && is_recent && is_same_language;
-      require(fits, "client {} waits for \"{}\", but gets \"{}\"" + cite("8f.3", "8f.4"), caller,
+      require(fits, cite("8f.3", "8f.4"), "client {} waits for \"{}\", but gets \"{}\"", caller,
               requester.page, body);
       waiting.erase(caller);
     }
 
     for (const std::uint64_t caller : fetched.retry) {
-      require(waiting.erase(caller) == 1,
-              "client {} is told to retry, but it was not waiting" + cite("8f.1"), caller);
+      require(waiting.erase(caller) == 1, cite("8f.1"),
+              "client {} is told to retry, but it was not waiting", caller);
     }
 
     for (const auto& [caller, requester] : waiting) {
-      require(has_pending_fetch(requester.target + " "),
-              "no fetch of {} is in flight, but client {} still waits" + cite("8f.1"),
-              requester.target, caller);
+      require(has_pending_fetch(requester.target + " "), cite("8f.1"),
+              "no fetch of {} is in flight, but client {} still waits", requester.target, caller);
     }
   }
 

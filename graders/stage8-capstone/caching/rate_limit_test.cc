@@ -27,10 +27,9 @@ GRADED_TEST(RateLimit, TimesMayArriveOutOfOrder, 1,
   // The bucket holds 20 tokens. A limiter may lose two by rounding against the client.
   constexpr int min_admitted = 18;
   constexpr int max_admitted = 20;
-  require(admitted >= min_admitted && admitted <= max_admitted,
+  require(admitted >= min_admitted && admitted <= max_admitted, cite("8f.6"),
           "calls alternate between two times 1 ms apart, and burst is 20, so about 20 requests "
-          "must be admitted, but {} were" +
-              cite("8f.6"),
+          "must be admitted, but {} were",
           admitted);
 }
 
@@ -64,14 +63,13 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
       const double seconds = std::chrono::duration<double>(admitted[end] - admitted[begin]).count();
       const auto count = static_cast<double>(end - begin + 1);
       require(count <= config.burst + config.per_second * seconds + rounding_error,
-              "within {:.3f} s, a client is allowed at most {:.1f} requests, but {} were admitted" +
-                  cite("8f.6").as(FailureKind::safety),
+              cite("8f.6").as(FailureKind::safety),
+              "within {:.3f} s, a client is allowed at most {:.1f} requests, but {} were admitted",
               seconds, config.burst + config.per_second * seconds, count);
     }
   }
 
-  require(!admitted.empty(),
-          "a client must get some requests, but none is admitted" + cite("8f.6"));
+  require(!admitted.empty(), cite("8f.6"), "a client must get some requests, but none is admitted");
 }
 
 /// Each round drains part of a full bucket, idles, and then requests a whole burst. Other clients
@@ -107,9 +105,9 @@ GRADED_TEST(
       constexpr double rounding_error = 1e-3;
       constexpr double max_unused = 1.001;
       require(admitted <= allowance + rounding_error && admitted >= allowance - max_unused,
+              cite("8f.6"),
               "a client sends two batches of requests {} ms apart; with burst = {} and per_second "
-              "= {}, {:.1f} requests in total must be admitted, but {} were" +
-                  cite("8f.6"),
+              "= {}, {:.1f} requests in total must be admitted, but {} were",
               idle_ms, config.burst, config.per_second, allowance, admitted);
     }
   }
@@ -128,23 +126,22 @@ GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
     // The burst and 20 s of tokens make 205 (8f.6). Rounding may cost a few, or add one.
     constexpr int min_admitted = 198;
     constexpr int max_admitted = 206;
-    require(admitted >= min_admitted && admitted <= max_admitted,
+    require(admitted >= min_admitted && admitted <= max_admitted, cite("8f.6"),
             "a client sends a request every {} us for 20 s, so about 205 must be admitted, but {} "
-            "were" +
-                cite("8f.6"),
+            "were",
             pause / 1us, admitted);
 
     now += 1h;
     const int burst = count_admitted(*limiter, /*requests=*/100, now);
-    require(burst == 5,
-            "after an idle hour, a burst of 5 requests must pass, but {} do" + cite("8f.6"), burst);
+    require(burst == 5, cite("8f.6"),
+            "after an idle hour, a burst of 5 requests must pass, but {} do", burst);
   }
 
   // The second burst comes 2^32 ms after the first, which a 32-bit timestamp can't tell apart.
   const auto large = make_rate_limiter({.burst = 5'000, .per_second = 1});
   for (const Clock::duration time : {3'600'000ms, 3'600'000ms + 4'294'967'296ms}) {
     const int burst = count_admitted(*large, 5'001, Clock::time_point(time));
-    require(burst == 5'000, "a full bucket holds 5,000 tokens, but {} requests pass" + cite("8f.6"),
+    require(burst == 5'000, cite("8f.6"), "a full bucket holds 5,000 tokens, but {} requests pass",
             burst);
   }
 
@@ -155,10 +152,9 @@ GRADED_TEST(RateLimit, BusyClientsGetTheirRate, 2,
     for (int i = 0; i < 10'000; ++i) {
       admitted += limiter->admits("a", Clock::time_point(1h) + i * 100us);
     }
-    require(admitted >= rate && admitted <= rate + 5,
+    require(admitted >= rate && admitted <= rate + 5, cite("8f.6"),
             "a client sends requests nonstop for 1 s; with burst = 5 and per_second = {}, about {} "
-            "must be admitted, but {} were" +
-                cite("8f.6"),
+            "must be admitted, but {} were",
             rate, rate + 4, admitted);
   }
 }
@@ -168,10 +164,9 @@ GRADED_TEST(RateLimit, EachClientHasItsOwnBucket, 1,
   const auto strict = make_rate_limiter({.burst = 1, .per_second = 1});
   for (int i = 0; i < 10'000; ++i) {
     const std::string client = fmt::format("2001:db8:1:2:3:4:5:{}", i % 5'000);
-    require(strict->admits(client, Clock::time_point(1h)) == (i < 5'000),
+    require(strict->admits(client, Clock::time_point(1h)) == (i < 5'000), cite("8f.6"),
             "5,000 clients send two requests each, and each has its own bucket of one token, so "
-            "client {} must {}" +
-                cite("8f.6"),
+            "client {} must {}",
             client, i < 5'000 ? "be admitted the first time" : "be rejected the second time");
   }
 }
@@ -194,10 +189,9 @@ GRADED_TEST(RateLimit, ThreadsShareABucket, 1,
                 cite("8f.6")) {
   for (int allocation = 1; allocation <= 5; ++allocation) {
     const int admitted = race_for_new_bucket(allocation);
-    require(admitted == 1,
+    require(admitted == 1, cite("8f.6"),
             "two threads raced for a client's only token, so exactly one request must be admitted, "
-            "but {} were" +
-                cite("8f.6"),
+            "but {} were",
             admitted);
   }
 }

@@ -57,8 +57,8 @@ class MonitorFixture {
       constexpr Clock::duration max_failover_time = 10s;
       require(config_.failover_timeout != default_timeout ||
                   now - unavailable_since_ <= max_failover_time,
-              "a majority has been sending heartbeats for 10 s, but none of them has a lease" +
-                  cite("8g.6"));
+              cite("8g.6"),
+              "a majority has been sending heartbeats for 10 s, but none of them has a lease");
     }
   }
 
@@ -70,9 +70,9 @@ class MonitorFixture {
     };
     require(2 * copies_of(last) > std::ssize(position) &&
                 2 * copies_of(last + 1) <= std::ssize(position),
+            cite("8g.7"),
             "acknowledged() must return the last write that a majority has, but it returned {}, "
-            "which {} of {} servers have, while {} have later writes" +
-                cite("8g.7"),
+            "which {} of {} servers have, while {} have later writes",
             last, copies_of(last), position.size(), copies_of(last + 1));
   }
 
@@ -81,12 +81,13 @@ class MonitorFixture {
     return last_lease && last_lease->until > now ? std::optional(last_lease->server) : std::nullopt;
   }
 
-  void expect_primary(std::optional<NodeId> server, const std::string& why) const {
+  void expect_primary(std::optional<NodeId> server, const Violation& why) const {
     const auto text = [](std::optional<NodeId> id) {
       return id ? fmt::format("server {}", id->value) : "no server";
     };
-    require(primary() == server, "{}, so {} must have a lease, but {} has one", why, text(server),
-            text(primary()));
+    if (primary() == server) return;
+    grading::fail(why + fmt::format(", so {} must have a lease, but {} has one", text(server),
+                                    text(primary())));
   }
 
   Clock::time_point now = start;
@@ -105,25 +106,23 @@ class MonitorFixture {
 
   void check_failover(const Lease& lease) {
     const Clock::time_point safe_at = last_lease->until + config_.max_clock_error;
-    require(now >= safe_at,
+    require(now >= safe_at, cite("8g.5"),
             "the lease of server {} can last another {} ms if its clock is {} ms behind, but "
-            "server {} was already granted a lease" +
-                cite("8g.5"),
+            "server {} was already granted a lease",
             last_lease->server.value, (safe_at - now) / 1ms, config_.max_clock_error / 1ms,
             lease.server.value);
 
-    require(lease.epoch > last_lease->epoch, "a new primary needs a higher epoch" + cite("8g.5"));
-    require(may_fail_over_,
+    require(lease.epoch > last_lease->epoch, cite("8g.5"), "a new primary needs a higher epoch");
+    require(may_fail_over_, cite("8g.6").as(FailureKind::safety),
             "server {} must remain primary until it is silent for failover_timeout while a "
-            "majority is alive, but server {} replaces it" +
-                cite("8g.6").as(FailureKind::safety),
+            "majority is alive, but server {} replaces it",
             last_lease->server.value, lease.server.value);
 
     const Position last = position[lease.server];
     for (auto& [server, count] : position) {
-      require(!is_up[server] || count <= last,
-              "server {} is alive with {} writes, but server {} takes over with {}" + cite("8g.7"),
-              server.value, count, lease.server.value, last);
+      require(!is_up[server] || count <= last, cite("8g.7"),
+              "server {} is alive with {} writes, but server {} takes over with {}", server.value,
+              count, lease.server.value, last);
       count = std::min(count, last);  // writes beyond the new primary's are lost
     }
 
@@ -136,8 +135,8 @@ class MonitorFixture {
     if (last_lease && last_lease->server != lease.server) {
       check_failover(lease);
     } else if (primary()) {
-      require(lease.epoch == last_lease->epoch,
-              "renewing a lease must keep its epoch {}, but the epoch changed to {}" + cite("8g.5"),
+      require(lease.epoch == last_lease->epoch, cite("8g.5"),
+              "renewing a lease must keep its epoch {}, but the epoch changed to {}",
               last_lease->epoch, lease.epoch);
     }
 
@@ -185,10 +184,9 @@ void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
 
   // A monitor that never fails over would pass every check above.
   constexpr int min_failovers = 2;
-  require(
-      databases.failovers >= min_failovers,
-      "servers stopped and returned often, but the primary changed only {} times" + cite("8g.6"),
-      databases.failovers);
+  require(databases.failovers >= min_failovers, cite("8g.6"),
+          "servers stopped and returned often, but the primary changed only {} times",
+          databases.failovers);
 }
 
 GRADED_TEST(Monitor, OnePrimaryAtATime, 3,
@@ -227,10 +225,9 @@ GRADED_TEST(
 
   databases.is_up[5] = false;
   databases.run(10s);
-  require(databases.primary() && databases.primary() != NodeId(5),
+  require(databases.primary() && databases.primary() != NodeId(5), cite("8g.6"),
           "server 5 has stopped 10 s ago, and failover_timeout is 3 s, so another server must have "
-          "a lease" +
-              cite("8g.6"));
+          "a lease");
 
   const auto next = databases.primary();
   databases.is_up[5] = true;
@@ -255,8 +252,8 @@ GRADED_TEST(
   MonitorFixture dead_primary;
   dead_primary.is_up[5] = false;
   dead_primary.run(10s);
-  require(dead_primary.primary() && dead_primary.primary() != NodeId(5),
-          "server 5 sent no heartbeat in 10 s, so another server must have a lease" + cite("8g.6"));
+  require(dead_primary.primary() && dead_primary.primary() != NodeId(5), cite("8g.6"),
+          "server 5 sent no heartbeat in 10 s, so another server must have a lease");
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 3,

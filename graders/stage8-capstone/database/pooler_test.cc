@@ -16,16 +16,16 @@ constexpr std::size_t connections = 20;
 constexpr std::size_t staying_sessions = 400;  // the other 100 leave the queue and rejoin it
 
 void expect_acquire(AnyPooler& pooler, SessionId session, bool is_granted) {
-  require(pooler.acquire(session) == is_granted, "{}, so session {} must {}" + cite("8g.8"),
+  require(pooler.acquire(session) == is_granted, cite("8g.8"), "{}, so session {} must {}",
           is_granted ? "a connection is free" : "all 20 connections are in use", session,
           is_granted ? "get one" : "wait");
 }
 
 void expect_release(AnyPooler& pooler, SessionId session, std::optional<SessionId> next) {
   const auto chosen = pooler.release(session);
-  require(chosen == next,
-          "session {} leaves; its connection must go to {}, but it goes to {}" + cite("8g.8"),
-          session, next ? fmt::format("session {}, which has waited longest", *next) : "nobody",
+  require(chosen == next, cite("8g.8"),
+          "session {} leaves; its connection must go to {}, but it goes to {}", session,
+          next ? fmt::format("session {}, which has waited longest", *next) : "nobody",
           chosen ? fmt::format("session {}", *chosen) : "nobody");
 }
 
@@ -33,17 +33,16 @@ GRADED_TEST(Pooler, AnIdleSessionReleasesNothing, 1,
             "a session without a connection frees none when it leaves" + cite("8g.8")) {
   const auto small = make_pooler(1);
   require(
-      small->acquire(0) && !small->acquire(7),
-      "there is one connection, so the first session must get it, and the second one must wait" +
-          cite("8g.8"));
+      small->acquire(0) && !small->acquire(7), cite("8g.8"),
+      "there is one connection, so the first session must get it, and the second one must wait");
 
   expect_release(*small, /*session=*/0, /*next=*/7);
   for (const SessionId idle : {0, 9}) {
     expect_release(*small, idle, std::nullopt);  // neither holds a connection
   }
 
-  require(!small->acquire(0),
-          "session 7 has the only connection, so session 0 must wait" + cite("8g.8"));
+  require(!small->acquire(0), cite("8g.8"),
+          "session 7 has the only connection, so session 0 must wait");
   expect_release(*small, /*session=*/9, std::nullopt);
   expect_release(*small, /*session=*/7, /*next=*/0);
 }

@@ -25,10 +25,11 @@ std::string to_string(std::optional<NodeId> server) {
 }
 
 void expect_route(AnyRouter& router, SessionId session, Statement statement,
-                  std::optional<NodeId> server, const std::string& why) {
+                  std::optional<NodeId> server, const Violation& why) {
   const auto chosen = router.route(session, statement);
-  require(chosen == server, "{}, so the statement must go to {}, but it goes to {}", why,
-          to_string(server), to_string(chosen));
+  if (chosen == server) return;
+  grading::fail(why + fmt::format(", so the statement must go to {}, but it goes to {}",
+                                  to_string(server), to_string(chosen)));
 }
 
 /// Checks that reads are spread over all replicas. For read-only transactions and for sessions that
@@ -60,10 +61,9 @@ void expect_all_replicas_to_work(Statement statement, Position written) {
   // An even spread gives each replica 250 reads, but rule 8g.1 doesn't require one.
   constexpr int min_reads = 50;
   for (const NodeId replica : {3, 21, 5, 6}) {
-    require(reads[replica] >= min_reads,
+    require(reads[replica] >= min_reads, cite("8g.1"),
             "the reads of 1,000 sessions must be spread over 4 up-to-date replicas, but server {} "
-            "got only {}" +
-                cite("8g.1"),
+            "got only {}",
             replica.value, reads[replica]);
   }
 }
@@ -134,10 +134,9 @@ void run_random_workload(bool has_writes, bool has_failovers) {
       const bool reads = statement == Statement::read || statement == Statement::begin_read_only;
       const bool can_read =
           server && contains(current.replicas, *server) && reports[*server] >= session.written;
-      require(server == current.primary || (reads && can_read),
-              "session {} needs the primary{}, but its statement goes to {}" +
-                  cite("8g.2", "8g.1", "8g.4"),
-              id, reads ? " or a current replica that has the session's writes" : "",
+      require(server == current.primary || (reads && can_read), cite("8g.2", "8g.1", "8g.4"),
+              "session {} needs the primary{}, but its statement goes to {}", id,
+              reads ? " or a current replica that has the session's writes" : "",
               to_string(server));
 
       const bool begins = statement == Statement::begin || statement == Statement::begin_read_only;
@@ -170,7 +169,7 @@ GRADED_TEST(Router, TransactionsArePinned, 2,
                 cite("8g.3")) {
   const auto router = make_router(roles);
   for (SessionId session = 1; session < 20; ++session) {
-    const std::string why = "the transaction began at the primary" + cite("8g.3");
+    const Violation why = "the transaction began at the primary" + cite("8g.3");
     for (const Statement statement :
          {Statement::begin, Statement::read, Statement::write, Statement::read, Statement::end}) {
       expect_route(*router, session, statement, NodeId(8), why);

@@ -30,8 +30,8 @@ class BreakerFixture {
 
   Ticket must_admit() {
     const auto ticket = breaker_->admit(now);
-    require(ticket.has_value(),
-            "the breaker is closed and must admit the request, but it rejects it" + cite("8b.5"));
+    require(ticket.has_value(), cite("8b.5"),
+            "the breaker is closed and must admit the request, but it rejects it");
     return *ticket;
   }
 
@@ -52,11 +52,11 @@ class BreakerFixture {
     return tickets;
   }
 
-  std::vector<Ticket> expect_admitted(std::size_t count, const std::string& why) {
-    const std::vector<Ticket> tickets = admit_100();
-    require(tickets.size() == count, "{}; of 100 requests {} must be admitted, but {} are", why,
-            count, tickets.size());
-    return tickets;
+  std::vector<Ticket> expect_admitted(std::size_t count, const Violation& why) {
+    std::vector<Ticket> tickets = admit_100();
+    if (tickets.size() == count) return tickets;
+    grading::fail(why + fmt::format("; of 100 requests {} must be admitted, but {} are", count,
+                                    tickets.size()));
   }
 
   static constexpr Clock::time_point begin = Clock::time_point(1h);
@@ -117,10 +117,9 @@ void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
   // forgotten a tenth of the window too early or too late, which shifts that by about five.
   constexpr int min_failures = 44;
   constexpr int max_failures = 57;
-  require(failures >= min_failures && failures <= max_failures,
+  require(failures >= min_failures && failures <= max_failures, cite("8b.5"),
           "with 100 results per {} ms window, about 50 failures after a long run of successes must "
-          "open the breaker, but it let {} requests fail" +
-              cite("8b.5"),
+          "open the breaker, but it let {} requests fail",
           window / 1ms, failures);
   if (window == 1h) grading::log_cost("failures", failures);
 }
@@ -186,7 +185,7 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
   Random random(grading::seed(), "breaker");
   std::vector<Ticket> old;
 
-  const auto expect = [&](std::size_t count, const char* why) {
+  const auto expect = [&](std::size_t count, const Violation& why) {
     if (!old.empty()) {
       std::swap(old[random.below(old.size())], old.back());
       fixture.finish(old.back(), "+-4"[random.below(3)]);

@@ -105,9 +105,9 @@ struct FlappingHost {
     if (has_late_results && !is_new) health->checked(7, number - 1, random.below(2) == 0, now);
 
     require((weight_of(*health, 7, now) > 0) == is_healthy,
-            "fall is {} and rise is {}, so host 7 must be {} now, but usable() {} it ({})",
-            config.fall, config.rise, is_healthy ? "healthy" : "out",
-            is_healthy ? "omits" : "includes", has_late_results ? "8b.2" : "8b.1");
+            cite(has_late_results ? "8b.2" : "8b.1"),
+            "fall is {} and rise is {}, so host 7 must be {} now, but usable() {} it", config.fall,
+            config.rise, is_healthy ? "healthy" : "out", is_healthy ? "omits" : "includes");
   }
 
   HealthConfig config;
@@ -154,18 +154,16 @@ GRADED_TEST(Health, UnknownHostsAreIgnored, 1,
     health->responded(5, Outcome::failure, start);
 
     const auto full = std::ranges::count(health->usable(start), 100U, &Host::weight);
-    require(full == std::ssize(hosts) && weight_of(*health, 5) == 0,
+    require(full == std::ssize(hosts) && weight_of(*health, 5) == 0, cite("8b.2"),
             "only a host that is not in the list has failed, so all {} hosts of the list must get "
-            "requests, but {} do" +
-                cite("8b.2"),
+            "requests, but {} do",
             hosts.size(), full);
   }
 
   health->set_hosts({{.id = 3}, {.id = 5}});
-  require(std::ranges::count(health->usable(start), 100U, &Host::weight) == 2,
+  require(std::ranges::count(health->usable(start), 100U, &Host::weight) == 2, cite("8b.2"),
           "host 5 failed only before it joined the list, so usable() must report both hosts at "
-          "full weight, but it does not" +
-              cite("8b.2"));
+          "full weight, but it does not");
 }
 
 /// Ejects and restores hosts of unequal weights one by one, where `threshold` is the smallest
@@ -194,9 +192,9 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
       const std::uint32_t actual = weight_of(*health, id);
       const bool is_healthy = recovers == (id.value <= index);
       require(healthy < threshold ? actual == 100 * weight : (actual > 0) == is_healthy,
+              cite("8b.3"),
               "{} of {} hosts are healthy, and the minimum is {}%; so {}, but host {} has weight "
-              "{} out of {}" +
-                  cite("8b.3"),
+              "{} out of {}",
               healthy, size, percent,
               healthy < threshold ? "all must have their full weights"
                                   : "exactly the healthy hosts must get requests",
@@ -218,7 +216,7 @@ GRADED_TEST(Health, PanicThreshold, 4,
   const auto health = make_health({.fall = 1, .min_healthy_percent = 100});
   health->set_hosts({{.id = 7}, {.id = 2, .weight = 0}});
   health->responded(7, Outcome::failure, start);
-  require(weight_of(*health, 2) == 0, "a host with weight 0 must get no requests" + cite("8a.1"));
+  require(weight_of(*health, 2) == 0, cite("8a.1"), "a host with weight 0 must get no requests");
 }
 
 /// Checks three slow starts, ejecting the host in the middle of the first and after the end of the
@@ -254,13 +252,12 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
       const std::uint32_t max_weight = is_over || step > halfway ? full
                                        : step > 0                ? max_halfway
                                                                  : max_at_start;
-      require(actual >= min_weight && actual <= max_weight,
+      require(actual >= min_weight && actual <= max_weight, cite("8b.4"),
               "{} ms into a slow start of {} ms, usable() must give a host of weight {} a scaled "
-              "weight of {} to {}, but it gives {}" +
-                  cite("8b.4"),
+              "weight of {} to {}, but it gives {}",
               time / ramp_steps * step / 1ms, time / 1ms, weight, min_weight, max_weight, actual);
-      require(weight_of(*health, 2, now) == 100,
-              "a host that was never ejected must have its full weight" + cite("8b.4"));
+      require(weight_of(*health, 2, now) == 100, cite("8b.4"),
+              "a host that was never ejected must have its full weight");
     }
   }
 }

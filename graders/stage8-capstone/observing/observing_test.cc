@@ -41,9 +41,8 @@ GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
     all->merge(*one);
   }
 
-  require(all->count() == exact.size(),
-          "{} durations were added, but the merged count is {}" + cite("8i.1"), exact.size(),
-          all->count());
+  require(all->count() == exact.size(), cite("8i.1"),
+          "{} durations were added, but the merged count is {}", exact.size(), all->count());
 
   constexpr double max_ratio = 1.05;  // an estimate may be 5% too high (8i.2)
   std::ranges::sort(exact);
@@ -53,7 +52,7 @@ GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
     const Clock::duration estimate = all->percentile(percent);
     require(estimate >= expected && static_cast<double>(estimate.count()) <=
                                         static_cast<double>(expected.count()) * max_ratio + 1,
-            "{}% of all requests take at most {} us, but the histogram says {} us" + cite("8i.2"),
+            cite("8i.2"), "{}% of all requests take at most {} us, but the histogram says {} us",
             percent, expected / 1us, estimate / 1us);
   }
 }
@@ -89,7 +88,7 @@ GRADED_TEST(
     const auto one = make_histogram();
     one->add(only);
     require(one->percentile(50) >= only && one->percentile(50) <= only * max_percent / 100 + 1ns,
-            "the only request took {} ns, but the histogram says {} ns" + cite("8i.2"), only / 1ns,
+            cite("8i.2"), "the only request took {} ns, but the histogram says {} ns", only / 1ns,
             one->percentile(50) / 1ns);
   }
 
@@ -101,9 +100,9 @@ GRADED_TEST(
   const auto expect = [&](double percent, std::size_t rank) {
     const Clock::duration estimate = hundred->percentile(percent);
     require(estimate >= times[rank - 1] && estimate < times[rank - 1] * (max_percent + 1) / 100,
+            cite("8i.1", "8i.2"),
             "{} samples are spread evenly over 100 durations, so percentile {} is the duration of "
-            "rank {}, which is {} us, but the histogram returned {} us" +
-                cite("8i.1", "8i.2"),
+            "rank {}, which is {} us, but the histogram returned {} us",
             hundred->count(), percent, rank, times[rank - 1] / 1us, estimate / 1us);
   };
 
@@ -130,10 +129,9 @@ GRADED_TEST(Histogram, PercentilesStayCurrent, 1,
   few->percentile(50);  // if the histogram caches this result, the next query exposes it
   for (int i = 0; i < 4; ++i) few->add(1s);
   few->merge(*make_histogram());
-  require(few->count() == 7 && few->percentile(50) >= 1s,
+  require(few->count() == 7 && few->percentile(50) >= 1s, cite("8i.1", "8i.2"),
           "after adding 3 short durations and 4 of 1 s and merging an empty histogram, count() "
-          "must be 7 and percentile(50) at least 1 s" +
-              cite("8i.1", "8i.2"));
+          "must be 7 and percentile(50) at least 1 s");
 }
 
 std::string drawn_trace() {
@@ -151,9 +149,9 @@ GRADED_TEST(
         cite("8i.3")) {
   const Span first = call_begin_span(std::nullopt, 7);
   require(is_id(first.trace_id, 32) && is_id(first.span_id, 16) && first.parent_id.empty(),
+          cite("8i.3"),
           "a span without a traceparent needs a trace id of 32 hexadecimal digits, a span id of "
-          "16, and no parent; its ids are \"{}\" and \"{}\"" +
-              cite("8i.3"),
+          "16, and no parent; its ids are \"{}\" and \"{}\"",
           first.trace_id, first.span_id);
   EXPECT_EQ(call_traceparent(first), "00-" + first.trace_id + "-" + first.span_id + "-01")
       << "a traceparent consists of the version, both ids and the flags" << cite("8i.3");
@@ -161,11 +159,10 @@ GRADED_TEST(
   std::set<std::string> spans{first.span_id};
   for (std::uint64_t attempt = 1'000; attempt < 1'100; ++attempt) {
     const Span span = call_begin_span(call_traceparent(first), mix(attempt));
-    require(span.trace_id == first.trace_id && span.parent_id == first.span_id,
-            "an attempt belongs to the trace of its request, and its parent is the request's span" +
-                cite("8i.3"));
-    require(spans.insert(span.span_id).second && is_id(span.span_id, 16),
-            "each attempt needs a span id of its own" + cite("8i.3"));
+    require(span.trace_id == first.trace_id && span.parent_id == first.span_id, cite("8i.3"),
+            "an attempt belongs to the trace of its request, and its parent is the request's span");
+    require(spans.insert(span.span_id).second && is_id(span.span_id, 16), cite("8i.3"),
+            "each attempt needs a span id of its own");
   }
 
   const Span joined = call_begin_span("00-" + drawn_trace() + "-b7ad6b7169203331-01", 1);
@@ -177,8 +174,8 @@ GRADED_TEST(
       << "no id may be 0" << cite("8i.3");
 
   const Span next = call_begin_span(std::nullopt, mix(8));
-  require(next.trace_id != first.trace_id,
-          "two requests without a traceparent must begin two traces" + cite("8i.3"));
+  require(next.trace_id != first.trace_id, cite("8i.3"),
+          "two requests without a traceparent must begin two traces");
 }
 
 GRADED_TEST(Tracing, TheSampledFlagIsPassedOn, 1,
@@ -206,9 +203,9 @@ GRADED_TEST(Tracing, LaterVersionsAreAccepted, 1,
       require(span.parent_id == "0000000000000001" &&
                   call_traceparent(span) ==
                       "00-" + trace + "-" + span.span_id + "-" + rest.substr(0, 2),
+              cite("8i.3"),
               "a traceparent of version {} that ends with {} is valid, so the new span must keep "
-              "its trace id, parent id and flags, but the span's header is {}" +
-                  cite("8i.3"),
+              "its trace id, parent id and flags, but the span's header is {}",
               version.substr(0, 2), rest, call_traceparent(span));
     }
   }
@@ -239,8 +236,8 @@ GRADED_TEST(Tracing, InvalidHeadersStartANewTrace, 1,
     const Span span = call_begin_span(wrong, 1);
     require(span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty() &&
                 span.is_sampled,
-            "\"{}\" is not a valid traceparent, so it must begin a new trace, which is sampled" +
-                cite("8i.3"),
+            cite("8i.3"),
+            "\"{}\" is not a valid traceparent, so it must begin a new trace, which is sampled",
             wrong);
   }
 }

@@ -21,13 +21,11 @@ const std::string trace = "0af7651916cd43dd8448eb211c80319c";
 /// Returns the traceparent header that an upstream received, in the form "00-TRACE-SPAN-01".
 std::string traceparent_of(const Request& request) {
   const auto header = request.header("traceparent");
-  require(header.has_value(), "a request to an upstream must have a traceparent" + cite("8i.4"));
-  require(request.header(time_left_header).has_value(),
-          "a request to an upstream has a traceparent, but its Time-Left-Ms header is missing" +
-              cite("8d.10"));
-  require(request.head.find(trace) == request.head.rfind(trace),
-          "the attempt's traceparent must replace the client's, but the upstream received both" +
-              cite("8i.4"));
+  require(header.has_value(), cite("8i.4"), "a request to an upstream must have a traceparent");
+  require(request.header(time_left_header).has_value(), cite("8d.10"),
+          "a request to an upstream has a traceparent, but its Time-Left-Ms header is missing");
+  require(request.head.find(trace) == request.head.rfind(trace), cite("8i.4"),
+          "the attempt's traceparent must replace the client's, but the upstream received both");
   return *header;
 }
 
@@ -47,9 +45,8 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
   expect_reply(served, client);
 
   const std::vector<Attempt> attempts = control.attempts(proxy);
-  require(attempts.size() == 2,
-          "the proxy must report 2 attempts, one failed and one successful, but it reported {}" +
-              cite("8i.4"),
+  require(attempts.size() == 2, cite("8i.4"),
+          "the proxy must report 2 attempts, one failed and one successful, but it reported {}",
           attempts.size());
   EXPECT_EQ(attempts[0].outcome, Outcome::failure)
       << "the first upstream closed the connection without responding" << cite("8i.4");
@@ -57,25 +54,24 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
       << "the second upstream responded with 200" << cite("8i.4");
 
   require(attempts[0].end - attempts[0].begin == 3s && attempts[1].end - attempts[1].begin <= 1s,
-          "the first attempt took 3 s and the second was instant, but the reported times differ" +
-              cite("8i.4"));
+          cite("8i.4"),
+          "the first attempt took 3 s and the second was instant, but the reported times differ");
   require(attempts[0].host == lost.upstream->address.host.id &&
               attempts[1].host == served.upstream->address.host.id,
-          "each attempt must report the upstream that it was sent to" + cite("8i.4"));
+          cite("8i.4"), "each attempt must report the upstream that it was sent to");
 
   for (const Attempt& attempt : attempts) {
     const std::string sent = traceparent_of(attempt.outcome == Outcome::failure ? lost : served);
     const std::string own = call_traceparent(attempt.span);
-    require(sent == own,
-            "the upstream must receive its attempt's traceparent, {}, but it received {}" +
-                cite("8i.4"),
-            own, sent);
+    require(sent == own, cite("8i.4"),
+            "the upstream must receive its attempt's traceparent, {}, but it received {}", own,
+            sent);
   }
 
-  require(attempts[0].span.span_id != attempts[1].span.span_id,
-          "each attempt needs a span of its own" + cite("8i.4"));
-  require(attempts[0].span.trace_id == attempts[1].span.trace_id,
-          "both attempts serve one request, so they must belong to one trace" + cite("8i.4"));
+  require(attempts[0].span.span_id != attempts[1].span.span_id, cite("8i.4"),
+          "each attempt needs a span of its own");
+  require(attempts[0].span.trace_id == attempts[1].span.trace_id, cite("8i.4"),
+          "both attempts serve one request, so they must belong to one trace");
   return attempts;
 }
 
@@ -85,9 +81,8 @@ GRADED_TEST(Tracing, AttemptsOfAProxy, 3,
   const std::string parent = fmt::format("b7ad6b716920{:04x}", grading::seed() % 0x10000);
   for (const Attempt& attempt :
        two_attempts("Traceparent: 00-" + trace + "-" + parent + "-01\r\n")) {
-    require(attempt.span.trace_id == trace && attempt.span.parent_id == parent,
-            "an attempt belongs to the trace of its request, and its parent is the client's span" +
-                cite("8i.4"));
+    require(attempt.span.trace_id == trace && attempt.span.parent_id == parent, cite("8i.4"),
+            "an attempt belongs to the trace of its request, and its parent is the client's span");
   }
 
   for (const char* const lines : {"", "traceparent: invalid\r\n"}) two_attempts(lines);
@@ -108,8 +103,8 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
 
   const Request request =
       proxy.forward_get(first, "/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n");
-  require(traceparent_of(request).ends_with("-00"),
-          "the client's trace is not sampled, but the upstream is told that it is" + cite("8i.4"));
+  require(traceparent_of(request).ends_with("-00"), cite("8i.4"),
+          "the client's trace is not sampled, but the upstream is told that it is");
 
   second.send(get("/second"));
   proxy.advance(5s);
@@ -117,23 +112,20 @@ GRADED_TEST(Tracing, QueueingCountsTowardAnAttempt, 1,
   expect_reply(proxy.expect_request("/second"), second);
 
   const std::vector<Attempt> attempts = control.attempts(proxy);
-  require(attempts.size() == 2,
-          "the proxy must report 2 attempts, sampled or not, but it reports {}" + cite("8i.4"),
-          attempts.size());
+  require(attempts.size() == 2, cite("8i.4"),
+          "the proxy must report 2 attempts, sampled or not, but it reports {}", attempts.size());
   for (const Attempt& attempt : attempts) {
-    require(attempt.end - attempt.begin >= 5s,
+    require(attempt.end - attempt.begin >= 5s, cite("8i.4"),
             "both attempts took 5 s, including any wait for a connection, but one was reported as "
-            "shorter" +
-                cite("8i.4"));
+            "shorter");
   }
 
   const auto next_trace = [&] {
     const std::size_t up_to_span_id = std::string_view("00-").size() + trace.size();
     return traceparent_of(proxy.expect_served(second, "/")).substr(0, up_to_span_id);
   };
-  require(next_trace() != next_trace(),
-          "two requests without a traceparent must begin two traces, but they share one" +
-              cite("8i.3"));
+  require(next_trace() != next_trace(), cite("8i.3"),
+          "two requests without a traceparent must begin two traces, but they share one");
 }
 
 GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
@@ -150,12 +142,12 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
     const std::vector<Attempt> attempts = control.attempts(proxy);
     require(attempts.size() == 1 && call_traceparent(attempts[0].span) == traceparent_of(request) &&
                 spans.insert(attempts[0].span.span_id).second,
+            cite("8i.4"),
             "{}, so the proxy must report this attempt once, with a span of its own; it has "
-            "reported {} attempts" +
-                cite("8i.4"),
+            "reported {} attempts",
             end, attempts.size());
-    require(!outcome || attempts[0].outcome == outcome,
-            "{}, but the outcome is wrong" + cite("8i.4"), end);
+    require(!outcome || attempts[0].outcome == outcome, cite("8i.4"),
+            "{}, but the outcome is wrong", end);
   };
 
   Wire client(proxy);
@@ -194,8 +186,8 @@ GRADED_TEST(Tracing, EveryAttemptIsReported, 1,
   expect_reply(old, last);
   expect_report(old, "an upstream has responded after it left the list", Outcome::success);
   last.send(get("/"));
-  require(!control.attempts(proxy).empty(),
-          "a connection was refused, but no attempt is reported" + cite("8i.4"));
+  require(!control.attempts(proxy).empty(), cite("8i.4"),
+          "a connection was refused, but no attempt is reported");
 }
 
 }  // namespace

@@ -90,16 +90,15 @@ void LoadedServer::carry_out(const Admissions& admissions) {
 
   if (undecided_.empty()) return;
   const std::uint64_t oldest = *undecided_.begin();
-  require(busy_ > 0,
+  require(busy_ > 0, cite("8j.6"),
           "request {} is waiting although all workers are idle, so no call to finished() will come "
-          "to start it" +
-              cite("8j.6"),
+          "to start it",
           oldest);
   constexpr int max_timeouts_waited = 2;  // 8j.6
   require(now_ - requests_[oldest - 1].arrival <= max_timeouts_waited * setup_.timeout,
+          cite("8j.6"),
           "request {} has waited for more than twice its timeout of {} ms, but was neither started "
-          "nor rejected" +
-              cite("8j.6"),
+          "nor rejected",
           oldest, in_ms(setup_.timeout));
 }
 
@@ -144,7 +143,7 @@ std::vector<Duration> LoadedServer::latencies(Period period) const {
   return all;
 }
 
-void LoadedServer::expect_served(Period period, std::int64_t percent, std::string_view rule) const {
+void LoadedServer::expect_served(Period period, std::int64_t percent, const Citation& rule) const {
   const Series all = count_by_arrival([](const Request&) { return true; });
   const Series good = count_by_arrival([&](const Request& each) { return is_served(each); });
   const std::int64_t offered = sum(all, period.first, period.last);
@@ -152,26 +151,26 @@ void LoadedServer::expect_served(Period period, std::int64_t percent, std::strin
 
   if (100 * served >= percent * offered) return;
   fail_with_chart(fmt::format("the server has enough capacity, so {}% of the requests must be "
-                              "served in time, but only {} of {} were ({})",
-                              percent, served, offered, rule),
+                              "served in time, but only {} of {} were",
+                              percent, served, offered) +
+                      rule,
                   period);
 }
 
-void LoadedServer::expect_goodput(Period period, std::int64_t percent,
-                                  std::string_view rule) const {
+void LoadedServer::expect_goodput(Period period, std::int64_t percent, const Citation& rule) const {
   constexpr std::int64_t window = 5;  // timeouts (8j.3)
   const Series good = count_by_arrival([&](const Request& each) { return is_served(each); });
   for (std::int64_t first = period.first; first + window <= period.last; first += window) {
     const std::int64_t share = 100 * sum(good, first, first + window) / (window * period.capacity);
     if (share >= percent) continue;
-    fail_with_chart(fmt::format("goodput must stay above {}% of the capacity, but it fell to {}% "
-                                "({})",
-                                percent, share, rule),
+    fail_with_chart(fmt::format("goodput must stay above {}% of the capacity, but it fell to {}%",
+                                percent, share) +
+                        rule,
                     {first, first + window});
   }
 }
 
-void LoadedServer::fail_with_chart(const std::string& problem, Period period) const {
+void LoadedServer::fail_with_chart(const Violation& problem, Period period) const {
   const Series all = count_by_arrival([](const Request&) { return true; });
   const Series good = count_by_arrival([&](const Request& each) { return is_served(each); });
   const Series done = count_by_arrival([](const Request& each) { return each.finish.has_value(); });

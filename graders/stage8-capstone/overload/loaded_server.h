@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "graders/stage8-capstone/load.h"
+#include "runtime/violation.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::grader {
@@ -50,10 +51,10 @@ class LoadedServer {
   void drain();
 
   /// Requires at least `percent` of the requests that arrived during `period` to be served in time.
-  void expect_served(Period period, std::int64_t percent, std::string_view rule) const;
+  void expect_served(Period period, std::int64_t percent, const Citation& rule) const;
 
   /// Requires goodput to reach `percent` of capacity in each stretch of five timeouts.
-  void expect_goodput(Period period, std::int64_t percent, std::string_view rule) const;
+  void expect_goodput(Period period, std::int64_t percent, const Citation& rule) const;
 
   /// Returns the sorted latencies of the requests that arrived during `period` and were served in
   /// time.
@@ -74,7 +75,7 @@ class LoadedServer {
 
   bool is_served(const Request& request) const;
   Series count_by_arrival(const std::function<bool(const Request&)>& counts) const;
-  [[noreturn]] void fail_with_chart(const std::string& problem, Period period) const;
+  [[noreturn]] void fail_with_chart(const Violation& problem, Period period) const;
 
   Setup setup_;
   Duration service_time_;

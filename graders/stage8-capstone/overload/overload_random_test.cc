@@ -51,9 +51,9 @@ class DrawnServer {
 
     server_.drain();
     for (const LoadedServer::Period period : overloads_)
-      server_.expect_goodput(period, min_goodput_percent, "8j.3");
+      server_.expect_goodput(period, min_goodput_percent, cite("8j.3"));
     for (const LoadedServer::Period period : recoveries_)
-      server_.expect_served(period, min_served_percent, "8j.5");
+      server_.expect_served(period, min_served_percent, cite("8j.5"));
   }
 
  private:

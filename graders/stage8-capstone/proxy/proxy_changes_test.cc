@@ -21,9 +21,8 @@ using namespace std::chrono_literals;
 void expect_state(ProxyProcess& proxy, ProxyControl& control, const std::string& expected,
                   const std::string& why) {
   const std::string state = control.state(proxy);
-  require(state == expected,
-          "{}, so upstreams() must say \"{}\", but it says \"{}\"" + cite("8d.8"), why, expected,
-          state);
+  require(state == expected, cite("8d.8"), "{}, so upstreams() must say \"{}\", but it says \"{}\"",
+          why, expected, state);
 }
 
 /// Checks that three requests reach exactly the upstreams in `usable`. With least_connections, we
@@ -34,13 +33,13 @@ void expect_round_robin(ProxyProcess& proxy, Wire& client,
   std::set<ScriptedUpstream*> used;
   for (int i = 0; i < 3; ++i) {
     const Request request = proxy.forward_get(client, "/turn");
-    require(usable.contains(request.upstream), "{}, but {} gets a request" + cite("8d.8"), why,
+    require(usable.contains(request.upstream), cite("8d.8"), "{}, but {} gets a request", why,
             request.upstream->name());
     used.insert(request.upstream);
     expect_reply(request, client);
     if (algorithm == Algorithm::least_connections) proxy.settle();
   }
-  require(used == usable, "{}, but one of the usable upstreams gets no requests" + cite("8d.8"),
+  require(used == usable, cite("8d.8"), "{}, but one of the usable upstreams gets no requests",
           why);
 }
 
@@ -64,10 +63,9 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
   expect_round_robin(proxy, first, {&next}, "only the new upstream is in the list");
 
   proxy.requests();  // lets the upstream notice closed connections
-  require(old.open() == 0,
+  require(old.open() == 0, cite("8d.8"),
           "the old upstream has left and has no requests, but the proxy keeps {} connections to it "
-          "open" +
-              cite("8d.8"),
+          "open",
           old.open());
 
   for (Wire* const client : {&first, &second}) {
@@ -125,8 +123,8 @@ GRADED_TEST(Proxy, HostsCanChange, 1,
     proxy.advance(1s);
     proxy.expect_no_request("no client has sent a request");
   }
-  require(moved.checks > 0,
-          "the proxy must also send /health checks to a new upstream" + cite("8d.8"));
+  require(moved.checks > 0, cite("8d.8"),
+          "the proxy must also send /health checks to a new upstream");
 }
 
 /// At a draining host, a request remains in progress until the last byte of the response.
@@ -205,9 +203,8 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
 
   fail_in_every_way(proxy, control);
   left.poll();
-  require(left.checks <= 1,
-          "check_interval is 1 h, but the upstream has already received {} health checks" +
-              cite("8d.8"),
+  require(left.checks <= 1, cite("8d.8"),
+          "check_interval is 1 h, but the upstream has already received {} health checks",
           left.checks);
   control.change(proxy);
 
@@ -217,10 +214,9 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 3,
   for (Wire& client : clients) client.send(get("/"));
   const std::vector<Request> requests = proxy.requests(8);
   const auto at_left = std::ranges::count(requests, &left, &Request::upstream);
-  require(at_left == 4,
+  require(at_left == 4, cite("8d.8"),
           "two idle upstreams get 8 requests, so each must have 4 with the algorithm "
-          "least_connections, but the left one has {}" +
-              cite("8d.8"),
+          "least_connections, but the left one has {}",
           at_left);
 
   const auto state = [&](const char* of_left, int count) {
@@ -263,10 +259,9 @@ GRADED_TEST(Proxy, HealthChecks, 4,
   };
 
   pass_time();
-  require(unhealthy.checks >= 2,
+  require(unhealthy.checks >= 2, cite("8d.8"),
           "the proxy must ask each upstream for /health every second, but in 5 s it has asked {} "
-          "times" +
-              cite("8d.8"),
+          "times",
           unhealthy.checks);
 
   Wire client(proxy);
@@ -302,9 +297,8 @@ GRADED_TEST(
     proxy.requests(0);
   }
 
-  require(upstream.checks >= 2,
-          "check_interval is 4 s, but in 12 s the upstream has had {} checks" + cite("8d.8"),
-          upstream.checks);
+  require(upstream.checks >= 2, cite("8d.8"),
+          "check_interval is 4 s, but in 12 s the upstream has had {} checks", upstream.checks);
 
   expect_reply(slow, client);
   proxy.expect_served(client, "/next");

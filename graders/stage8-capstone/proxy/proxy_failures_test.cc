@@ -21,10 +21,9 @@ void expect_three_attempts(ProxyProcess& proxy) {
   std::set<const ScriptedUpstream*> tried;
   for (int attempt = 1; attempt <= 3; ++attempt) {
     const Request lost = proxy.expect_request("/lost");
-    require(
-        tried.insert(lost.upstream).second,
-        "the request is retried at {} although another upstream has not been tried" + cite("8d.9"),
-        lost.upstream->name());
+    require(tried.insert(lost.upstream).second, cite("8d.9"),
+            "the request is retried at {} although another upstream has not been tried",
+            lost.upstream->name());
     lost.close();
     proxy.advance(1s);  // allow for retry backoff
   }
@@ -61,8 +60,8 @@ GRADED_TEST(
       proxy.advance(1s);
       next = proxy.expect_request("/page");
     }
-    require(next.upstream != failed.upstream,
-            "{} has failed this request, so the next attempt must go to another one" + cite("8d.9"),
+    require(next.upstream != failed.upstream, cite("8d.9"),
+            "{} has failed this request, so the next attempt must go to another one",
             failed.upstream->name());
     expect_reply(next, client);
   }
@@ -84,10 +83,9 @@ GRADED_TEST(Proxy, ARetryDoesNotRepeatATurn, 1,
   for (int round = 0; round < 4; ++round) {
     Wire client(proxy);
     const Request request = proxy.forward_get(client, "/page");
-    require(request.upstream != failed,
+    require(request.upstream != failed, cite("8d.9"),
             "{} failed the previous request, and after the retry it gets the next one too, "
-            "although it is another upstream's turn" +
-                cite("8d.9"),
+            "although it is another upstream's turn",
             request.upstream->name());
     failed = request.upstream;
 
@@ -138,15 +136,14 @@ GRADED_TEST(
 
   // 1. Every first attempt fails.
   for (const Request& request : proxy.requests()) request.close();
-  require(proxy.requests().size() < clients.size(),
-          "retries must wait for their backoff delays, but all 20 were sent immediately" +
-              cite("8c.3"));
+  require(proxy.requests().size() < clients.size(), cite("8c.3"),
+          "retries must wait for their backoff delays, but all 20 were sent immediately");
 
   // 2. After the longest possible backoff, the retries arrive and fail too.
   proxy.advance(1h);
   const std::vector<Request> retries = proxy.requests(1);
-  require(!retries.empty(),
-          "the only usable upstream must get the retries, but it gets none" + cite("8d.9"));
+  require(!retries.empty(), cite("8d.9"),
+          "the only usable upstream must get the retries, but it gets none");
   for (const Request& request : retries) request.close();
 
   // 3. Half of the clients leave during the second backoff.
@@ -157,8 +154,8 @@ GRADED_TEST(
 
   proxy.advance(30min);
   for (const Request& request : proxy.requests(0)) {
-    require(request.head.starts_with("GET /stays"),
-            "a request is sent again although its client has left" + cite("8d.10"));
+    require(request.head.starts_with("GET /stays"), cite("8d.10"),
+            "a request is sent again although its client has left");
   }
 
   proxy.stop();  // with retries still in their backoff
@@ -223,16 +220,15 @@ GRADED_TEST(Proxy, SlowAttemptsAreHedged, 3,
     const Request& loser = hedge_wins ? slow : hedge;
     expect_reply(hedge_wins ? hedge : slow, client, "first");
     proxy.settle();
-    require(loser.is_closed(),
-            "the client has its response, so the other attempt must end" + cite("8d.9"));
+    require(loser.is_closed(), cite("8d.9"),
+            "the client has its response, so the other attempt must end");
 
     const auto is_next = [&] {
       return proxy.expect_served(clients[2], "/next").upstream == loser.upstream;
     };
-    require(is_next() || is_next(),
+    require(is_next() || is_next(), cite("8d.8"),
             "{} only lost a race between hedged attempts, which is not a failure, but it no longer "
-            "gets requests" +
-                cite("8d.8"),
+            "gets requests",
             loser.upstream->name());
   }
 
@@ -324,11 +320,11 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
     Wire client(proxy);
     const Request slow = start_slow_request(proxy, client);
     const Request hedge = proxy.expect_request("/slow");
-    require(hedge.upstream != slow.upstream,
-            "a hedged request must go to another upstream" + cite("8d.9"));
+    require(hedge.upstream != slow.upstream, cite("8d.9"),
+            "a hedged request must go to another upstream");
     if (leaves) client.reset();
     proxy.advance(leaves ? 1s : 30s);
-    require(slow.is_closed() && hedge.is_closed(), "{}, so both attempts must end" + cite("8d.10"),
+    require(slow.is_closed() && hedge.is_closed(), cite("8d.10"), "{}, so both attempts must end",
             leaves ? "the client has left" : "the deadline has passed");
     if (!leaves) expect_response(client, 504);
   }
@@ -339,10 +335,9 @@ GRADED_TEST(Proxy, HedgedAttemptsMayFail, 1,
   // 3. When the original attempt fails, the hedge continues.
   slow.close();
   proxy.settle();
-  require(!hedge.is_closed(),
+  require(!hedge.is_closed(), cite("8d.9"),
           "the hedged attempt must continue after the original attempt fails, but the proxy "
-          "canceled it" +
-              cite("8d.9"));
+          "canceled it");
   expect_reply(hedge, client);
 
   start_slow_request(proxy, client);

@@ -84,7 +84,7 @@ Request ProxyProcess::expect_request(std::string_view target) {
 
   require(all.size() == 1 &&
               request_lines.find(fmt::format(" {} HTTP/1.1", target)) != std::string::npos,
-          "{} must receive one request for {}, but it has received{}" + cite("8d.1"),
+          cite("8d.1"), "{} must receive one request for {}, but it has received{}",
           upstreams_.size() == 1 ? upstreams_[0]->name() : "one of the upstreams", target,
           request_lines.empty() ? " nothing" : request_lines);
   return all[0];
@@ -95,9 +95,9 @@ Request ProxyProcess::forward_get(Wire& client, std::string_view target, std::st
   return expect_request(target);
 }
 
-void ProxyProcess::expect_no_request(std::string_view why) {
+void ProxyProcess::expect_no_request(const Violation& why) {
   for (const Request& request : requests(0)) {
-    grading::fail(fmt::format("{}, but {} received a request", why, request.upstream->name()));
+    grading::fail(why + fmt::format(", but {} received a request", request.upstream->name()));
   }
 }
 
@@ -124,9 +124,9 @@ std::string expect_response(Wire& client, unsigned status) {
     head = client.receive_until("\r\n\r\n");
     reader.feed(head);
   } while (reader.has_head() && reader.head().status < 200);
-  require(reader.has_head() && reader.head().status == status,
-          "{} must get a response with status {}, but it gets \"{}\"" + cite("8d.1"), client.name(),
-          status, head.substr(0, head.find('\r')));
+  require(reader.has_head() && reader.head().status == status, cite("8d.1"),
+          "{} must get a response with status {}, but it gets \"{}\"", client.name(), status,
+          head.substr(0, head.find('\r')));
 
   if (reader.head().ends_with_connection) return client.receive_all();
   if (const std::string_view* const length = reader.head().find("Content-Length")) {

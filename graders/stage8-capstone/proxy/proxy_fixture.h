@@ -43,7 +43,7 @@ class ProxyProcess : public grading::ServerProcess {
   Request forward_get(Wire& client, std::string_view target, std::string_view lines = "");
 
   /// Fails the test if any upstream has received another request.
-  void expect_no_request(std::string_view why);
+  void expect_no_request(const Violation& why);
 
   /// Sends a GET, replies from the upstream, and checks that the client receives the reply.
   Request expect_served(Wire& client, const std::string& target);

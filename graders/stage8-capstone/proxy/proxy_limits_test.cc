@@ -92,12 +92,10 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 3,
     const std::size_t due = std::min<std::size_t>(clients.size(), 2);
     for (const Request& request : proxy.requests(due - busy.size())) busy.push_back(request);
     if (upstream.open() > 2) proxy.requests();  // a close might still be in flight
-    require(upstream.open() <= 2,
-            "an upstream with max_connections = 2 has {} connections at a time" + cite("8d.4"),
-            upstream.open());
-    require(busy.size() == due,
-            "{} clients wait, and max_connections is 2, but the upstream has {} requests" +
-                cite("8d.4"),
+    require(upstream.open() <= 2, cite("8d.4"),
+            "an upstream with max_connections = 2 has {} connections at a time", upstream.open());
+    require(busy.size() == due, cite("8d.4"),
+            "{} clients wait, and max_connections is 2, but the upstream has {} requests",
             clients.size(), busy.size());
   };
 
@@ -155,10 +153,9 @@ GRADED_TEST(Proxy, EachUpstreamHasItsOwnLimit, 1,
   for (Wire* const client : {&one, &other}) client->send(get("/"));
 
   const std::size_t busy = proxy.requests(2).size();
-  require(busy == 2,
+  require(busy == 2, cite("8d.4"),
           "two upstreams can have a connection each, so both must get a request at the same time, "
-          "but only {} does" +
-              cite("8d.4"),
+          "but only {} does",
           busy);
   proxy.stop();  // both upstreams are busy
 }
@@ -183,9 +180,8 @@ GRADED_TEST(Proxy, AClientCanLeaveTheQueue, 1,
   leaving.reset();
   proxy.advance(1s);
   const std::string state = control.state(proxy);  // might or might not include queued requests
-  require(!state.ends_with(" 3 in progress"),
-          "one of three clients has left, so its request must end, but upstreams() says \"{}\"" +
-              cite("8d.10"),
+  require(!state.ends_with(" 3 in progress"), cite("8d.10"),
+          "one of three clients has left, so its request must end, but upstreams() says \"{}\"",
           state);
 
   expect_reply(request, busy);
@@ -233,13 +229,12 @@ GRADED_TEST(
     const std::size_t sent =
         client.send_until_full(std::string_view(body).substr(first_bytes.size()));
     const std::size_t memory = proxy.memory();
-    require(memory <= max_proxy_memory,
+    require(memory <= max_proxy_memory, cite("8d.6"),
             "the proxy must stop reading an upload that the upstream is not reading, but its "
-            "memory use grew to {} MB" +
-                cite("8d.6"),
+            "memory use grew to {} MB",
             memory / megabyte);
-    require(sent + first_bytes.size() < body.size(),
-            "the proxy buffers a whole upload that the upstream does not read" + cite("8d.6"));
+    require(sent + first_bytes.size() < body.size(), cite("8d.6"),
+            "the proxy buffers a whole upload that the upstream does not read");
 
     // The upstream rejects the upload without reading the rest.
     upload.send("HTTP/1.1 413 Payload Too Large\r\nContent-Length: 3\r\n\r\nbig");
@@ -262,16 +257,16 @@ GRADED_TEST(Proxy, DownloadsAreStreamed, 4,
     const Request download = proxy.forward_get(reader, "/download");
     download.send("HTTP/1.1 200 OK\r\n" + rest);
     const std::size_t taken = send_until_full(proxy, download, body);
-    require(taken < body.size(),
-            "the proxy buffers a whole download that its client does not read" + cite("8d.6"));
+    require(taken < body.size(), cite("8d.6"),
+            "the proxy buffers a whole download that its client does not read");
 
     // While one download is stalled, other clients are served, and the download can resume.
     if (rest != length) continue;
     Wire other(proxy, {.name = "another client"});
     proxy.expect_served(other, "/other");
     reader.receive_until("\r\n\r\n");
-    require(body.starts_with(reader.receive(taken)),
-            "a download must continue unchanged when its client reads" + cite("8d.6"));
+    require(body.starts_with(reader.receive(taken)), cite("8d.6"),
+            "a download must continue unchanged when its client reads");
   }
   proxy.stop();
 }
@@ -289,17 +284,16 @@ GRADED_TEST(Proxy, ARejectedUploadEndsItsConnections, 1,
 
   Wire other(proxy, {.name = "another client"});
   const Request next = proxy.forward_get(other, "/other");
-  require(next.connection != upload.connection,
+  require(next.connection != upload.connection, cite("8d.6"),
           "the proxy reuses a connection with an incomplete upload, so the upstream would read the "
-          "next request as part of the body" +
-              cite("8d.6"));
+          "next request as part of the body");
   expect_reply(next, other);
 
   client.send_until_full(get("/hidden"));
   for (const Request& request : proxy.requests()) {
-    require(
-        request.connection == upload.connection,  // there, the bytes are still part of the body
-        "the rest of an upload is not a request, but the proxy passes it on as one" + cite("8d.6"));
+    require(request.connection == upload.connection,  // there, the bytes are still part of the body
+            cite("8d.6"),
+            "the rest of an upload is not a request, but the proxy passes it on as one");
   }
 }
 
@@ -320,10 +314,9 @@ GRADED_TEST(
   for (auto asked = proxy.requests(); !asked.empty(); asked = proxy.requests(0)) {
     for (const Request& request : asked) send_until_full(proxy, request, head);
     const std::size_t memory = proxy.memory();
-    require(memory <= max_proxy_memory,
+    require(memory <= max_proxy_memory, cite("8d.7"),
             "the proxy must stop serving a client that does not read its responses, but the "
-            "proxy's memory use grew to {} MB" +
-                cite("8d.7"),
+            "proxy's memory use grew to {} MB",
             memory / megabyte);
   }
 }
@@ -369,9 +362,9 @@ GRADED_TEST(Proxy, InterimResponsesAreStreamed, 1,
   std::string hints = "HTTP/1.1 103 Early Hints\r\nLink: " + std::string(4'000, 'x') + "\r\n\r\n";
   while (hints.size() < 60 * megabyte) hints += hints;
   require(send_until_full(proxy, proxy.forward_get(client, "/"), hints) < hints.size(),
+          cite("8d.7"),
           "the proxy must stop reading interim responses when the client does not read them, but "
-          "it accepted 60 MB" +
-              cite("8d.7"));
+          "it accepted 60 MB");
 }
 
 }  // namespace

@@ -52,10 +52,9 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
     return;
   }
   proxy.expect_no_request("the only request has already been answered" + cite("8d.1"));
-  require(exchange.method == "POST" || !request.is_closed(),
+  require(exchange.method == "POST" || !request.is_closed(), cite("8d.2"),
           "the proxy must keep the upstream connection open for reuse after a complete response, "
-          "but it closed the connection" +
-              cite("8d.2"));
+          "but it closed the connection");
 }
 
 GRADED_TEST(
@@ -96,14 +95,14 @@ GRADED_TEST(Proxy, HopByHopHeadersAreRemoved, 1,
 
   const auto expect = [](const std::string& head, const char* who, int end_to_end_count) {
     for (const char* const gone : {"stops", "x-listed ,", ": X-Secret"}) {
-      require(head.find(gone) == head.npos,
-              "{} receives a hop-by-hop header" + cite("8d.5") + ":\n{}", who, head);
+      require(head.find(gone) == head.npos, cite("8d.5"), "{} receives a hop-by-hop header:\n{}",
+              who, head);
     }
     for (int i = 0; i < end_to_end_count; ++i) {
-      require(head.find(fmt::format("stays-{}", i)) != head.npos,
-              "{} must receive the end-to-end header containing \"stays-{}\", but it is missing" +
-                  cite("8d.5") + ":\n{}",
-              who, i, head);
+      require(
+          head.find(fmt::format("stays-{}", i)) != head.npos, cite("8d.5"),
+          "{} must receive the end-to-end header containing \"stays-{}\", but it is missing:\n{}",
+          who, i, head);
     }
   };
 
@@ -143,9 +142,9 @@ GRADED_TEST(
       continue;
     }
     require(requests[0].header("Content-Length") || requests[0].header("Transfer-Encoding"),
+            cite("8d.5"),
             "the client's Connection header names {}, but the upstream must still be told where "
-            "the body ends" +
-                cite("8d.5"),
+            "the body ends",
             name);
 
     requests[0].body().clear();
@@ -215,11 +214,9 @@ GRADED_TEST(Proxy, AClosingConnectionIsNotReused, 1,
     EXPECT_EQ(expect_response(client, 200), "done")
         << "the client must get the whole body before a connection closes" << cite("8d.5");
     Wire next(proxy);
-    require(
-        proxy.expect_served(next, "/next").connection != last.connection,
-        "the upstream has said \"{}\", but the proxy sends the next request on that connection" +
-            cite("8d.2"),
-        close_header);
+    require(proxy.expect_served(next, "/next").connection != last.connection, cite("8d.2"),
+            "the upstream has said \"{}\", but the proxy sends the next request on that connection",
+            close_header);
   }
 }
 
@@ -257,9 +254,8 @@ GRADED_TEST(Proxy, AnInvalidChunkEndsTheRequest, 1,
   late.send("no number\r\n");
   expect_response(late, 400);
   proxy.settle();
-  require(request.is_closed(),
-          "a request has turned out invalid, so its connection to the upstream must end" +
-              cite("8d.11"));
+  require(request.is_closed(), cite("8d.11"),
+          "a request has turned out invalid, so its connection to the upstream must end");
 
   // Once the response has begun, it is too late for a 400.
   Wire last(proxy, {.name = "a client whose response has begun"});
@@ -270,9 +266,8 @@ GRADED_TEST(Proxy, AnInvalidChunkEndsTheRequest, 1,
   last.send("no number\r\n");
   proxy.settle();
   begun.close();
-  require(
-      last.receive_all().find("HTTP/") == std::string::npos,
-      "the proxy sent a second response in the middle of the first response's body" + cite("8d.1"));
+  require(last.receive_all().find("HTTP/") == std::string::npos, cite("8d.1"),
+          "the proxy sent a second response in the middle of the first response's body");
 }
 
 }  // namespace

@@ -33,9 +33,8 @@ GRADED_TEST(
   for (int round = 0; round < 3; ++round) {
     const Request earlier = proxy.forward_get(first, fmt::format("/one/{}", round));
     const Request later = proxy.forward_get(second, fmt::format("/two/{}", round));
-    require(later.upstream != earlier.upstream,
-            "two upstreams take turns, but {} gets two requests in a row" + cite("8a.2"),
-            later.upstream->name());
+    require(later.upstream != earlier.upstream, cite("8a.2"),
+            "two upstreams take turns, but {} gets two requests in a row", later.upstream->name());
 
     later.reply("for the second");
     earlier.reply("for the first");
@@ -76,7 +75,7 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
   // The proxy can forward the requests one by one or together.
   for (std::size_t replied = 0; replied < 3;) {
     std::vector<Request> requests = proxy.requests();
-    require(!requests.empty(), "only {} of 3 requests reach an upstream" + cite("8d.1"), replied);
+    require(!requests.empty(), cite("8d.1"), "only {} of 3 requests reach an upstream", replied);
     // We reply in an order that differs from that of the requests, echoing each target.
     std::ranges::stable_partition(requests,
                                   [&](const Request& one) { return one.upstream == &proxy.right; });
@@ -121,9 +120,8 @@ GRADED_TEST(Proxy, ExtraBytesReachNobody, 2,
         << "bytes after the end of a response must be discarded" << cite("8d.1");
 
     const Request second = proxy.expect_served(client, "/second");
-    require(second.connection != first.connection,
-            "the proxy must close a connection on which extra bytes arrived, but reuses it" +
-                cite("8d.1"));
+    require(second.connection != first.connection, cite("8d.1"),
+            "the proxy must close a connection on which extra bytes arrived, but reuses it");
 
     // Some servers send an unsolicited 408 before closing an idle connection.
     second.send("HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\n\r\n");
@@ -153,10 +151,9 @@ GRADED_TEST(Proxy, AStartedResponseIsNotRetried, 1,
     proxy.advance(1s);
     proxy.expect_no_request("a response has begun, so its request must not be sent again" +
                             cite("8d.1"));
-    require(client.receive_all().size() <= max_trailing_bytes,
+    require(client.receive_all().size() <= max_trailing_bytes, cite("8d.1"),
             "after a truncated response, the proxy must close the client's connection, but it sent "
-            "more bytes" +
-                cite("8d.1"));
+            "more bytes");
   }
 }
 
@@ -174,10 +171,9 @@ GRADED_TEST(Proxy, AResetIsPassedOn, 1,
   broken.reset();
   proxy.advance(1s);
   const std::string rest = client.receive_all();
-  require(has_chunks ? rest.size() <= max_trailing_bytes : client.was_reset(),
+  require(has_chunks ? rest.size() <= max_trailing_bytes : client.was_reset(), cite("8d.1"),
           "the upstream reset its connection mid-response, but the proxy ended the response "
-          "normally, so the client cannot tell that it is truncated" +
-              cite("8d.1"));
+          "normally, so the client cannot tell that it is truncated");
 }
 
 GRADED_TEST(Proxy, ConnectionsAreReused, 5,
@@ -192,10 +188,9 @@ GRADED_TEST(Proxy, ConnectionsAreReused, 5,
   // One connection is enough (8d.2), but health checks open their own, and the next request may
   // arrive just before a connection returns to the pool.
   constexpr std::size_t max_accepted = 4;
-  require(proxy.upstream.accepted() <= max_accepted,
+  require(proxy.upstream.accepted() <= max_accepted, cite("8d.2"),
           "20 requests, one after the other, need one connection to the upstream; the proxy has "
-          "opened {}" +
-              cite("8d.2"),
+          "opened {}",
           proxy.upstream.accepted());
 
   Wire last(proxy);
@@ -267,8 +262,8 @@ void expect_long_body(ProxyProcess& proxy, const Request& request) {
     proxy.settle();
     request.upstream->poll();
   } while (request.body().size() > before);
-  require(before == long_body,
-          "{} must receive the whole body of a PUT, {} bytes, but it receives {}" + cite("8d.3"),
+  require(before == long_body, cite("8d.3"),
+          "{} must receive the whole body of a PUT, {} bytes, but it receives {}",
           request.upstream->name(), long_body, before);
 }
 
@@ -301,8 +296,8 @@ GRADED_TEST(Proxy, IdempotentMethodsAreRetried, 2,
   for (const char* const method : {"HEAD", "OPTIONS", "PUT", "DELETE", "TRACE"}) {
     fail_once(method);
     const std::vector<Request> again = proxy.requests(1);
-    require(again.size() == 1,
-            "{} is idempotent, so the proxy must send it again" + cite("8d.2", "8d.3"), method);
+    require(again.size() == 1, cite("8d.2", "8d.3"),
+            "{} is idempotent, so the proxy must send it again", method);
     expect_reply(again[0], client, "");
   }
 

@@ -25,9 +25,9 @@ void expect_time_left(const Request& request, long max_ms) {
 
   const std::string left = request.header(time_left_header).value_or("nothing");
   const long number = std::strtol(left.c_str(), nullptr, 10);
-  require(number > max_ms - tolerance_ms && number <= max_ms,
-          "a request has {} ms left, but the upstream is told \"{}: {}\"" + cite("8d.10"), max_ms,
-          time_left_header, left);
+  require(number > max_ms - tolerance_ms && number <= max_ms, cite("8d.10"),
+          "a request has {} ms left, but the upstream is told \"{}: {}\"", max_ms, time_left_header,
+          left);
 }
 
 GRADED_TEST(Proxy, RequestsEndAtTheirDeadline, 5,
@@ -51,7 +51,7 @@ GRADED_TEST(Proxy, RequestsEndAtTheirDeadline, 5,
 
     proxy.advance(seconds * 1s - 2s);  // one second past the deadline
     expect_response(client, 504);
-    require(second.is_closed(), "the deadline has passed, so the attempt must end" + cite("8d.10"));
+    require(second.is_closed(), cite("8d.10"), "the deadline has passed, so the attempt must end");
   }
 }
 
@@ -64,8 +64,8 @@ GRADED_TEST(
   for (int i = 0; i < 2; ++i) proxy.expect_served(urgent, "/first");
 
   const Request brief = proxy.forward_get(urgent, "/brief", "time-left-ms: 100\r\n");
-  require(brief.head.find(": 100\r\n") == brief.head.rfind(": 100\r\n"),
-          "the upstream must receive one Time-Left-Ms header, but it received two" + cite("8d.10"));
+  require(brief.head.find(": 100\r\n") == brief.head.rfind(": 100\r\n"), cite("8d.10"),
+          "the upstream must receive one Time-Left-Ms header, but it received two");
 
   proxy.advance(500ms);
   expect_response(urgent, 504);
@@ -99,18 +99,16 @@ GRADED_TEST(
   reader.reset();
   proxy.advance(1s);
   require(
-      unread.is_closed(),
-      "the client disconnected during a download, but the proxy kept the upstream connection open" +
-          cite("8d.10"));
+      unread.is_closed(), cite("8d.10"),
+      "the client disconnected during a download, but the proxy kept the upstream connection open");
 
   Wire client(proxy, {.name = "a client that leaves"});
   const Request request = proxy.forward_get(client, "/left");
   client.reset();
   proxy.advance(1s);
-  require(request.is_closed(),
+  require(request.is_closed(), cite("8d.10"),
           "the client disconnected while waiting for a response, but the proxy kept the upstream "
-          "connection open" +
-              cite("8d.10"));
+          "connection open");
   proxy.advance(1s);
   proxy.expect_no_request("the client has abandoned this request" + cite("8d.10"));
 }

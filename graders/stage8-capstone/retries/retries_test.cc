@@ -38,9 +38,9 @@ GRADED_TEST(Retries, OnlyIdempotentOrUnsent, 4,
   const auto expect = [&](FailedAttempt attempt, bool is_repeated, const std::string& why) {
     policy->begin(now);
     attempt.deadline = later;
-    require(policy->retry(attempt, now).has_value() == is_repeated, "{}, so it must {}", why,
-            is_repeated ? "be sent again, but it is not" + cite("8c.2", "8c.1")
-                        : "not be sent again, but it is" + cite("8c.1"));
+    require(policy->retry(attempt, now).has_value() == is_repeated,
+            is_repeated ? cite("8c.2", "8c.1") : cite("8c.1"), "{}, so it must {}", why,
+            is_repeated ? "be sent again, but it is not" : "not be sent again, but it is");
   };
 
   expect({.is_idempotent = true, .was_sent = true}, /*is_repeated=*/true,
@@ -77,23 +77,21 @@ void expect_budget(std::uint32_t percent, std::uint32_t least) {
     FailedAttempt attempt{
         .number = 1, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later + i * 1s};
     for (; policy->retry(attempt, now + i * 1s); ++retries) {
-      require(++attempt.number <= 5,
-              "a request has more than max_attempts = 5 attempts" + cite("8c.1"));
+      require(++attempt.number <= 5, cite("8c.1"),
+              "a request has more than max_attempts = 5 attempts");
     }
 
     budget = least + percent * i / 100;
-    require(retries <= budget,
-            "after {} requests, the budget allows at most {} retries, but {} were granted" +
-                cite("8c.2"),
-            i, budget, retries);
+    require(retries <= budget, cite("8c.2"),
+            "after {} requests, the budget allows at most {} retries, but {} were granted", i,
+            budget, retries);
   }
 
   // A policy may lose a little of its budget by rounding, or by capping what it saves up (8c.2).
   constexpr std::uint32_t min_used_percent = 90;
-  require(
-      retries >= budget * min_used_percent / 100,
-      "2,000 failing requests earn a budget of {} retries, but only {} were granted" + cite("8c.2"),
-      budget, retries);
+  require(retries >= budget * min_used_percent / 100, cite("8c.2"),
+          "2,000 failing requests earn a budget of {} retries, but only {} were granted", budget,
+          retries);
 }
 
 RetryConfig draw_config(Random& random) {
@@ -124,21 +122,18 @@ void expect_drawn_retries_to_be_allowed(Random& random) {
       const std::optional<Clock::duration> delay = policy->retry(attempt, at);
       if (!delay) break;
 
-      require(attempt.is_idempotent || !attempt.was_sent,
-              "a host may have executed a request that is not idempotent, but it is retried" +
-                  cite("8c.1"));
-      require(attempt.number < config.max_attempts,
-              "a request has more than max_attempts = {} attempts" + cite("8c.1"),
-              config.max_attempts);
-      require(*delay < left,
-              "a request has {} ms left, so it must not be sent again after {} ms" + cite("8c.4"),
-              left / 1ms, *delay / 1ms);
+      require(attempt.is_idempotent || !attempt.was_sent, cite("8c.1"),
+              "a host may have executed a request that is not idempotent, but it is retried");
+      require(attempt.number < config.max_attempts, cite("8c.1"),
+              "a request has more than max_attempts = {} attempts", config.max_attempts);
+      require(*delay < left, cite("8c.4"),
+              "a request has {} ms left, so it must not be sent again after {} ms", left / 1ms,
+              *delay / 1ms);
 
       const std::uint32_t budget = config.min_budget + config.budget_percent * requests / 100;
-      require(++retries <= budget,
+      require(++retries <= budget, cite("8c.2"),
               "with min_budget = {} and budget_percent = {}, {} requests earn {} retries, but {} "
-              "were granted" +
-                  cite("8c.2"),
+              "were granted",
               config.min_budget, config.budget_percent, requests, budget, retries);
     }
   }
@@ -156,9 +151,9 @@ GRADED_TEST(Retries, RetriesHaveABudget, 4,
   for (std::uint32_t i = 0; i < 100; ++i) {
     if (i % 2 == 0) large_budget->begin(now);
     require(large_budget->retry({.number = 1 + i % 2, .deadline = later}, now).has_value(),
+            cite("8c.2"),
             "with a budget of 200 %, each request must have two retries, but retry {} of request "
-            "{} is denied" +
-                cite("8c.2"),
+            "{} is denied",
             1 + i % 2, 1 + i / 2);
   }
 
@@ -181,17 +176,17 @@ GRADED_TEST(Retries, RareFailuresAreRetried, 2,
     rarely_failing->retry({.is_idempotent = true, .deadline = now}, now);
     if (i % 20 != 0) continue;
     require(rarely_failing->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
+            cite("8c.2"),
             "a retry was denied, although only 1 in 20 requests can be retried and the budget is "
-            "20%; denied retries must not use up the budget" +
-                cite("8c.2"));
+            "20%; denied retries must not use up the budget");
   }
 
   for (int i = 1; i <= 150; ++i) {
     rarely_failing->begin(now);
     require(rarely_failing->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
+            cite("8c.2"),
             "after a period with few failures, min_budget = 150 retries in a row must be granted, "
-            "but only {} were" +
-                cite("8c.2"),
+            "but only {} were",
             i - 1);
   }
 }
@@ -204,10 +199,9 @@ GRADED_TEST(Retries, JitterDependsOnTheSeed, 1,
     policy->begin(now);
     delays.insert(policy->retry({.deadline = later}, now));
   }
-  require(delays.size() > 1,
+  require(delays.size() > 1, cite("8c.3"),
           "100 proxies with different seeds fail together, so they must retry at different times, "
-          "but all wait equally long" +
-              cite("8c.3"));
+          "but all wait equally long");
 }
 
 void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
@@ -229,32 +223,31 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
       const auto delay = policy->retry(
           {.number = number, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later},
           now);
-      require(delay.has_value(),
-              "the budget is large, so the request must be sent again" + cite("8c.2"));
+      require(delay.has_value(), cite("8c.2"),
+              "the budget is large, so the request must be sent again");
       delays.push_back(*delay);
       sum += *delay;
     }
 
     const auto [least, greatest] = std::ranges::minmax(delays);
-    require(greatest <= limit && least >= 0s,
-            "the delay after attempt {} must be at most {} ms, but it is {} ms" + cite("8c.3"),
-            number, limit / 1ms, greatest / 1ms);
+    require(greatest <= limit && least >= 0s, cite("8c.3"),
+            "the delay after attempt {} must be at most {} ms, but it is {} ms", number,
+            limit / 1ms, greatest / 1ms);
 
     // The probability that 1,000 uniform samples from [0, limit] average less than limit / 3 is
     // below exp(-2 * 1000 * (1/6)^2) = 1e-24 (Hoeffding).
     const Clock::duration min_mean = limit / 3;  // 8c.3
-    require(sum / 1'000 >= min_mean,
-            "delays after attempt {} must range up to {} ms, but their average is only {} ms" +
-                cite("8c.3"),
+    require(sum / 1'000 >= min_mean, cite("8c.3"),
+            "delays after attempt {} must range up to {} ms, but their average is only {} ms",
             number, limit / 1ms, sum / 1'000 / 1ms);
 
     const Clock::duration min_spread = limit / 4;  // 8c.3
     constexpr std::size_t min_distinct = 10;       // coarse enough for whole milliseconds
     require(std::set(delays.begin(), delays.end()).size() >= min_distinct &&
                 greatest - least >= min_spread,
+            cite("8c.3"),
             "1,000 clients that fail together must come back at different times, but after attempt "
-            "{} all wait {} to {} ms" +
-                cite("8c.3"),
+            "{} all wait {} to {} ms",
             number, least / 1ms, greatest / 1ms);
 
     limit = std::min<Clock::duration>(2 * limit, config.max_delay);
@@ -279,13 +272,12 @@ void expect_no_retry_at_the_deadline() {
 
   const Clock::duration left = same_seed->retry({.deadline = later}, now).value_or(0s);
   const auto delay = policy->retry({.deadline = now + left}, now);
-  require(!delay || *delay < left,
-          "a request has {} us left, so it must not be sent again after {} us" + cite("8c.4"),
-          left / 1us, delay.value_or(0s) / 1us);
+  require(!delay || *delay < left, cite("8c.4"),
+          "a request has {} us left, so it must not be sent again after {} us", left / 1us,
+          delay.value_or(0s) / 1us);
 
-  require(!policy->retry({.deadline = now - 1s}, now),
-          "the deadline has passed, so the request must be given up, but it is sent again" +
-              cite("8c.4"));
+  require(!policy->retry({.deadline = now - 1s}, now), cite("8c.4"),
+          "the deadline has passed, so the request must be given up, but it is sent again");
 }
 
 /// Checks that a deadline denies the retries whose delays are too long, without changing the
@@ -305,19 +297,18 @@ void expect_deadline_preserves_delays(std::uint32_t number, Clock::duration left
 
     attempt.deadline = now + left;
     const auto delay = policy->retry(attempt, now);
-    require(!delay || *delay < left,
-            "a request has {} ms left, so it must not be sent again after {} ms" + cite("8c.4"),
-            left / 1ms, delay.value_or(0s) / 1ms);
+    require(!delay || *delay < left, cite("8c.4"),
+            "a request has {} ms left, so it must not be sent again after {} ms", left / 1ms,
+            delay.value_or(0s) / 1ms);
     repeated += delay.has_value();
   }
 
   // For a correct policy, the probability of a larger difference is below 2 * exp(-250^2 / 2000) =
   // 1e-13 (Hoeffding).
   constexpr int tolerance = 250;
-  require(std::abs(repeated - short_enough) <= tolerance,
+  require(std::abs(repeated - short_enough) <= tolerance, cite("8c.3", "8c.4"),
           "{} of 2,000 backoff delays are shorter than {} ms, so about as many of 2,000 requests "
-          "with that much time left must be retried, but {} were" +
-              cite("8c.3", "8c.4"),
+          "with that much time left must be retried, but {} were",
           short_enough, left / 1ms, repeated);
 }
 

@@ -17,9 +17,9 @@ void expect_hedge_after(const AnyRetryPolicy& policy, int percentile, Clock::dur
 
   const Clock::duration after = policy.hedge_after().value_or(0s);
   require(after >= (percentile - tolerance) * unit && after <= (percentile + tolerance) * unit,
+          cite("8c.6"),
           "recent latencies are uniform up to {} us, and hedge_percentile is {}; an attempt must "
-          "be hedged after about {} us, not {}" +
-              cite("8c.6"),
+          "be hedged after about {} us, not {}",
           100 * unit / 1us, percentile, percentile * unit / 1us, after / 1us);
 }
 
@@ -41,19 +41,19 @@ GRADED_TEST(
   };
 
   respond(/*times=*/99, /*unit=*/1ms);
-  require(!policy->hedge_after(),
-          "hedge_after() must return nullopt after only 99 responses" + cite("8c.6"));
+  require(!policy->hedge_after(), cite("8c.6"),
+          "hedge_after() must return nullopt after only 99 responses");
   respond(/*times=*/1, /*unit=*/1ms);
-  require(policy->hedge_after().has_value(),
-          "hedge_after() must return a delay after 100 responses" + cite("8c.6"));
+  require(policy->hedge_after().has_value(), cite("8c.6"),
+          "hedge_after() must return a delay after 100 responses");
 
   for (const Clock::duration unit : {1'000us, 10'000us, 1'000us, 7us, 300'000us}) {
     respond(/*times=*/1'000, unit);
     expect_hedge_after(*policy, /*percentile=*/95, unit);
     expect_hedge_after(*median, /*percentile=*/50, unit);
   }
-  require(!never->hedge_after(),
-          "hedge_percentile is 0, so no attempt must be hedged" + cite("8c.6"));
+  require(!never->hedge_after(), cite("8c.6"),
+          "hedge_percentile is 0, so no attempt must be hedged");
 }
 
 /// Whether a policy remembers the last 100 responses or the last 1,000, 60 slow responses are over
@@ -65,10 +65,9 @@ GRADED_TEST(Retries, HedgingFollowsRecentLatency, 1,
     for (int i = 0; i < 1'013; ++i) policy->responded(10ms);
     for (const int slow : {3, 57}) {
       for (int i = 0; i < slow; ++i) policy->responded(500ms);
-      require((policy->hedge_after() > 400ms) == (slow > 3),
+      require((policy->hedge_after() > 400ms) == (slow > 3), cite("8c.6"),
               "after 1,013 responses of 10 ms, the last {} took 500 ms; so percentile 95 is {} ms, "
-              "but hedge_after() says otherwise" +
-                  cite("8c.6"),
+              "but hedge_after() says otherwise",
               slow > 3 ? 60 : 3, slow > 3 ? 500 : 10);
     }
   }
@@ -83,10 +82,9 @@ void expect_rare_times_to_count(std::uint32_t percentile) {
     policy->responded(i % 100 < 5 ? 1s : 1ms);
     if (i < 99) continue;  // hedging starts with the 100th response (8c.6)
     const Clock::duration after = policy->hedge_after().value_or(0s);
-    require(after >= 1s - tolerance && after <= 1s + tolerance,
+    require(after >= 1s - tolerance && after <= 1s + tolerance, cite("8c.6"),
             "5% of {} responses took 1 s, and hedge_percentile is {}; an attempt must be hedged "
-            "after about 1,000 ms, not {}" +
-                cite("8c.6"),
+            "after about 1,000 ms, not {}",
             i + 1, percentile, after / 1ms);
   }
 }
@@ -104,7 +102,7 @@ GRADED_TEST(Deadlines, Propagation, 2,
   static constexpr Clock::time_point start = Clock::time_point(1h + 900us);
   const auto expect_header = [](Clock::duration left, const std::string& header) {
     const std::string actual = call_time_left(start + left, start).value_or("missing");
-    require(actual == header, "with {} us left, the header must be {}, but it is {}" + cite("8c.5"),
+    require(actual == header, cite("8c.5"), "with {} us left, the header must be {}, but it is {}",
             left / 1us, header, actual);
   };
 
@@ -127,9 +125,8 @@ GRADED_TEST(Deadlines, HeadersCannotExtendTheDeadline, 2,
   const auto expect = [](const std::optional<std::string>& header, Clock::duration left) {
     const Clock::time_point deadline = call_deadline_of(header, 2s, start);
     require(
-        deadline == start + left,
-        "with the header {} and a max_time of 2,000 ms, the deadline must be {} ms away, not {}" +
-            cite("8c.5"),
+        deadline == start + left, cite("8c.5"),
+        "with the header {} and a max_time of 2,000 ms, the deadline must be {} ms away, not {}",
         header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - start) / 1ms);
   };
 
@@ -148,18 +145,16 @@ GRADED_TEST(Deadlines, HeadersCannotExtendTheDeadline, 2,
   }
 
   for (const char* const header : {"2", "soon"}) {
-    require(call_deadline_of(header, 1'500us, start) == start + 1'500us,
+    require(call_deadline_of(header, 1'500us, start) == start + 1'500us, cite("8c.5"),
             "with the header \"{}\" and a max_time of 1.5 ms, the deadline must be exactly 1.5 ms "
-            "away" +
-                cite("8c.5"),
+            "away",
             header);
   }
 
-  require(call_deadline_of("4294967295", 2'000h, start) == start + 4'294'967'295ms,
-          "a header of 4294967295 ms must be honored if max_time is long enough" + cite("8c.5"));
-  require(call_deadline_of("4294967296", 2'000h, start) == start + 2'000h,
-          "a header of 4294967296 is out of range, so the deadline must fall back to max_time" +
-              cite("8c.5"));
+  require(call_deadline_of("4294967295", 2'000h, start) == start + 4'294'967'295ms, cite("8c.5"),
+          "a header of 4294967295 ms must be honored if max_time is long enough");
+  require(call_deadline_of("4294967296", 2'000h, start) == start + 2'000h, cite("8c.5"),
+          "a header of 4294967296 is out of range, so the deadline must fall back to max_time");
 }
 
 }  // namespace

@@ -83,9 +83,9 @@ void expect_to_grow(Tier& tier, std::uint32_t needed) {
   constexpr std::uint32_t max_overshoot = 4;
   require(tier.running + max_shortage >= needed && tier.running <= needed + max_surplus &&
               tier.max_seen <= needed + max_overshoot,
+          cite("8h.2"),
           "the load needs {} servers{}; the tier must settle near that size without overshooting "
-          "much, but it ended at {} servers and peaked at {}" +
-              cite("8h.2"),
+          "much, but it ended at {} servers and peaked at {}",
           needed, tier.lossy ? ", and half of the servers do not report" : "", tier.running,
           tier.max_seen);
 }
@@ -107,9 +107,9 @@ void expect_to_settle(std::uint32_t from, double load, std::uint32_t target, std
     constexpr double rounding_error = 0.5;  // reports are whole percentages
     const bool is_tolerated =
         std::abs(100 * load / tier.running - target) <= dead_band * target + rounding_error;
-    require(tier.running == needed || is_tolerated,
-            "a load of {:.2f} needs {} servers that are {}% busy, but there are {}" + cite("8h.2"),
-            load, needed, target, tier.running);
+    require(tier.running == needed || is_tolerated, cite("8h.2"),
+            "a load of {:.2f} needs {} servers that are {}% busy, but there are {}", load, needed,
+            target, tier.running);
   }
 }
 
@@ -120,10 +120,9 @@ void expect_silent_servers_to_count(std::uint32_t silent, std::uint32_t busy, st
   for (Clock::duration time = 1h; time <= 2h; time += 15s) {
     const std::uint32_t desired = scaler->servers(report, Clock::time_point(time));
     report.starting = std::max(desired, report.running) - report.running;
-    require(desired >= (time < 2h ? silent + 1 : least),
+    require(desired >= (time < 2h ? silent + 1 : least), cite("8h.3"),
             "3 servers report {}% utilization, and {} others may be too busy to report, so a "
-            "target of 50% needs at least {} servers, but the autoscaler asks for {}" +
-                cite("8h.3"),
+            "target of 50% needs at least {} servers, but the autoscaler asks for {}",
             busy, silent, least, desired);
   }
 }
@@ -143,23 +142,22 @@ GRADED_TEST(
     const std::uint32_t settled = tier.running;
     tier.silent = true;
     tier.run(30min, [](auto) { return 4.9; });
-    require(tier.running == settled,
+    require(tier.running == settled, cite("8h.3"),
             "the tier must keep its size while no server reports its load, but it went from {} to "
-            "{} servers" +
-                cite("8h.3"),
+            "{} servers",
             settled, tier.running);
 
     tier.silent = false;
     tier.run(1h, [](auto) { return 19.0; });
-    require(tier.running == max,
-            "the load needs 38 servers, so max_servers = {} must run, but {} do" + cite("8h.2"),
-            max, tier.running);
+    require(tier.running == max, cite("8h.2"),
+            "the load needs 38 servers, so max_servers = {} must run, but {} do", max,
+            tier.running);
 
     tier.lossy = false;
     tier.run(3h, [](auto) { return 0.1; });  // long enough to remove servers one by one
-    require(tier.running == min,
-            "there is nearly no load, so min_servers = {} must be left, but {} are" + cite("8h.2"),
-            min, tier.running);
+    require(tier.running == min, cite("8h.2"),
+            "there is nearly no load, so min_servers = {} must be left, but {} are", min,
+            tier.running);
   }
 
   const std::uint32_t silent = between(random, 7, 12);
@@ -202,10 +200,9 @@ GRADED_TEST(Autoscaler, StartingServersCount, 1,
          {std::pair(low * 0.25 - 0.1, low), {high * 0.25 - 0.1, high}, {0.1, high}}) {
       tier.run(15min, [load = load](auto) { return load; });
       const std::size_t current = tier.running + tier.starting.size();
-      require(current + 1 >= needed && current <= needed + 1,
+      require(current + 1 >= needed && current <= needed + 1, cite("8h.2", "8h.4"),
               "the peak load within stabilization_window needed {} servers, but {} are running or "
-              "starting" +
-                  cite("8h.2", "8h.4"),
+              "starting",
               needed, current);
     }
   }
@@ -225,18 +222,16 @@ GRADED_TEST(Autoscaler, SilenceKeepsStartingServers, 1,
     const auto load = [&](auto) { return before * 0.5; };
     const Clock::time_point deadline = growing.now + max_reaction_time;
     while (growing.starting.empty() && growing.now < deadline) growing.run(15s, load);
-    require(!growing.starting.empty() && growing.starting.size() <= before + 1,
-            "the load needs {} servers, but the autoscaler added {} to the {} already running" +
-                cite("8h.2"),
+    require(!growing.starting.empty() && growing.starting.size() <= before + 1, cite("8h.2"),
+            "the load needs {} servers, but the autoscaler added {} to the {} already running",
             2 * before, growing.starting.size(), before);
 
     growing.changes = 0;
     growing.silent = true;
     growing.run(10min, load);
-    require(growing.changes == 0,
+    require(growing.changes == 0, cite("8h.3"),
             "the number of running plus starting servers changed, although no server reported its "
-            "load" +
-                cite("8h.3"));
+            "load");
   }
 }
 
@@ -254,19 +249,17 @@ GRADED_TEST(Autoscaler, NoFlapping, 2,
     tier.run(3h, square_wave);
     // Following the load would take 180 changes. We allow one removal and addition per hour.
     constexpr std::uint32_t max_changes = 6;
-    require(tier.changes <= max_changes,
+    require(tier.changes <= max_changes, cite("8h.4"),
             "the number of servers must stay steady while the load alternates every minute, but it "
-            "changed {} times in three hours" +
-                cite("8h.4"),
+            "changed {} times in three hours",
             tier.changes);
 
     expect_to_grow(tier, between(random, 7, 14));
     const std::uint32_t needed = tier.running;
     tier.run(285s, [](auto) { return 0.1; });
-    require(tier.running == needed,
+    require(tier.running == needed, cite("8h.4"),
             "the load was high for an hour and low for less than stabilization_window, so {} "
-            "servers must stay, but {} do" +
-                cite("8h.4"),
+            "servers must stay, but {} do",
             needed, tier.running);
 
     tier.run(1h, [](auto) { return 4.9; });
@@ -274,10 +267,9 @@ GRADED_TEST(Autoscaler, NoFlapping, 2,
     tier.silent = true;
     tier.changes = 0;
     tier.run(30min, [](auto) { return 0.1; });
-    require(tier.changes == 0,
+    require(tier.changes == 0, cite("8h.3"),
             "the number of servers changed, although the load was low for only 30 s before all "
-            "reports stopped" +
-                cite("8h.3"));
+            "reports stopped");
   }
 }
 
@@ -298,20 +290,18 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
     const auto expect_to_stay = [&](const std::string& before) {
       const std::uint32_t needed = tier.running;
       tier.run(15min, [](auto) { return 0.1; });
-      require(tier.running >= needed,
+      require(tier.running >= needed, cite("8h.4"),
               "stabilization_window is 20 minutes, and the load was low for 15 minutes {}; so {} "
-              "servers must stay, but {} do" +
-                  cite("8h.4"),
+              "servers must stay, but {} do",
               before, needed, tier.running);
     };
 
     expect_to_stay("at the start");
 
     tier.run(15min, [](auto) { return 19.0; });
-    require(tier.running > 4 && tier.max_seen <= max,
+    require(tier.running > 4 && tier.max_seen <= max, cite("8h.2", "8h.4"),
             "the load has needed 38 servers for 15 minutes and max_servers is {0}, so the tier "
-            "must have 5 to {0} servers, but it has {1} and peaked at {2}" +
-                cite("8h.2", "8h.4"),
+            "must have 5 to {0} servers, but it has {1} and peaked at {2}",
             max, tier.running, tier.max_seen);
     expect_to_stay("after servers were added");
 
@@ -326,18 +316,16 @@ GRADED_TEST(Autoscaler, EveryRemovalWaitsForTheWindow, 1,
       tier.min_seen = tier.running;
       tier.run(time, [](auto) { return 3.9; });
       tier.run(15min, [](auto) { return 0.1; });
-      require(tier.min_seen >= 8,
+      require(tier.min_seen >= 8, cite("8h.4"),
               "the load needed 8 servers 15 minutes ago, within the stabilization_window of 20 "
-              "minutes, but the tier has already shrunk to {}" +
-                  cite("8h.4"),
+              "minutes, but the tier has already shrunk to {}",
               tier.min_seen);
     }
 
     tier.run(8h, [](auto) { return 0.1; });
-    require(tier.running == min,
+    require(tier.running == min, cite("8h.2"),
             "after 8 nearly idle hours, the tier must shrink to min_servers = {}, but it has {} "
-            "servers" +
-                cite("8h.2"),
+            "servers",
             min, tier.running);
   }
 }

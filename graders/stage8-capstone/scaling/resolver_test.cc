@@ -31,12 +31,11 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
                           const std::string& when) {
     Resolved resolved = resolver->resolve(name, now);
     std::ranges::sort(resolved.addresses);  // any order is allowed
-    require(resolved.addresses == addresses,
-            "{}, the name must have the addresses {}, but it has {}" + cite("8h.1"), when,
-            addresses, resolved.addresses);
-    require(resolved.should_query == should_query,
-            "{}, the proxy must {}ask the name server" + cite("8h.1"), when,
-            should_query ? "" : "not ");
+    require(resolved.addresses == addresses, cite("8h.1"),
+            "{}, the name must have the addresses {}, but it has {}", when, addresses,
+            resolved.addresses);
+    require(resolved.should_query == should_query, cite("8h.1"),
+            "{}, the proxy must {}ask the name server", when, should_query ? "" : "not ");
   };
 
   const std::vector<std::string> old = {"10.0.0.1", "10.0.0.2"};
@@ -48,10 +47,9 @@ GRADED_TEST(Resolver, AnswersAreValidForTheirTtl, 6,
   expect(old, /*should_query=*/false, "after the answer");
 
   const Resolved other = resolver->resolve("notes.example", now);
-  require(other.addresses.empty() && other.should_query,
+  require(other.addresses.empty() && other.should_query, cite("8h.1"),
           "for a name that it has not seen before, resolve() must return no addresses and request "
-          "a query" +
-              cite("8h.1"));
+          "a query");
 
   now += 31s;
   expect(old, /*should_query=*/true, "31 s into a TTL of 30 s");

@@ -39,10 +39,10 @@ std::string to_string(std::optional<NodeId> host) {
 }
 
 void expect_host(const AnySessions& sessions, const std::string& cookie, std::optional<NodeId> host,
-                 const std::string& when, const std::string& rule) {
+                 const std::string& when, const Citation& rule) {
   const auto found = sessions.host_of(cookie);
-  require(found == host, "{}, the session's cookie must lead to {}, but it leads to {} ({})", when,
-          to_string(host), to_string(found), rule);
+  require(found == host, rule, "{}, the session's cookie must lead to {}, but it leads to {}", when,
+          to_string(host), to_string(found));
 }
 
 GRADED_TEST(Sticky, SessionsStay, 1,
@@ -51,22 +51,23 @@ GRADED_TEST(Sticky, SessionsStay, 1,
   const auto one = make_sessions(config());
   one->set_hosts(hosts(3, 6));
   const std::string cookie = one->cookie_for(5);
-  expect_host(*one, cookie, NodeId(5), "right after it is issued", "8e.1");
+  expect_host(*one, cookie, NodeId(5), "right after it is issued", cite("8e.1"));
 
   one->set_hosts(hosts(1, 40));
-  expect_host(*one, cookie, NodeId(5), "after 36 hosts have joined", "8e.1");
+  expect_host(*one, cookie, NodeId(5), "after 36 hosts have joined", cite("8e.1"));
   one->set_hosts({{.id = 5, .weight = 0}, {.id = 9}});
-  expect_host(*one, cookie, NodeId(5), "while its host gets no new clients", "8e.1");
+  expect_host(*one, cookie, NodeId(5), "while its host gets no new clients", cite("8e.1"));
 
   const std::vector<Host> similar = {{.id = 0},   {.id = 5, .weight = 0}, {.id = 55},
                                      {.id = 261}, {.id = random_host()},  {.id = 4'000'000'005}};
   const auto fresh = make_sessions(config());
   one->set_hosts({similar.rbegin(), similar.rend()});
   fresh->set_hosts(similar);
-  expect_host(*fresh, cookie, NodeId(5), "at a new balancer, while its host has no weight", "8e.1");
+  expect_host(*fresh, cookie, NodeId(5), "at a new balancer, while its host has no weight",
+              cite("8e.1"));
   for (const Host& host : similar) {
     expect_host(*fresh, one->cookie_for(host.id), host.id, "when several hosts have similar ids",
-                "8e.1");
+                cite("8e.1"));
   }
 }
 
@@ -76,22 +77,23 @@ GRADED_TEST(Sticky, ASessionMovesOnce, 1,
   const auto sessions = make_sessions(config());
   sessions->set_hosts(hosts(3, 6));
   const std::string old = sessions->cookie_for(5);
-  expect_host(*sessions, old, NodeId(5), "while host 5 is there", "8e.1");
+  expect_host(*sessions, old, NodeId(5), "while host 5 is there", cite("8e.1"));
 
   sessions->set_hosts({{.id = 3}, {.id = 4}, {.id = random_host()}});
-  expect_host(*sessions, old, std::nullopt, "after host 5 has gone", "8e.2");
+  expect_host(*sessions, old, std::nullopt, "after host 5 has gone", cite("8e.2"));
   const std::string moved = sessions->cookie_for(random_host());
-  expect_host(*sessions, moved, random_host(), "after the session has moved", "8e.2");
+  expect_host(*sessions, moved, random_host(), "after the session has moved", cite("8e.2"));
 
   sessions->set_hosts({{.id = 3}, {.id = 4}, {.id = 5}, {.id = random_host()}});
-  expect_host(*sessions, moved, random_host(), "after host 5 has come back", "8e.2");
+  expect_host(*sessions, moved, random_host(), "after host 5 has come back", cite("8e.2"));
 
   for (const std::vector<Host>& others : {hosts(7, 10), hosts(7, 30), std::vector<Host>()}) {
     sessions->set_hosts(hosts(3, 6));
     const std::string cookie = sessions->cookie_for(6);
     sessions->set_hosts(others);
     expect_host(*sessions, cookie, std::nullopt,
-                fmt::format("after all hosts were replaced by {} new ones", others.size()), "8e.2");
+                fmt::format("after all hosts were replaced by {} new ones", others.size()),
+                cite("8e.2"));
   }
 }
 
@@ -100,18 +102,17 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
   const auto sessions = make_sessions(config());
   sessions->set_hosts(hosts(1, 9));
   const std::string cookie = sessions->cookie_for(5);
-  expect_host(*sessions, cookie, NodeId(5), "when unmodified", "8e.1");
+  expect_host(*sessions, cookie, NodeId(5), "when unmodified", cite("8e.1"));
 
   const bool is_text = std::ranges::all_of(cookie, [](char c) {
     return c > ' ' && c < 127 && c != '"' && c != ',' && c != ';' && c != '\\';
   });
-  require(is_text && !cookie.empty() && cookie.size() <= max_cookie_size,
+  require(is_text && !cookie.empty() && cookie.size() <= max_cookie_size, cite("8e.3"),
           "a cookie must have 1 to 1,000 printable ASCII characters, with no spaces, quotes, "
-          "commas, semicolons or backslashes" +
-              cite("8e.3"));
+          "commas, semicolons or backslashes");
 
   const auto expect_rejected = [&](const std::string& forged, const std::string& what) {
-    expect_host(*sessions, forged, std::nullopt, what, "8e.3");
+    expect_host(*sessions, forged, std::nullopt, what, cite("8e.3"));
   };
 
   // Every edit of a single position must invalidate the cookie.
@@ -150,11 +151,11 @@ GRADED_TEST(Sticky, ForgedCookies, 4,
     similar->set_hosts(hosts(1, 9));
     expect_host(*own, similar->cookie_for(5), std::nullopt,
                 fmt::format("when issued under a secret that differs in byte {} of 100", i + 1),
-                "8e.3");
+                cite("8e.3"));
   }
 
   own->set_hosts({{.id = 5}, {.id = random_host()}});
-  expect_host(*own, own->cookie_for(random_host()), random_host(), "when unmodified", "8e.1");
+  expect_host(*own, own->cookie_for(random_host()), random_host(), "when unmodified", cite("8e.1"));
 }
 
 /// The attacker knows the code, so she can see how the host affects a cookie under her own secret.
@@ -178,18 +179,16 @@ GRADED_TEST(Sticky, OneCookieRevealsNoOther, 2,
       if (i >= real.size() || real[i] != own[i]) ++changes;
     }
 
-    require(sessions->host_of(forged) != host.id,
+    require(sessions->host_of(forged) != host.id, cite("8e.3"),
             "a client edits its cookie {:?} into {:?} without knowing the secret; this must lead "
-            "to no host, but it leads to host {}" +
-                cite("8e.3"),
+            "to no host, but it leads to host {}",
             own, forged, host.id.value);
     most_changes = std::max(most_changes, changes);
   }
 
-  require(most_changes >= min_cookie_difference,
+  require(most_changes >= min_cookie_difference, cite("8e.3"),
           "to be hard to guess, the cookies of different hosts must differ in at least 6 "
-          "characters, but they differ in at most {}" +
-              cite("8e.3"),
+          "characters, but they differ in at most {}",
           most_changes);
 }
 
@@ -204,14 +203,13 @@ GRADED_TEST(Sticky, TheSecretStaysSecret, 1,
   other->set_hosts(hosts(1, 9));
 
   const std::string cookie = sessions->cookie_for(5);
-  require(cookie.size() <= max_cookie_size,
+  require(cookie.size() <= max_cookie_size, cite("8e.3"),
           "a cookie may have 1,000 characters, but it has {} with a secret of 2,000 bytes; does it "
-          "contain the secret?" +
-              cite("8e.3"),
+          "contain the secret?",
           cookie.size());
 
-  expect_host(*sessions, cookie, NodeId(5), "when unmodified", "8e.1");
-  expect_host(*other, cookie, std::nullopt, "at a balancer with another secret", "8e.3");
+  expect_host(*sessions, cookie, NodeId(5), "when unmodified", cite("8e.1"));
+  expect_host(*other, cookie, std::nullopt, "at a balancer with another secret", cite("8e.3"));
 }
 
 }  // namespace
