@@ -15,7 +15,7 @@ jobs:
       matrix:
         # A test compares this list with .ci/shards.txt.
         shard: [lint-graders, lint-stages, lint-rest, commands-1-4, commands-5-8, commands-rest, browser, service, term,
-                programs, stage1, stage2, stage3, stage4, stage5, stage6, stage7, stage8, runtime, tools]
+                programs, checkpoints, plain, stage1, stage2, stage3, stage4, stage5, stage6, stage7, stage8, runtime, tools]
     runs-on: ubuntu-latest
     container:
       image: debian:12

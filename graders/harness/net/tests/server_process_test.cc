@@ -64,8 +64,7 @@ TEST(ServerProcess, ReportsWhyItDidNotStart) {
   expect_contains(failure_of([&] { const ServerProcess server(throws); }), "the port is in use");
 
   const StartServer open = [](asio::io_context&) -> HostedServer { YOUR_CODE_HERE; };
-  const std::string failure = failure_of([&] { const ServerProcess server(open); });
-  EXPECT_EQ(failure.find("not written yet: graders/"), 0U) << failure;
+  EXPECT_THROW(const ServerProcess server(open), NotWritten);
 }
 
 TEST(ServerProcess, TimersFireWhenTheClockMovesAndNotBefore) {

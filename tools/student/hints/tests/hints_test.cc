@@ -21,6 +21,12 @@ lab::TestResult failed(const char* name, const char* part, const char* message) 
   return {.name = name, .part = part, .claimed_rules = {"1a.2"}, .messages = {message}};
 }
 
+lab::TestResult violating(const char* name, const char* rule) {
+  lab::TestResult test = failed(name, "1a", "it is wrong");
+  test.violation = {.rule = rule, .rules = {rule}};
+  return test;
+}
+
 lab::Grade grade_of(const std::vector<lab::TestResult>& tests) {
   return {.parts = {{.weights = {{"A.One", 1}, {"B.One", 1}}}}, .tests = tests};
 }
@@ -103,7 +109,7 @@ TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
                           "## Reading\n\n- Ries, 1522.\n- Others.\n");
   lab::write_with_folders(lab::grader_of(stage) / "sums/mutants.md",
                           "## 1_x\nDrops the carry.\nMust fail: A.One\n```diff\n- secret\n```\n");
-  const Texts hints = hints_for(grade_of({failed("A.One", "1a", "5 + 5 is 0 (1a.1)")}), stage);
+  const Texts hints = hints_for(grade_of({violating("A.One", "1a.1")}), stage);
   ASSERT_EQ(hints.size(), 2U);
 
   EXPECT_TRUE(
@@ -184,9 +190,8 @@ TEST(Hints, QuoteTheRuleOfTheFirstFailure) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
   lab::write_with_folders(stage / "1a-sums.md", "- **1a.1 A.**\n- **1a.2 B.**\n- **1a.3 C.**\n");
-  const lab::Grade grade =
-      grade_of({failed("A.One", "1a", "(1a.3)"), failed("A.Two", "1a", "(1a.1)"),
-                failed("A.Three", "1a", "(1a.1)"), failed("A.Four", "1a", "(1a.2)")});
+  const lab::Grade grade = grade_of({violating("A.One", "1a.3"), violating("A.Two", "1a.1"),
+                                     violating("A.Three", "1a.1"), violating("A.Four", "1a.2")});
   EXPECT_TRUE(hints_for(grade, stage).at(0).ends_with("- 1a.1 A.\n- 1a.3 C.\n"));
 }
 
