@@ -45,6 +45,9 @@ TEST(Borrowing, OneEditKeepsTheWholeClass) {
   const StageFolder stage = store_on_raft(folder.path());
   write_file(stage.folder / "starter/log/code.cc", "// mine");
   EXPECT_EQ(target_for(stage, "4d"), "grade_4_starter");
+
+  const auto kept = groups_kept_by_edits(stage, select_parts(stage, {"4d"}).front());
+  EXPECT_EQ(ids_of(kept.at(0)), (std::vector<std::string>{"4a", "4b", "4e"}));
 }
 
 TEST(Borrowing, NoPartIsGradedOnOurSolutionToIt) {

@@ -22,8 +22,8 @@ class FreshTree {
  public:
   FreshTree() {
     copy("lab");
-    for (const fs::path tool :
-         {"repair-build", "install", "progress.sh", "build-jobs", "ssh-advice", "help"}) {
+    for (const fs::path tool : {"repair-build", "install", "progress.sh", "build-jobs",
+                                "ssh-advice", "help", "released.txt"}) {
       copy("tools" / tool);
     }
     write("tools/packages/build.txt", "bash\n");

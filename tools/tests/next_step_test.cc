@@ -32,6 +32,7 @@ TEST(NextStep, IsTheFirstWithATestThatHasNotPassed) {
   EXPECT_EQ(next_step(stage, passing({"A.One", "A.Three"}), stage.parts).value().text(),
             "part 1a, step 1 of 2: Count\n"
             "  read  stage1-x/lessons/1a-a/README.md\n"
+            "  or    ./lab book 1a, to read it in a browser with the hints folded\n"
             "  then  ./lab grade 1a --step 1");
   EXPECT_EQ(next_step(stage, passing({"A.One", "A.Two"}), stage.parts).value().headline,
             "part 1a, step 2 of 2");

@@ -2,7 +2,7 @@
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc)
 list(REMOVE_ITEM sources release.cc)  # the subcommand
 add_library(octet_release STATIC ${sources})
-target_link_libraries(octet_release PUBLIC octet_lab octet_plan PRIVATE octet_drill octet_hints octet_source octet_strict)
+target_link_libraries(octet_release PUBLIC octet_lab octet_plan PRIVATE octet_drill octet_step_diffs octet_hints octet_source octet_strict)
 set_target_properties(octet_release PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 optimize(octet_release)  # it searches every page and test with regular expressions
 

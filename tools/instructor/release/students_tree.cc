@@ -18,6 +18,7 @@
 #include "tools/shared/project/release_list.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
+#include "tools/student/compare/step_diffs.h"
 #include "tools/student/drill/drills.h"
 #include "tools/student/hints/mistakes.h"
 
@@ -174,7 +175,9 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
   write_for_students(tree, project.stages());
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& part : stage.parts) {
-      if (solved.contains(part.id)) drill::release_pool(stage, part, tree);
+      if (!solved.contains(part.id)) continue;
+      drill::release_pool(stage, part, tree);
+      compare::release_step_diffs(stage, part, tree);
     }
   }
   return files.unlisted;

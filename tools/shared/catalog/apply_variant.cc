@@ -122,6 +122,12 @@ struct Changes {
     }
   }
 
+  void remove_comments_above(const Lines& file) {
+    for (std::size_t at = file.size(); at-- > 1;) {
+      if (removed.contains(at) && trim(file[at - 1]).starts_with("//")) removed.insert(at - 1);
+    }
+  }
+
   Lines applied_to(const Lines& file) const {
     Lines result;
     for (std::size_t i = 0; i <= file.size(); ++i) {
@@ -140,7 +146,7 @@ std::string without_assertions(std::string_view source) {
   return fmt::to_string(fmt::join(lines_without_assertions(source), "\n"));
 }
 
-Sources apply_variant(const Variant& variant, const Sources& sources) {
+Sources apply_variant(const Variant& variant, const Sources& sources, Comments comments) {
   std::map<std::string, Lines> files;
   for (const auto& [name, text] : sources) files[name] = lines_without_assertions(text);
 
@@ -156,7 +162,8 @@ Sources apply_variant(const Variant& variant, const Sources& sources) {
   }
 
   Sources result;
-  for (const auto& [file, changed] : changes) {
+  for (auto& [file, changed] : changes) {
+    if (comments == Comments::removed) changed.remove_comments_above(files[file]);
     result[file] = fmt::format("{}{}", includes, fmt::join(changed.applied_to(files[file]), "\n"));
   }
   return result;

@@ -62,9 +62,13 @@ std::vector<Variant> read_catalogs(const std::filesystem::path& grader);
 /// hide a gap in the grader.
 std::string without_assertions(std::string_view source);
 
+/// What happens to the comment directly above a line that an edit removes.
+enum class Comments { kept, removed };
+
 /// Applies the variant's edits and returns the changed files, with assertions removed. Matching
 /// ignores comments and indentation (except that of closing braces), and prefers the folder of the
 /// variant's part. Throws std::runtime_error unless each edit matches exactly one location.
-Sources apply_variant(const Variant& variant, const Sources& sources);
+Sources apply_variant(const Variant& variant, const Sources& sources,
+                      Comments comments = Comments::kept);
 
 }  // namespace octet::variants

@@ -72,10 +72,11 @@ fs::path successor_of(const fs::path& folder) {
 /// Takes one step back from the checkpoint `next`.
 Checkpoint checkpoint_before(const Checkpoint& next, int step, const Section& section,
                              const fs::path& folder) {
-  Checkpoint checkpoint{.step = step,
-                        .sources = with_variant(section.variant(folder), next.sources),
-                        .unwritten = next.unwritten,
-                        .catches = section.list("Catches:")};
+  Checkpoint checkpoint{
+      .step = step,
+      .sources = with_variant(section.variant(folder), next.sources, Comments::removed),
+      .unwritten = next.unwritten,
+      .catches = section.list("Catches:")};
   for (const std::string& name : section.list("Unwritten:")) {
     leave_unwritten(name, checkpoint.sources);
     checkpoint.unwritten.push_back(name);
@@ -152,8 +153,8 @@ std::vector<Checkpoint> read_checkpoints(const fs::path& folder, const Sources& 
   return checkpoints;
 }
 
-Sources with_variant(const Variant& variant, const Sources& sources) {
-  Sources all = apply_variant(variant, sources);
+Sources with_variant(const Variant& variant, const Sources& sources, Comments comments) {
+  Sources all = apply_variant(variant, sources, comments);
   all.insert(sources.begin(), sources.end());
   return all;
 }

@@ -74,24 +74,35 @@ void suggest_borrowing(std::vector<Part> missing, const std::vector<Part>& users
                          fmt::join(ids_of(missing), ", ")));
 }
 
-/// Returns what the programs of `users` can borrow, which excludes the group of the part `graded`.
-std::vector<Part> borrowable_parts(const StageFolder& stage, const std::vector<Part>& users,
-                                   const std::string& graded = "") {
-  const std::vector<Part> edited = edited_parts(stage);
-  const auto is_own = [&](const Part& part) {
-    return part.id == graded || contains(edited, part.id, &Part::id);
-  };
-
-  std::vector<Part> borrowed;
+/// Returns the groups that the programs of `users` need and for which the tree has our solution,
+/// except for the group of the part `graded`.
+std::vector<std::vector<Part>> available_groups(const StageFolder& stage,
+                                                const std::vector<Part>& users,
+                                                const std::string& graded) {
+  std::vector<std::vector<Part>> available;
   for (const auto& [id, group] : inseparable_groups(stage)) {
     const Part& first = group.front();
     const bool is_needed =
         std::ranges::any_of(users, [&](const Part& user) { return links_part(user, first); });
     const bool is_released = exists(stage.folder / "reference" / first.folder) ||
                              exists(stage.folder / "reference/plain" / first.folder);
-    if (is_needed && is_released && std::ranges::none_of(group, is_own)) {
-      borrowed.insert(borrowed.end(), group.begin(), group.end());
-    }
+    if (is_needed && is_released && !contains(group, graded, &Part::id)) available.push_back(group);
+  }
+  return available;
+}
+
+bool overlaps(const std::vector<Part>& group, const std::vector<Part>& others) {
+  return std::ranges::any_of(
+      group, [&](const Part& part) { return contains(others, part.id, &Part::id); });
+}
+
+/// Returns what the programs of `users` can borrow, which excludes the group of the part `graded`.
+std::vector<Part> borrowable_parts(const StageFolder& stage, const std::vector<Part>& users,
+                                   const std::string& graded = "") {
+  const std::vector<Part> edited = edited_parts(stage);
+  std::vector<Part> borrowed;
+  for (const std::vector<Part>& group : available_groups(stage, users, graded)) {
+    if (!overlaps(group, edited)) borrowed.insert(borrowed.end(), group.begin(), group.end());
   }
 
   std::ranges::sort(borrowed, {}, &Part::id);
@@ -112,6 +123,16 @@ std::vector<Part> borrowable_for_tests(const StageFolder& stage, const Part& par
   // The files of a part that this one extends would contain our solution to this one as well.
   std::erase_if(borrowed, [&](const Part& each) { return contains(part.extends, each.id); });
   return borrowed;
+}
+
+std::vector<std::vector<Part>> groups_kept_by_edits(const StageFolder& stage, const Part& part) {
+  const std::vector<Part> edited = edited_parts(stage);
+  std::vector<std::vector<Part>> groups = available_groups(stage, {part}, part.id);
+  std::erase_if(groups, [&](const std::vector<Part>& group) {
+    const auto is_extended = [&](const Part& each) { return contains(part.extends, each.id); };
+    return !overlaps(group, edited) || std::ranges::any_of(group, is_extended);
+  });
+  return groups;
 }
 
 std::string borrowing_grader(const StageFolder& stage, const Part& part) {

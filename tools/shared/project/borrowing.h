@@ -15,6 +15,10 @@ namespace octet::lab {
 /// all, and the result never contains our solution to `part` itself.
 std::vector<Part> borrowable_for_tests(const StageFolder& stage, const Part& part);
 
+/// Returns the groups of inseparable parts that `part` could borrow if the student hadn't edited
+/// them.
+std::vector<std::vector<Part>> groups_kept_by_edits(const StageFolder& stage, const Part& part);
+
 /// Like grader_target(), for the student's solution with everything that `part` can borrow.
 std::string borrowing_grader(const StageFolder& stage, const Part& part);
 

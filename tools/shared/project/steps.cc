@@ -39,11 +39,12 @@ std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
     const auto number = open - steps.begin() + 1;
     return NextStep{
         .headline = fmt::format("part {}, step {} of {}", part.id, number, steps.size()),
-        .details =
-            fmt::format("{}\n"
-                        "  read  {}{}/{}\n"
-                        "  then  ./lab grade {} --step {}{}",
-                        open->title, introduction, folder, part.page(), part.id, number, options)};
+        .details = fmt::format(
+            "{}\n"
+            "  read  {}{}/{}\n"
+            "  or    ./lab book {}, to read it in a browser with the hints folded\n"
+            "  then  ./lab grade {} --step {}{}",
+            open->title, introduction, folder, part.page(), part.id, part.id, number, options)};
   }
   return std::nullopt;
 }

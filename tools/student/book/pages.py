@@ -97,6 +97,12 @@ def attributes_of(file):
     return f"{{{' '.join(attributes)}}}" if attributes else ""
 
 
+def with_folded_advice(text):
+    """Opening a hint with keys reveals only its first paragraph, the nudge. The rest gets a fold of its own."""
+    hint = r"^<!-- for .* -->\n(\n(?:.+\n)+\n)((?s:.*?))^</details>"
+    return re.sub(hint, r"\1<details><summary>The full advice</summary>\n\n\2</details>\n\n</details>", text, flags=re.M)
+
+
 def with_classes(text):
     """Marks the captions, which are the paragraphs in italics below pictures, and the kinds of folded text."""
     text = re.sub(r"^!\[(.+\n)+\n\*[^*](.+\n)+", r"\g<0>{.caption}\n", text, flags=re.M)
@@ -196,7 +202,7 @@ class Book:
 
         # No links are added to code, or to a question, which is itself the button that unfolds its answer.
         verbatim = r"<summary>[\s\S]*?</summary>|^ *```[\s\S]*?^ *```|\n(?:\n    .*)+|`[^`]*`"
-        text = with_classes(re.sub(r"<!--[\s\S]*?-->\n", "", page.read_text()))
+        text = with_classes(re.sub(r"<!--[\s\S]*?-->\n", "", with_folded_advice(page.read_text())))
         return reindent(re.sub(rf"{DEFINITION}|{LINK}|`([\w/-]+\.h)`|{verbatim}|\b({RULE})\b", replace, text, flags=re.M))
 
     def with_tour(self, page, text):

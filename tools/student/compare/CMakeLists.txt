@@ -11,5 +11,12 @@ if(TARGET octet_replay)
   set_target_properties(explain_cost PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tools)
 endif()
 
+# Likewise, only --step needs the catalogs.
+add_library(octet_step_diffs STATIC step_diffs.cc)
+target_link_libraries(octet_step_diffs PUBLIC octet_lab PRIVATE octet_drill octet_strict)
+add_executable(print_step_diff print_step_diff.cc)
+target_link_libraries(print_step_diff PRIVATE octet_step_diffs octet_strict)
+set_target_properties(print_step_diff PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tools)
+
 add_unit_tests(compare_test tests/compare_test.cc LIBRARIES octet_causes octet_compare)
 set_source_files_properties(tests/compare_test.cc PROPERTIES COMPILE_DEFINITIONS OCTET_ROOT="${CMAKE_SOURCE_DIR}")

@@ -252,6 +252,11 @@ std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stag
   return hints;
 }
 
+std::string part_with_mistake(const lab::Grade& grade, const std::string& part) {
+  const Tests mistakes = failures_to_explain(grade, part, &TestResult::shows_mistake);
+  return mistakes.empty() ? "" : mistakes.front().part;
+}
+
 std::string next_hint(const std::vector<std::string>& hints, const fs::path& shown) {
   const std::string before = try_read_file(shown).value_or("");
   std::string all;

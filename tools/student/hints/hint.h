@@ -19,6 +19,9 @@ std::optional<lab::Grade> latest_grade(const lab::Project& project, const std::v
 std::vector<std::string> hints_for(const lab::Grade& grade, const std::filesystem::path& stage,
                                    const std::string& part = "");
 
+/// Returns the part that hints_for() is about if one of its tests reveals a mistake, or else "".
+std::string part_with_mistake(const lab::Grade& grade, const std::string& part = "");
+
 /// Returns the next unseen hint, using the file `shown` to track progress and starting over when
 /// the hints change. Once every hint has been seen, returns them all.
 std::string next_hint(const std::vector<std::string>& hints, const std::filesystem::path& shown);

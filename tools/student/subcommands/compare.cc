@@ -7,11 +7,15 @@
 
 #include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
+#include "tools/shared/catalog/checkpoints.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/parts.h"
+#include "tools/shared/project/steps.h"
 #include "tools/student/compare/reading_list.h"
 #include "tools/student/compare/released.h"
+#include "tools/student/compare/step_diffs.h"
 #include "tools/student/compare/table.h"
+#include "tools/student/plan/route.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -26,6 +30,7 @@ using compare::Row;
 struct Options {
   std::string stage;
   std::vector<std::string> parts;
+  std::optional<int> step;
   std::uint64_t seed = 1;
   bool on_reference = false;
 };
@@ -136,9 +141,21 @@ void compare_costs(const Project& project, const StageFolder& stage, const std::
   for (const Part& part : parts) suggest_sections(stage, part, rows);
 }
 
+/// Returns the parts that the student has worked on. An elective without files of its own counts as
+/// started as soon as the part that it extends does, so we include it only once it is done.
+std::vector<Part> parts_worked_on(const Project& project, const StageFolder& stage) {
+  const std::vector<Part> edited = edited_parts(stage);
+  std::vector<Part> parts = started_parts(stage);
+  std::erase_if(parts, [&](const Part& part) {
+    return !part.on_main_path && !contains(edited, part.id, &Part::id) &&
+           !plan::is_done(project, part);
+  });
+  return parts;
+}
+
 void compare_solutions(const Project& project, const StageFolder& stage, const Options& options) {
   const std::vector<Part> parts =
-      options.parts.empty() ? started_parts(stage) : select_parts(stage, options.parts);
+      options.parts.empty() ? parts_worked_on(project, stage) : select_parts(stage, options.parts);
   if (parts.empty()) {
     throw Failure(fmt::format(
         "you have not begun stage {0} yet; ./lab grade {0} says where to begin", stage.number));
@@ -159,12 +176,49 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
   }
 }
 
+std::string step_diff(const Project& project, const StageFolder& stage, const Part& part,
+                      int step) {
+  const auto released = try_read_file(stage.folder / compare::released_step_diff(part, step));
+  if (released) return *released;
+
+  if (!exists(stage.grader() / part.folder / variants::checkpoints_file)) {
+    check_reference(project, part.id);
+    throw Failure(fmt::format(
+        "our solution to {0} isn't divided into steps; ./lab compare {0} lists its files",
+        part.id));
+  }
+
+  const Captured printed =
+      capture({build_tool(project, "print_step_diff"), part.id, std::to_string(step)});
+  if (printed.status != 0) throw Failure(last_line(printed.output));
+  return printed.output;
+}
+
+/// Prints only what one step adds to our solution, so that the later steps stay unspoiled.
+void show_step(const Project& project, const StageFolder& stage, const Part& part, int step) {
+  const std::vector<Step> steps = steps_of(stage, part);
+  if (step < 1 || step > std::ssize(steps)) {
+    throw UsageError(fmt::format("part {} has steps 1 to {}", part.id, steps.size()));
+  }
+
+  const std::string diff = step_diff(project, stage, part, step);
+  print_wrapped(fmt::format("What step {} of {}, \"{}\", adds to our solution:", step, part.id,
+                            steps[step - 1].title));
+  fmt::print("{}", diff.empty() ? "\nNothing; our code from the earlier steps passes it.\n" : diff);
+}
+
 int run_compare(const Project& project, Options options) {
   const auto [stage, named] = resolve_stage(project, options.stage, options.parts);
   options.parts = named;
 
   check_has_parts(stage);
   check_part_ids(stage, options.parts);
+  if (options.step) {
+    if (options.parts.size() != 1) throw UsageError("--step needs exactly one part, such as 4b");
+    show_step(project, stage, select_parts(stage, options.parts).front(), *options.step);
+    return 0;
+  }
+
   if (options.on_reference) check_earlier_references(project, stage);
   compare_solutions(project, stage, options);
 
@@ -180,6 +234,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--part", options.parts)->allow_extra_args(false);
   app.add_option("--seed", options.seed);
   app.add_flag("--on-reference", options.on_reference);
+  app.add_option("--step", options.step)->excludes("--seed", "--on-reference");
 }
 
 const Subcommand subcommand("compare", define, run_compare);

@@ -7,6 +7,7 @@
 
 #include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
+#include "runtime/text/untrusted_text.h"
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/grader_run.h"
 #include "tools/shared/project/steps.h"
@@ -18,6 +19,7 @@
 #include "tools/student/hints/offer.h"
 #include "tools/student/plan/offers.h"
 #include "tools/student/plan/route.h"
+#include "tools/student/subcommands/giving_up.h"
 #include "tools/student/subcommands/gradescope.h"
 #include "tools/student/subcommands/warnings.h"
 
@@ -148,6 +150,18 @@ Command with_room_for_warnings(const GradingJob& job, const Command& grader) {
   return command;
 }
 
+/// Mentions the bugs that are nearly certain, which the tests can miss by luck.
+void print_hidden_bugs(const GradingJob& job) {
+  if (job.kind != Kind::starter) return;
+  std::vector<Warning> warnings = find_warnings(job.project, job.stage, job.parts());
+  std::erase_if(warnings,
+                [](const Warning& each) { return each.rank != Warning::Rank::near_certain_bug; });
+  if (warnings.empty()) return;
+
+  print_wrapped("\nNo test has noticed, but your code probably has a bug:");
+  for (const Warning& warning : warnings) print_wrapped("  " + printable_line(warning.text));
+}
+
 /// Prints the warnings about the part whose failure the scorecard shows.
 void print_warnings(const GradingJob& job, const Grade& grade) {
   const auto test = std::ranges::find(grade.tests, grade.first_failure, &TestResult::name);
@@ -207,6 +221,13 @@ void print_things_to_try(const GradingJob& job, const Grade& grade, const Grade&
              offers.empty() ? "" : " Now you can:", offers);
 }
 
+/// Whether a part now earns fewer points than in the `previous` grade.
+bool has_lost_points(const GradingJob& job, const Grade& known, const Grade& previous) {
+  return std::ranges::any_of(job.parts(), [&](const Part& part) {
+    return known.score_of(part.id) < previous.score_of(part.id);
+  });
+}
+
 /// Suggests the next step based on `known`, which includes earlier results. We omit the step if the
 /// scorecard already shows where to start or a compile error has to be fixed first.
 void print_advice(const GradingJob& job, const Grade& grade, const Grade& known,
@@ -224,7 +245,13 @@ void print_advice(const GradingJob& job, const Grade& grade, const Grade& known,
   const bool has_hint = has_mistake && hints::has_hints(job.stage.folder);
 
   // A failure report can fill all but one row of the screen, so we keep the advice to one line.
-  if (stdout_screen() && !grade.first_failure.empty()) {
+  const bool is_screen_full = stdout_screen() && !grade.first_failure.empty();
+  if (has_mistake && job.kind == Kind::starter && has_lost_points(job, known, previous)) {
+    fmt::print("Your score fell, but even a correct fix can expose another bug.{}\n",
+               is_screen_full && has_hint ? " Try ./lab hint" : "");
+    if (is_screen_full) return;
+  }
+  if (is_screen_full) {
     fmt::print("{}{}\n", has_step ? "You are at " + step->headline + ". " : "",
                has_hint ? "If you are stuck: ./lab hint" : "");
     return;
@@ -269,6 +296,7 @@ void follow_up(const GradingJob& job, const Grade& grade) {
   offer_our_parts(job, grade);
   if (has_sanitizer(job)) repeat_with_sanitizer(job, grade);
   print_warnings(job, grade);
+  if (grade.failed_tests().empty()) print_hidden_bugs(job);
   if (saved) print_advice(job, grade, *saved, previous);
 }
 
@@ -295,6 +323,11 @@ int build_and_grade(const GradingJob& job) {
     if (!refused.empty()) {
       fmt::print(stderr, "A submission cannot contain these files:\n{}\n", refused);
     }
+  }
+
+  if (job.kind == Kind::starter && job.build.on_reference && !job.build.sealed &&
+      job.parts().size() == 1) {
+    fmt::print(stderr, "{}", how_to_give_up(job.project, job.stage, job.parts().front()));
   }
 
   GraderRequest request = job.build;

@@ -4,17 +4,23 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdio>
 
 #include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/project/page.h"
+#include "tools/shared/project/parts.h"
 #include "tools/student/hints/offer.h"
+#include "tools/student/hints/static_analysis.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {
 namespace {
+
+constexpr const char* last_resort =
+    "The hints have run out, so we ask clang-tidy to look for C++ mistakes in your files.\n";
 
 struct Options {
   std::string subject;  // "4", "4a" or empty
@@ -40,6 +46,13 @@ Grade read_results(const Project& project, const std::string& file, const std::v
   throw UsageError(fmt::format("{} has results of stage {}", file, stage.number));
 }
 
+void print_hint(const std::string& hint) {
+  const std::string text = printable(hint);
+  const std::optional<Screen> screen = stdout_screen();
+  fmt::print("{}", screen ? wrap_text(Page(text).unwrapped(), screen->columns) : text);
+  std::fflush(stdout);
+}
+
 int hint(const Project& project, const Options& options) {
   const std::vector<int> named = stages_of(project, options.subject);
   const auto grade = options.results.empty() ? hints::latest_grade(project, named)
@@ -51,8 +64,7 @@ int hint(const Project& project, const Options& options) {
   }
 
   const std::string part = options.subject == std::to_string(stage.number) ? "" : options.subject;
-  const auto steps =
-      grade ? hints::hints_for(*grade, stage.folder, part) : std::vector<std::string>();
+  auto steps = grade ? hints::hints_for(*grade, stage.folder, part) : std::vector<std::string>();
   if (steps.empty()) {
     fmt::print("A hint needs a test that fails in code that you have written: ./lab grade {}{}\n",
                part.empty() ? std::to_string(stage.number) : part,
@@ -60,11 +72,18 @@ int hint(const Project& project, const Options& options) {
     return 0;
   }
 
-  const std::string text =
-      printable(options.all ? fmt::to_string(fmt::join(steps, "\n"))
-                            : hints::next_hint(steps, project.state() / "hints"));
-  const std::optional<Screen> screen = stdout_screen();
-  fmt::print("{}", screen ? wrap_text(Page(text).unwrapped(), screen->columns) : text);
+  // A results file or a --program may have nothing to do with the files in starter/.
+  const bool is_of_starter =
+      options.results.empty() && grade->options.find("--program") == std::string::npos;
+  const std::string mistaken = hints::part_with_mistake(*grade, part);
+  if (is_of_starter && contains(stage.parts, mistaken, &Part::id)) steps.emplace_back(last_resort);
+
+  const std::string text = options.all ? fmt::to_string(fmt::join(steps, "\n"))
+                                       : hints::next_hint(steps, project.state() / "hints");
+  print_hint(text);
+  if (text.ends_with(last_resort)) {
+    print_hint('\n' + hints::analyze(project, stage, select_parts(stage, {mistaken}).front()));
+  }
   return 0;
 }
 

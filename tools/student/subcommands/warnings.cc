@@ -12,6 +12,7 @@
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/sources.h"
+#include "tools/shared/source/moves.h"
 #include "tools/shared/submission/classes.h"
 #include "tools/shared/system/files.h"
 
@@ -29,14 +30,25 @@ std::optional<Warning::Rank> rank_of_option(const std::string& option) {
       "unused-(function|const|lambda|local|member).*|unneeded-.*|missing-.*-initializers|"
       "pedantic|extra-semi|gnu-.*|c(99|\\+\\+..)-.*|deprecated-.*");
   static const std::regex often_harmless("unused-(variable|but-set.*)|sign-compare|reorder.*");
+  static const std::regex undefined(
+      "(sometimes-)?uninitialized|dangling(-field|-gsl|-assignment.*)?|return-(stack-address|"
+      "type)");
 
   if (std::regex_match(option, harmless)) return std::nullopt;
+  if (std::regex_match(option, undefined)) return Warning::Rank::near_certain_bug;
   return std::regex_match(option, often_harmless) ? Warning::Rank::possible_bug
                                                   : Warning::Rank::likely_bug;
 }
 
-/// Parses a line of the compiler's output, if it is a warning about a file in `starter`.
-std::optional<Warning> parse_warning(const std::string& line, const fs::path& starter) {
+/// Whether `source` has been edited or deleted since the compiler's `output` was saved.
+bool has_changed_since(const fs::path& source, const fs::path& output) {
+  return !exists(source) || last_write_time(source) > last_write_time(output);
+}
+
+/// Parses a line of the compiler's saved `output`, if it is a warning about a file in `starter`
+/// that is still the same.
+std::optional<Warning> parse_warning(const std::string& line, const fs::path& output,
+                                     const fs::path& starter) {
   static const std::regex warning(R"(([^:]+):(\d+):\d+: warning: (.*) \[-W([^\]=]+)=?\])");
   const std::string prefix = (starter / "").string();
   if (!line.starts_with(prefix) || line.size() > prefix.size() + max_warning_size) {
@@ -50,6 +62,8 @@ std::optional<Warning> parse_warning(const std::string& line, const fs::path& st
   if (!rank) return std::nullopt;
 
   const std::string file = fs::path(found.str(1)).lexically_normal();
+  if (has_changed_since(starter / file, output)) return std::nullopt;
+
   std::string text = fmt::format("{}:{}: {}", file, found.str(2), found.str(3));
   const bool has_coroutines =
       try_read_file(starter / file).value_or("").find("co_await") != std::string::npos;
@@ -74,9 +88,15 @@ std::vector<fs::path> compiled_files(const SolutionFiles& files, const SolutionF
 }
 
 Warning warning_about(const Member& member) {
-  return {
-      member.is_of_plain_struct ? Warning::Rank::unset_field : Warning::Rank::likely_bug,
-      fmt::format("{}: {}::{} has no initial value", member.location, member.owner, member.name)};
+  return {member.is_of_plain_struct ? Warning::Rank::unset_field : Warning::Rank::near_certain_bug,
+          fmt::format("{}: {}::{} has no initial value, so it is uninitialized", member.location,
+                      member.owner, member.name)};
+}
+
+Warning warning_about(const source::RepeatedMove& move, const std::string& file) {
+  return {Warning::Rank::likely_bug,
+          fmt::format("{}:{}: this loop uses '{}' again after std::move() may have emptied it",
+                      file, move.line, move.variable)};
 }
 
 }  // namespace
@@ -97,12 +117,21 @@ std::vector<Warning> find_warnings(const Project& project, const StageFolder& st
   for (const Member& member : uninitialized_members(files, api)) {
     warnings.insert(warning_about(member));
   }
+  for (const auto& [name, text] : files) {
+    for (const source::RepeatedMove& move : source::repeated_moves(text)) {
+      warnings.insert(warning_about(move, name));
+    }
+  }
 
   const fs::path saved = build_folder(project, "dev") / "warnings" / stage.folder.filename();
   for (const std::string& folder : folders) {
     for (const fs::path& file : compiled_files(files, api, folder)) {
-      for (const std::string& line : lines_of(try_read_file(saved / file += ".txt").value_or(""))) {
-        if (const auto warning = parse_warning(line, starter)) warnings.insert(*warning);
+      // A file that is borrowed or left out isn't compiled again after an edit.
+      const fs::path output = saved / file += ".txt";
+      if (!exists(output) || has_changed_since(stage.folder / file, output)) continue;
+
+      for (const std::string& line : lines_of(read_file(output))) {
+        if (const auto warning = parse_warning(line, output, starter)) warnings.insert(*warning);
       }
     }
   }

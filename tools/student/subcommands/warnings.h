@@ -12,6 +12,7 @@ namespace octet::lab {
 struct Warning {
   /// How likely the warning is to explain a failure, from most to least.
   enum class Rank {
+    near_certain_bug,  // worth mentioning even if all tests pass
     likely_bug,
     possible_bug,
     unset_field,  // a plain struct's field, which is fine if all of its users initialize it
@@ -25,7 +26,7 @@ struct Warning {
 
 /// Returns the warnings about the code that `parts` link, sorted by rank. They include what the
 /// compiler said when it last compiled each file (tools/cmake/cached), as well as members without
-/// an initial value, which compilers don't report.
+/// an initial value and variables that a loop moves repeatedly, which compilers don't report.
 std::vector<Warning> find_warnings(const Project& project, const StageFolder& stage,
                                    const std::vector<Part>& parts);
 

@@ -98,6 +98,27 @@ TEST(Hiding, RemovesTheTestFromItsLesson) {
   EXPECT_TRUE(fixture.has(lesson / "two.svg"));
 }
 
+TEST(Hiding, RemovesTheTestFromTheKeysOfHints) {
+  const ReleaseFixture fixture;
+  fixture.write(lesson / "README.md", "<!-- for Sums.Hard, Sums.Easy, 1a.2 -->\n");
+  fixture.commit();
+
+  fixture.release({.through = 1, .hidden_tests = {"Sums.Easy"}});
+  EXPECT_EQ(fixture.text(lesson / "README.md"), "<!-- for Sums.Hard, hidden, 1a.2 -->\n");
+}
+
+TEST(Release, StepsComeOnlyWithTheSolution) {
+  for (const int solutions : {0, 1}) {
+    const ReleaseFixture fixture;
+    fixture.write(sums / "checkpoints.md", "## Step 1\n");
+    fixture.commit();
+
+    fixture.release({.through = 1, .solutions = solutions});
+    EXPECT_EQ(fixture.has("stage1-first/reference/steps/1a-1.diff"), solutions == 1);
+    EXPECT_FALSE(fixture.has(sums / "checkpoints.md"));
+  }
+}
+
 TEST(Hiding, RemovesTheMeasuresOfTheTest) {
   const ReleaseFixture fixture;
   fixture.write(sums / "measures.yaml", "measures:\n  - test: Sums.Easy\n  - test: Sums.Hard\n");

@@ -17,8 +17,11 @@ Words solved_in(char stage, const Contents& contents) {
   return ids;
 }
 
+/// Skips the differences between checkpoints, which find_leaks() covers.
 std::set<fs::path> entries_of(const fs::path& folder) {
-  return {fs::directory_iterator{folder}, fs::directory_iterator{}};
+  std::set<fs::path> entries = {fs::directory_iterator{folder}, fs::directory_iterator{}};
+  entries.erase(folder / "steps");
+  return entries;
 }
 
 TEST(PlainRaft, SolvesThreePartsAtOnce) {

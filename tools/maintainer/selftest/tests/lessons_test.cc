@@ -30,6 +30,25 @@ TEST(Lessons, TheStepsNameEachTestOnce) {
   EXPECT_EQ(problems("**Tests:** `A.Four`"), Problems{"it needs 3 to 8 steps"});
 }
 
+TEST(Lessons, HintsWithKeysCoverEveryTest) {
+  const auto problems = [](const std::string& keys, const std::string& text) {
+    std::string page = lesson("### Step 3: Three\n**Tests:** `A.Four`");
+    page.insert(page.find("\n### Step 2"), "\n<details><summary><b>Hint:</b> Why?</summary>\n" +
+                                               keys + "\n\n" + text + "\n\n</details>\n");
+    return problems_of_lesson(page, four_tests);
+  };
+  const std::string all = "<!-- for step, A.Three, A.Four -->";
+
+  EXPECT_EQ(problems(all, "Look.\n\nAdd."), Problems());
+  EXPECT_EQ(problems("<!-- for step, A.Three -->", "Look.\n\nAdd."),
+            Problems{"A.Four needs a hint without a rule"});
+  EXPECT_EQ(
+      problems("<!-- for step, A.Three, A.Four, A.Five -->", "Look.\n\nAdd."),
+      Problems{"the hint \"Why?\" is for A.Five, which is no test of its step or a later one"});
+  EXPECT_EQ(problems(all, "Add."),
+            Problems{"the hint \"Why?\" needs a nudge, and then a paragraph with the full advice"});
+}
+
 TEST(Lessons, ALessonHasAnswers) {
   std::string page = lesson("### Step 3: Three\n**Tests:** `A.Four`");
   page.erase(page.rfind("<details>"), 9);

@@ -1,0 +1,25 @@
+// print_step_diff PART STEP prints what a step adds to our solution, for ./lab compare --step.
+#include <fmt/format.h>
+
+#include <exception>
+#include <stdexcept>
+#include <string>
+
+#include "tools/shared/project/parts.h"
+#include "tools/student/compare/step_diffs.h"
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  try {
+    if (argc != 3) throw std::runtime_error("usage: print_step_diff PART STEP");
+    const std::string id = argv[1];
+    const lab::StageFolder stage = lab::find_project().stage(id.substr(0, 1));
+    const lab::Part part = lab::select_parts(stage, {id}).at(0);
+
+    fmt::print("{}", compare::step_diffs(stage, part).at(std::stoul(argv[2]) - 1));
+    return 0;
+  } catch (const std::exception& problem) {
+    fmt::print(stderr, "{}\n", problem.what());
+    return 1;
+  }
+}

@@ -1,0 +1,111 @@
+#include "tools/student/compare/step_diffs.h"
+
+#include <algorithm>
+
+#include "runtime/temporary_folder.h"
+#include "tools/shared/catalog/checkpoints.h"
+#include "tools/shared/catalog/unwritten.h"
+#include "tools/shared/system/errors.h"
+#include "tools/shared/system/files.h"
+#include "tools/shared/system/subprocess.h"
+#include "tools/student/drill/drills.h"
+
+namespace octet::compare {
+namespace {
+
+namespace fs = std::filesystem;
+using variants::Sources;
+
+/// Removes the surplus blank lines that deleted code leaves behind.
+std::string without_gaps(const std::string& source) {
+  std::string text;
+  bool follows_blank = false;
+  for (const std::string& line : lab::lines_of(source)) {
+    const std::size_t begin = line.find_first_not_of(' ');
+    if (begin == std::string::npos) {
+      follows_blank = true;
+      continue;
+    }
+
+    const bool is_inside_block = !text.ends_with("{\n") && line[begin] != '}';
+    const bool borders_namespace = begin == 0 && line != "}" && line != "};";
+    if (follows_blank && (is_inside_block || borders_namespace)) text += '\n';
+    follows_blank = false;
+    text += line + '\n';
+  }
+  return text;
+}
+
+/// Returns the files that a student has touched when she reaches the checkpoint.
+Sources written_files(const variants::Checkpoint& checkpoint) {
+  Sources written;
+  for (const auto& file : checkpoint.sources) {
+    const auto is_it = [&](const auto& name) { return variants::names_file(name, file.first); };
+    if (std::ranges::none_of(checkpoint.unwritten, is_it)) {
+      written[file.first] = without_gaps(file.second);
+    }
+  }
+  return written;
+}
+
+/// Returns what exists before the `first` step of a part that doesn't continue another one: the
+/// files of the other parts that it uses.
+Sources files_of_others(const variants::Checkpoint& first, const Sources& finished,
+                        const lab::Part& part) {
+  Sources others = written_files(first);
+  std::erase_if(others, [&](const auto& file) {
+    const std::string& name = file.first;
+    return name.starts_with(part.folder + '/') || first.sources.at(name) != finished.at(name);
+  });
+  return others;
+}
+
+std::string diff_of(Sources before, const Sources& after) {
+  const TemporaryFolder folder;
+  const fs::path old_file = folder.path() / "old";
+  const fs::path new_file = folder.path() / "new";
+
+  std::string diffs;
+  for (const auto& [name, text] : after) {
+    if (before[name] == text) continue;
+    lab::write_file(old_file, before[name]);
+    lab::write_file(new_file, text);
+
+    const lab::Captured diff = lab::capture({"diff", "--unified", "--show-c-function", "--label",
+                                             name, "--label", name, old_file, new_file});
+    if (diff.status > 1) throw lab::Failure("cannot compare two checkpoints: " + diff.output);
+    diffs += '\n' + diff.output;
+  }
+  return diffs;
+}
+
+}  // namespace
+
+std::vector<std::string> step_diffs(const lab::StageFolder& stage, const lab::Part& part) {
+  const fs::path folder = stage.grader() / part.folder;
+  if (!exists(folder / variants::checkpoints_file)) return {};
+
+  const Sources finished = drill::finished_sources(stage, part);
+  const std::vector<variants::Checkpoint> checkpoints =
+      variants::read_checkpoints(folder, finished);
+
+  std::vector<std::string> diffs;
+  Sources before = files_of_others(checkpoints.front(), finished, part);
+  for (const variants::Checkpoint& checkpoint : checkpoints) {
+    const Sources after = written_files(checkpoint);
+    if (checkpoint.step > 0) diffs.push_back(diff_of(before, after));
+    before = after;
+  }
+  return diffs;
+}
+
+void release_step_diffs(const lab::StageFolder& stage, const lab::Part& part,
+                        const fs::path& tree) {
+  int step = 0;
+  for (const std::string& diff : step_diffs(stage, part)) {
+    lab::write_with_folders(tree / stage.folder.filename() / released_step_diff(part, ++step),
+                            diff);
+  }
+}
+
+}  // namespace octet::compare
