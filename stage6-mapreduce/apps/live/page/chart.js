@@ -1,53 +1,100 @@
 // Draws one bar per minute. The outline shows the lines sent, and the fill the lines counted.
 
-const parts = ['onTime', 'late', 'tooLate'];
-const fewestColumns = 10;
+import { find, findAll, instantiate } from './dom.js';
+import { formatCount } from './format.js';
 
-const numbered = number => number.toLocaleString('en');
+/** @import {Counts, Minute, State} from './server.js' */
 
-// Returns the number of lines that workers have read but not yet included in a result.
-function openLines({seen, onTime, late, tooLate}) {
-  return Math.max(0, seen - onTime - late - tooLate);
+const minColumnCount = 10;
+const minAxisEnd = 100;
+
+/**
+ * Returns the number of lines that are included in a result.
+ * @param {Counts} counts
+ */
+function countedLines({ onTime, late, tooLate }) {
+  return onTime + late + tooLate;
 }
 
+/**
+ * Returns the number of lines that workers have read but not yet included in a result.
+ * @param {Counts} counts
+ */
+function openLines(counts) {
+  return Math.max(0, counts.seen - countedLines(counts));
+}
+
+/**
+ * Rounds up to a number such as 150, 200 or 250, so that the scale rarely changes.
+ * @param {number} value
+ */
 function roundUp(value) {
-  const step = 10 ** Math.floor(Math.log10(value)) / 2;
+  const powerOfTen = 10 ** Math.floor(Math.log10(value));
+  const step = powerOfTen / 2;
   return Math.ceil(value / step) * step;
 }
 
-function showMinute(column, minute, most) {
-  const height = count => 100 * count / most + '%';
-  const results = minute.onTime + minute.late + minute.tooLate;
-  column.querySelector('.bar').style.height = height(minute.sent);
-  for (const part of parts) column.querySelector('.' + part).style.flexGrow = minute[part];
-  column.querySelector('.open').style.flexGrow = openLines(minute);
-  column.style.setProperty('--rest', Math.max(0, minute.sent - results - openLines(minute)));
-  column.querySelector('b').textContent = results ? numbered(results) : '';
-  column.querySelector('span').textContent = minute.name;
+/**
+ * @param {HTMLElement} column
+ * @param {Minute} minute
+ * @param {number} axisEnd the number of lines in a bar of full height
+ */
+function showMinute(column, minute, axisEnd) {
+  const { name, sent, onTime, late, tooLate } = minute;
+  const counted = countedLines(minute);
+  const open = openLines(minute);
+
+  find('span', column).textContent = name;
+  find('b', column).textContent = counted > 0 ? formatCount(counted) : '';
+  find('.bar', column).style.height = `${(100 * sent) / axisEnd}%`;
+
+  // The segments share the bar with an empty part, which stands for the unread lines.
+  for (const [className, count] of Object.entries({ onTime, late, tooLate, open })) {
+    find(`.${className}`, column).style.flexGrow = String(count);
+  }
+  const unread = Math.max(0, sent - counted - open);
+  column.style.setProperty('--rest', String(unread));
 }
 
-function showWatermark(minutes, watermark, columns) {
-  const line = document.getElementById('watermark');
-  const passed = minutes.reduce((sum, minute) => sum + minute.passed, 0);
-  line.hidden = passed === 0 || passed === minutes.length;
-  line.style.left = 100 * passed / columns + '%';
-  line.querySelector('span').textContent = 'watermark ' + watermark;
+/**
+ * @param {State} state
+ * @param {number} columnCount
+ */
+function showWatermark({ minutes, watermark }, columnCount) {
+  const minutesPassed = minutes.reduce((sum, { passed }) => sum + passed, 0);
+
+  const line = find('#watermark');
+  line.hidden = minutesPassed === 0 || minutesPassed === minutes.length;
+  line.style.left = `${(100 * minutesPassed) / columnCount}%`;
+  find('span', line).textContent = `watermark ${watermark}`;
 }
 
-function showChart({minutes, watermark, totals, checkpoint}) {
-  const chart = document.getElementById('minutes');
-  const columns = Math.max(fewestColumns, minutes.length);
-  chart.style.setProperty('--columns', columns);
-  while (chart.querySelectorAll('.minute').length < minutes.length) {
-    chart.append(document.getElementById('minute').content.firstElementChild.cloneNode(true));
+/** @param {State} state */
+function showCaption({ totals, checkpoint }) {
+  const { sent, onTime, late, tooLate } = totals;
+  const open = openLines(totals);
+
+  for (const [name, count] of Object.entries({ sent, open, onTime, late, tooLate })) {
+    find(`figcaption [data-is=${name}]`).textContent = formatCount(count);
   }
-  const most = roundUp(Math.max(100, ...minutes.map(({sent}) => sent)));
-  const all = chart.querySelectorAll('.minute');
-  minutes.forEach((minute, i) => showMinute(all[i], minute, most));
-  showWatermark(minutes, watermark, columns);
-  for (const [name, count] of Object.entries({...totals, open: openLines(totals)})) {
-    const place = document.querySelector(`figcaption [data-is=${name}]`);
-    if (place) place.textContent = numbered(count);
+  find('#checkpoint').textContent = checkpoint ? `checkpoint ${checkpoint} is complete` : '';
+}
+
+/** @param {State} state */
+export function showChart(state) {
+  const { minutes } = state;
+  const columnCount = Math.max(minColumnCount, minutes.length);
+  const axisEnd = roundUp(Math.max(minAxisEnd, ...minutes.map(({ sent }) => sent)));
+
+  const chart = find('#minutes');
+  chart.style.setProperty('--columns', String(columnCount));
+
+  const columns = findAll('.minute', chart);
+  for (const [index, minute] of minutes.entries()) {
+    const column = columns.at(index) ?? chart.appendChild(instantiate('minute'));
+    showMinute(column, minute, axisEnd);
   }
-  document.getElementById('checkpoint').textContent = checkpoint ? `checkpoint ${checkpoint} is complete` : '';
+
+  showWatermark(state, columnCount);
+  showCaption(state);
 }

@@ -1,39 +1,62 @@
 // Polls the job's state several times per second and updates the page.
 
-const problem = document.getElementById('problem');
-const verdict = document.getElementById('verdict');
+import { showBrokers, showPartitions, showWorkers } from './cards.js';
+import { showChart } from './chart.js';
+import { find } from './dom.js';
+import { drawLinks } from './links.js';
+import { connectSlider, showLoad } from './load.js';
+import { fetchState } from './server.js';
 
-function showVerdict({verdict: result}) {
-  verdict.className = !result ? '' : result.isRight ? 'right' : 'wrong';
-  verdict.textContent = result ? result.text : '';
+/** @import {State} from './server.js' */
+
+const pollIntervalMs = 250;
+const visibleEventCount = 4;
+
+/** @param {State} state */
+function showVerdict({ verdict }) {
+  const box = find('#verdict');
+  box.textContent = verdict?.text ?? '';
+  box.classList.toggle('right', verdict?.isRight === true);
+  box.classList.toggle('wrong', verdict?.isRight === false);
 }
 
-function showEvents({events}) {
-  const lines = events.slice(-4).reverse().map(({at, text}) => {
-    const line = document.createElement('li');
-    line.textContent = `${at.toFixed(0)} s  ${text}`;
-    return line;
+/** @param {State} state */
+function showEvents({ events }) {
+  const newestFirst = events.slice(-visibleEventCount).reverse();
+  const items = newestFirst.map(({ at, text }) => {
+    const item = document.createElement('li');
+    item.textContent = `${at.toFixed(0)} s  ${text}`;
+    return item;
   });
-  document.getElementById('events').replaceChildren(...lines);
+  find('#events').replaceChildren(...items);
 }
 
-async function show() {
-  try {
-    const state = await (await fetch('/state')).json();
-    showBrokers(state);
-    showPartitions(state);
-    showWorkers(state);
-    drawLinks(state);
-    showLoad(state);
-    showChart(state);
-    showVerdict(state);
-    showEvents(state);
+/** @param {State} state */
+function show(state) {
+  showBrokers(state);
+  showPartitions(state);
+  showWorkers(state);
+  drawLinks(state);
+
+  showLoad(state);
+  showChart(state);
+  showVerdict(state);
+  showEvents(state);
+}
+
+async function poll() {
+  const state = await fetchState().catch(() => null);
+  setTimeout(poll, pollIntervalMs);
+
+  const problem = find('#problem');
+  if (state) {
     problem.hidden = true;
-  } catch {
+    show(state);
+  } else {
     problem.textContent = 'The job has ended. Start it again, and reload this page.';
     problem.hidden = false;
   }
-  setTimeout(show, 250);
 }
 
-show();
+connectSlider();
+poll();
