@@ -1,77 +1,89 @@
-// History slider and three-way view of merges.
+// The slider that takes the paper back to any earlier version of the text.
 
-const slider = document.getElementById('slider');
-const moment = document.getElementById('moment');
-const mergeList = document.getElementById('merges');
-const mergePicture = document.getElementById('merge');
-const steps = [];  // [author, edits] for each step
-const context = 12;  // characters shown around the edits of a merge
+import { find } from './dom.js';
+import { drawPaper } from './paper.js';
+import { fetchHistory } from './server.js';
+import { applyEdit, editOf } from './text.js';
 
-const isPast = () => slider.value !== slider.max;
+/** @import {Draft} from './draft.js' */
+/** @import {Step} from './server.js' */
+/** @import {Character} from './text.js' */
 
-async function get(address) {
-  return (await fetch(address)).json();
-}
+/** @param {Step[]} steps */
+function replay(steps) {
+  /** @type {Character[]} */
+  const characters = [];
 
-function showHistory(count) {
-  const wasPast = isPast();
-  slider.max = count;
-  if (!wasPast) slider.value = count;
-  const [author] = steps[slider.value - 1] || [];
-  moment.textContent = isPast() ? `${slider.value} of ${count}: ${people[author] || ''}` : `${count} changes`;
-}
-
-async function showPast() {
-  const known = steps.length;
-  if (known < slider.value) {
-    const more = await get('history/' + known);
-    steps.splice(known, more.length, ...more);
+  for (const [, updates] of steps) {
+    for (const update of updates) applyEdit(characters, editOf(update));
   }
-  document.body.classList.toggle('past', isPast());
-  showHistory(Number(slider.max));
-  if (!isPast()) return drawNow();
-  const past = [];
-  for (const [at, erased, runs] of steps.slice(0, slider.value).flatMap(([, edits]) => edits)) {
-    replaceCharacters(past, at, erased, charactersOf(runs));
+  return characters;
+}
+
+export class HistorySlider {
+  #slider;
+  #draft;
+
+  /** @type {Step[]} as much of the history as we have needed so far */
+  #steps = [];
+
+  /**
+   * @param {HTMLInputElement} slider
+   * @param {Draft} draft
+   */
+  constructor(slider, draft) {
+    this.#slider = slider;
+    this.#draft = draft;
+    slider.addEventListener('input', () => this.#showSelectedVersion());
   }
-  drawPaper(past);
-}
 
-function showMerges(authors) {
-  for (let number = mergeList.childElementCount; number < authors.length; ++number) {
-    const button = document.createElement('button');
-    button.textContent = 'merged with ' + people[authors[number]];
-    button.onclick = () => explain(number, button);
-    mergeList.prepend(button);
+  get isInPast() {
+    return this.#slider.value !== this.#slider.max;
+  }
+
+  /**
+   * Extends the slider. It stays in the present unless the user has moved it.
+   * @param {number} stepCount
+   */
+  setLength(stepCount) {
+    const wasInPast = this.isInPast;
+    this.#slider.max = String(stepCount);
+    if (!wasInPast) this.#slider.valueAsNumber = stepCount;
+
+    this.#showLabel();
+  }
+
+  #showLabel() {
+    const { valueAsNumber: version, max } = this.#slider;
+
+    /** @type {Step | undefined} */
+    const step = this.#steps[version - 1];
+    const author = step ? this.#draft.people[step[0]] : '';
+
+    const label = this.isInPast ? `${version} of ${max}: ${author}` : `${max} changes`;
+    find('#moment').textContent = label;
+  }
+
+  async #fetchMissingSteps() {
+    const knownCount = this.#steps.length;
+    if (knownCount >= this.#slider.valueAsNumber) return;
+
+    // While the user drags, several requests can be in flight and return the same steps.
+    const steps = await fetchHistory(knownCount);
+    this.#steps.splice(knownCount, steps.length, ...steps);
+  }
+
+  async #showSelectedVersion() {
+    await this.#fetchMissingSteps();
+
+    document.body.classList.toggle('past', this.isInPast);
+    this.#showLabel();
+
+    if (this.isInPast) {
+      const characters = replay(this.#steps.slice(0, this.#slider.valueAsNumber));
+      drawPaper({ characters, cursors: [], people: this.#draft.people });
+    } else {
+      drawPaper(this.#draft);
+    }
   }
 }
-
-// Returns the length of the prefix that all versions share.
-function commonStart(texts) {
-  let count = 0;
-  while (texts.every(text => count < text.length && text[count].character === texts[0][count].character)) ++count;
-  return count;
-}
-
-async function explain(number, button) {
-  const isOpen = button.classList.contains('on');
-  for (const other of mergeList.children) other.classList.remove('on');
-  mergePicture.hidden = isOpen;
-  if (isOpen) return;
-  button.classList.add('on');
-  const {texts, order} = await get('merges/' + number);
-  const characters = texts.map(([, runs]) => charactersOf(runs));
-  const start = Math.max(0, commonStart(characters) - context);
-  const rests = characters.map(text => text.slice(start).reverse());
-  const end = Math.max(0, commonStart(rests) - context);
-  mergePicture.querySelector('p').textContent = order;
-  mergePicture.querySelector('dl').replaceChildren(...texts.flatMap(([name], i) => {
-    const term = document.createElement('dt');
-    const text = document.createElement('dd');
-    term.textContent = name;
-    text.append(start ? '…' : '', ...drawCharacters(rests[i].slice(end).reverse()), end ? '…' : '');
-    return [term, text];
-  }));
-}
-
-slider.oninput = showPast;

@@ -1,37 +1,60 @@
-// Layer behind the text area, which shows authorship and the other users' cursors.
+// The layer behind the text area, which shows who wrote what, and the other users' cursors.
 
-const marks = document.getElementById('marks');
+import { element, find } from './dom.js';
+import { textOf } from './text.js';
 
-function makeCharacters(author, text, isUnsent) {
-  const span = document.createElement('span');
-  span.className = `characters by-${author}` + (isUnsent ? ' unsent' : '');
-  span.textContent = text;
-  return span;
+/** @import {Draft} from './draft.js' */
+/** @import {Character} from './text.js' */
+
+/** Without a character, an empty last line would have no height. */
+const zeroWidthSpace = '\u200b';
+
+/** @param {Character} character */
+function styleOf({ author, isUnsent }) {
+  return `characters by-${author}${isUnsent ? ' unsent' : ''}`;
 }
 
-function makeCursor(author) {
-  const cursor = document.createElement('i');
-  cursor.className = `cursor by-${author}`;
-  cursor.dataset.name = people[author];
+/**
+ * Returns one span for each run of characters that have the same style.
+ * @param {Character[]} characters
+ */
+export function renderCharacters(characters) {
+  const spans = [];
+  let start = 0;
+
+  while (start < characters.length) {
+    const className = styleOf(characters[start]);
+    let end = start + 1;
+    while (end < characters.length && styleOf(characters[end]) === className) end++;
+
+    spans.push(element('span', { className }, textOf(characters.slice(start, end))));
+    start = end;
+  }
+  return spans;
+}
+
+/**
+ * @param {number} author
+ * @param {string} name
+ */
+function renderCursor(author, name) {
+  const cursor = element('i', { className: `cursor by-${author}` });
+  cursor.dataset.name = name;
   return cursor;
 }
 
-// Renders the characters with one element per run of the same style.
-function drawCharacters(characters, cursors = []) {
-  const pieces = [];
-  let begin = 0;
-  for (let i = 0; i <= characters.length; ++i) {
-    const here = cursors.filter(([, place]) => place === i);
-    const {author, isUnsent} = characters[begin] || {};
-    const next = characters[i];
-    if (next && !here.length && next.author === author && next.isUnsent === isUnsent) continue;
-    if (begin < i) pieces.push(makeCharacters(author, textOf(characters.slice(begin, i)), isUnsent));
-    pieces.push(...here.map(([author]) => makeCursor(author)));
-    begin = i;
-  }
-  return pieces;
-}
+/** @param {Pick<Draft, 'characters' | 'cursors' | 'people'>} content */
+export function drawPaper({ characters, cursors, people }) {
+  const leftToRight = [...cursors].sort(([, a], [, b]) => a - b);
 
-function drawPaper(characters, cursors) {
-  marks.replaceChildren(...drawCharacters(characters, cursors), '\u200b');  // so that an empty last line has a height
+  const pieces = [];
+  let start = 0;
+  for (const [author, position] of leftToRight) {
+    pieces.push(...renderCharacters(characters.slice(start, position)));
+    pieces.push(renderCursor(author, people[author]));
+    start = position;
+  }
+  pieces.push(...renderCharacters(characters.slice(start)));
+
+  find('#marks').replaceChildren(...pieces, zeroWidthSpace);
 }

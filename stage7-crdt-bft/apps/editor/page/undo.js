@@ -1,63 +1,123 @@
-// Undoes this user's edits while preserving everyone else's. The browser's built-in undo is unaware of remote
-// edits and would put characters in the wrong places.
+// Undoes this user's edits while preserving everyone else's. The browser's built-in undo is unaware
+// of remote edits, and would put characters in the wrong places.
 
-// Each step records that the user replaced the characters `erased` with `inserted`.
-const done = [];    // undo stack
-const undone = [];  // redo stack
+import { positionOfErased } from './text.js';
 
-// Like the next function, returns the new cursor position if anything changed.
-function eraseAgain(inserted) {
-  let begin;
-  let place;
-  while ((begin = characters.findIndex(character => inserted.includes(character))) >= 0) {
-    let end = begin + 1;
-    while (inserted.includes(characters[end])) ++end;  // remote insertions can split the range
-    edit(begin, end - begin, []);
-    place = begin;
+/** @import {Draft} from './draft.js' */
+/** @import {Character} from './text.js' */
+
+/**
+ * Records that the user replaced some characters with others.
+ * @typedef {object} Change
+ * @property {Character[]} erased
+ * @property {Character[]} inserted
+ */
+
+/**
+ * Splits erased characters into the runs that were adjacent when they were erased.
+ * @param {Character[]} erased
+ */
+function adjacentRuns(erased) {
+  /** @type {Character[][]} */
+  const runs = [];
+
+  for (const character of erased) {
+    const run = runs.at(-1);
+    if (run && character.left === run.at(-1)) {
+      run.push(character);
+    } else {
+      runs.push([character]);
+    }
   }
-  return place;
+  return runs;
 }
 
-function putBack(erased) {
-  let place;
-  for (let begin = 0, end; begin < erased.length; begin = end) {
-    for (end = begin + 1; end < erased.length && erased[end].left === erased[end - 1];) ++end;
-    const run = erased.slice(begin, end);
-    for (const character of run) Object.assign(character, {author: me, isUnsent: false});
-    place = placeOfErased(characters, run[0]);
-    edit(place, 0, run);
-    place += run.length;
+export class UndoManager {
+  #draft;
+
+  /** @type {Change[]} */
+  #undoStack = [];
+
+  /** @type {Change[]} */
+  #redoStack = [];
+
+  /** @param {Draft} draft */
+  constructor(draft) {
+    this.#draft = draft;
   }
-  return place;
-}
 
-// Returns the inverse step.
-function takeBack({erased, inserted}) {
-  const gone = characters.filter(character => inserted.includes(character));
-  const begin = eraseAgain(inserted);
-  const end = putBack(erased) ?? begin;
-  if (end !== undefined) showText(end);
-  return {erased: gone, inserted: erased};
-}
+  /** @param {Change} change */
+  record(change) {
+    this.#undoStack.push(change);
+    this.#redoStack = [];
+  }
 
-function undo() {
-  if (done.length) undone.push(takeBack(done.pop()));
-}
+  /** Returns the new position of the cursor, or undefined if the text hasn't changed. */
+  undo() {
+    return this.#revertLatest(this.#undoStack, this.#redoStack);
+  }
 
-function redo() {
-  if (undone.length) done.push(takeBack(undone.pop()));
-}
+  /** Returns the same as undo(). */
+  redo() {
+    return this.#revertLatest(this.#redoStack, this.#undoStack);
+  }
 
-function undoByKey(event) {
-  const key = event.key.toLowerCase();
-  if (!(event.ctrlKey || event.metaKey) || event.altKey || !['y', 'z'].includes(key)) return;
-  event.preventDefault();
-  (key === 'z' && !event.shiftKey ? undo : redo)();
-}
+  /**
+   * Reverts the latest change on one stack, and pushes its inverse onto the other.
+   * @param {Change[]} from
+   * @param {Change[]} to
+   */
+  #revertLatest(from, to) {
+    const change = from.pop();
+    if (!change) return undefined;
 
-function undoByMenu(event) {
-  const action = {historyUndo: undo, historyRedo: redo}[event.inputType];
-  if (!action) return;
-  event.preventDefault();
-  action();
+    // Other users may have erased some of the inserted characters by now.
+    const inserted = new Set(change.inserted);
+    const survivors = this.#draft.characters.filter((character) => inserted.has(character));
+    to.push({ erased: survivors, inserted: change.erased });
+
+    const cursorAfterErasing = this.#erase(inserted);
+    const cursorAfterRestoring = this.#restore(change.erased);
+    return cursorAfterRestoring ?? cursorAfterErasing;
+  }
+
+  /**
+   * Erases characters, which remote insertions may have split into several ranges. Returns the
+   * position of the last range, if any.
+   * @param {Set<Character>} unwanted
+   */
+  #erase(unwanted) {
+    const { characters } = this.#draft;
+    let cursor;
+
+    for (let at = 0; at < characters.length; at++) {
+      let erasedCount = 0;
+      while (unwanted.has(characters[at + erasedCount])) erasedCount++;
+      if (erasedCount === 0) continue;
+
+      this.#draft.edit({ at, erasedCount, inserted: [] });
+      cursor = at;
+    }
+    return cursor;
+  }
+
+  /**
+   * Puts erased characters back, and returns the position after the last one, if any.
+   * @param {Character[]} erased
+   */
+  #restore(erased) {
+    // To the server, these are new characters that this user has typed.
+    for (const character of erased) {
+      character.author = this.#draft.self;
+      character.isUnsent = false;
+    }
+
+    let cursor;
+    for (const run of adjacentRuns(erased)) {
+      const at = positionOfErased(this.#draft.characters, run[0]);
+      this.#draft.edit({ at, erasedCount: 0, inserted: run });
+      cursor = at + run.length;
+    }
+    return cursor;
+  }
 }

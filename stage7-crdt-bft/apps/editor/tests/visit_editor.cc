@@ -1,6 +1,5 @@
 // Types into three pages of the editor in a browser: `./lab test editor`.
 #include "runtime/http/tests/browser.h"
-#include "runtime/read_file.h"
 #include "stage7-crdt-bft/apps/editor/server.h"
 
 int main(int argc, char** argv) try {
@@ -8,8 +7,7 @@ int main(int argc, char** argv) try {
   if (argc != 3) throw std::runtime_error("start this test with: ./lab test editor");
   asio::io_context io(1);
   editor::Servers servers(io);
-  const std::string page =
-      "<!doctype html><body></body><script>" + read_file(argv[2]) + "</script>";
+  const std::string page = "<!doctype html><body></body>" + http::script_element(argv[2]);
 
   // Serve editor N under /N/, since the script can type only into pages of the same origin.
   const auto answer = [&](http::Request request) -> asio::awaitable<http::Response> {

@@ -1,12 +1,15 @@
 #include "stage8-capstone/apps/service/dashboard/dashboard.h"
 
+#include <algorithm>
 #include <asio/co_spawn.hpp>
 #include <chrono>
 #include <csignal>
 #include <nlohmann/json.hpp>
 #include <ranges>
 #include <sstream>
+#include <vector>
 
+#include "runtime/support/missing_code.h"
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/api/box_office.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
@@ -35,6 +38,24 @@ http::Response addresses_of(const Fleet::Servers& tier) {
 const char* condition_of(const Server& server) {
   if (!server.is_up()) return "down";
   return server.process.is_paused ? "paused" : "up";
+}
+
+/// Whether any problem in `state` comes from a function that the student has yet to write.
+bool has_missing_code(const nlohmann::json& state) {
+  std::vector<nlohmann::json> problems;
+  problems.push_back(state.at("problem"));
+  for (const nlohmann::json& stage : state.at("stages")) problems.push_back(stage.at("problem"));
+  for (const nlohmann::json& server : state.at("servers")) {
+    problems.push_back(server.at("problem"));
+
+    const nlohmann::json& status = server.at("status");
+    if (!status.contains("problems")) continue;
+    for (const nlohmann::json& problem : status.at("problems")) problems.push_back(problem);
+  }
+
+  return std::ranges::any_of(problems, [](const nlohmann::json& problem) {
+    return !missing_code_in(problem.get<std::string>()).empty();
+  });
 }
 
 http::Response svg_response(const std::optional<std::string>& picture) {
@@ -88,6 +109,7 @@ nlohmann::json Dashboard::state() const {
                    {"shopUrls", shop_urls(config.listen)}};
   state["purchase"] = latest_purchase_.state();
   state["books"] = books_.state();
+  state["hasMissingCode"] = has_missing_code(state);
   return state;
 }
 

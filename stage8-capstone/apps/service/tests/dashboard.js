@@ -1,123 +1,199 @@
-// Uses the dashboard as a person would. `./lab test service` puts this script at the end of the page.
+// Uses the dashboard as a person would. `./lab test service` adds this script to the page
+// (visit.cc), and keeps a trickle of requests flowing to the service.
 
-const visit = async () => {
-  const next = step => fetch('/next', {method: 'POST', body: step});
-  const until = async test => {
-    const end = Date.now() + 180000;
-    while (!await test()) {
-      if (Date.now() > end) throw new Error('it has not happened within three minutes');
-      await new Promise(done => setTimeout(done, 50));
-    }
-  };
-  const text = name => document.getElementById(name)?.textContent || '';
-  const rate = name => Number(document.querySelector(`#${name} [data-is=rate]`)?.textContent);
-  const click = (name, action) => document.querySelector(`#${name} [data-action=${action}]`).click();
-  const choose = (name, algorithm) => {
-    const select = document.querySelector(`#${name} select`);
-    select.value = algorithm;
-    select.dispatchEvent(new Event('change'));
-  };
-  const serves = name => text(name).includes('healthy') && rate(name) > 0;
-  const answered = async () => Number(await (await fetch('/answered')).text());
-  const frontends = ['frontend-1', 'frontend-2', 'frontend-3'];
+import { finish, step, waitUntil } from '../../../../runtime/http/tests/steps.js';
+import { find, findAll } from '../dashboard/page/dom.js';
 
-  await next('the page says whose code each stage is');
-  await until(() => document.querySelectorAll('#stages li[data-origin=borrowed]').length === 8);
+const stageCount = 8;
+const frontends = ['frontend-1', 'frontend-2', 'frontend-3'];
 
-  // The test's own requests all come from one visitor, whom the hash ring would keep on one frontend.
-  await next('all frontends serve requests');
-  choose('balancer-1', 'least-connections');
-  await until(() => frontends.every(serves));
+/**
+ * Returns the text of an element, or an empty string if it doesn't exist yet.
+ * @param {string} id
+ */
+function textOf(id) {
+  return document.getElementById(id)?.textContent ?? '';
+}
 
-  await next('a killed server is shown as down, and its balancer notices it');
-  click('frontend-2', 'kill');
-  await until(() => text('frontend-2').includes('down, gets no requests'));
+/**
+ * @param {string} id
+ * @param {string} phrase
+ */
+function shows(id, phrase) {
+  return textOf(id).includes(phrase);
+}
 
-  await next('the membership drops it');
-  await until(() => text('frontend-2').includes('SWIM: failed'));
+/**
+ * Returns the requests per second that a server's card shows.
+ * @param {string} server
+ */
+function rateOf(server) {
+  return Number(document.querySelector(`#${server} [data-is=rate]`)?.textContent);
+}
 
-  await next('the service goes on without it');
-  const before = await answered();
-  await until(async () => await answered() > before + 100);
+/** @param {string} server */
+function isServing(server) {
+  return shows(server, 'healthy') && rateOf(server) > 0;
+}
 
-  await next('an alert fires');
-  await until(() => text('alerts').includes('ServerIsDown frontend-2'));
+/**
+ * @param {string} server
+ * @param {string} action
+ */
+function press(server, action) {
+  find(`#${server} [data-action=${action}]`).click();
+}
 
-  await next('a server that was restarted serves requests again, and its alert resolves');
-  click('frontend-2', 'start');
-  await until(() => frontends.every(serves) && !text('alerts').includes('ServerIsDown'));
+/** @param {string} algorithm */
+function chooseAlgorithm(algorithm) {
+  /** @type {HTMLSelectElement} */
+  const menu = find('#balancer-1 select');
+  menu.value = algorithm;
+  menu.dispatchEvent(new Event('change'));
+}
 
-  await next('round robin gives a slow server as many requests as the others');
-  choose('balancer-1', 'round-robin');
-  click('frontend-1', 'slow');
-  const isMeasuredSlow = () => /p50 (\d{3} ms|[\d.]+ s)/.test(text('frontend-1'));
-  await until(() => isMeasuredSlow() && rate('frontend-1') > 0.7 * rate('frontend-2'));
+/** Returns how many of the test's own requests the service has answered. */
+async function countAnswers() {
+  const response = await fetch('/answered');
+  return Number(await response.text());
+}
 
-  await next('least connections gives it fewer');
-  choose('balancer-1', 'least-connections');
-  await until(() => rate('frontend-1') < 0.5 * rate('frontend-2'));
-  click('frontend-1', 'fast');
-
-  await next('a drained server finishes its requests and gets no more');
-  click('frontend-3', 'drain');
-  await until(() => text('frontend-3').includes('drained, can be stopped') && rate('frontend-3') === 0);
-
-  await next('it can come back');
-  click('frontend-3', 'undrain');
-  await until(() => serves('frontend-3'));
-
-  await next('a new frontend serves requests');
-  document.querySelector('[data-tier=frontends]').click();
-  await until(() => serves('frontend-4'));
-
-  await next('a removed frontend leaves');
-  click('frontend-4', 'remove');
-  await until(() => !document.getElementById('frontend-4'));
-
-  await next('an application server shows its work');
-  await fetch('/read', {method: 'POST'});
-  await until(() => rate('server-1') > 0);
-
-  await next('a seat that is bought lights up in the hall');
-  const seat = document.querySelectorAll('#hall i')[7 * 64 + 63];
-  const order = {method: 'POST', mode: 'no-cors', body: new URLSearchParams({seat: 63, customer: 1})};
-  await until(async () => await fetch(seat.parentNode.href, order) && seat.className === 'sold');
-
-  await next('its records appear in two orders');
-  await until(() => ['by-wall-clock', 'by-hybrid-clock'].every(id => text(id).includes('confirmed')));
-
-  await next('the books report the sale');
-  const closeBooks = document.getElementById('close-books');
-  await until(() => {
-    if (text('books-status').startsWith('1 sale ')) return true;
-    closeBooks.click();  // does nothing while a job runs
-  });
-
-  await next('the frontends count the views');
-  await until(() => frontends.every(name => / [1-9][\d,]* views/.test(text(name))));
-
-  await next('a crowd buys more seats');
-  const sold = () => document.querySelectorAll('#hall .sold').length;
-  const soldBefore = sold();
-  document.querySelector('[data-crowd=steady]').click();
-  await until(() => sold() > soldBefore && Number(text('goodput')) > 0);
-
-  await next('the leader of the store is marked');
-  await until(() => text('database').includes('leader'));
-
-  await next('an application server shows that the store is unavailable');
-  click('database-1', 'kill');
-  click('database-2', 'kill');
-  await until(() => text('servers').includes('store unavailable'));
-
-  await next('the chart and the cards show that requests fail');
-  await until(() => Number(text('failed')) > 0 && frontends.every(name => text(name).includes('requests fail')));
-  await until(() => text('database-3').includes('no majority'));
-
-  await next('');
-};
-
-visit().catch(error => {
-  const page = document.body.innerText.replace(/\s+/g, ' ');
-  fetch('/failed', {method: 'POST', body: `${error.message}; the page says: ${page}`});
+await step('the page says whose code each stage is', async () => {
+  await waitUntil(() => findAll('#stages li[data-origin=borrowed]').length === stageCount);
 });
+
+await step('all frontends serve requests', async () => {
+  // The test's requests all come from one visitor, whom the hash ring would keep on one frontend.
+  chooseAlgorithm('least-connections');
+  await waitUntil(() => frontends.every(isServing));
+});
+
+await step('a killed server is shown as down, and its balancer notices it', async () => {
+  press('frontend-2', 'kill');
+  await waitUntil(() => shows('frontend-2', 'down, gets no requests'));
+});
+
+await step('the membership drops it', async () => {
+  await waitUntil(() => shows('frontend-2', 'SWIM: failed'));
+});
+
+await step('the service goes on without it', async () => {
+  const before = await countAnswers();
+  await waitUntil(async () => (await countAnswers()) > before + 100);
+});
+
+await step('an alert fires', async () => {
+  await waitUntil(() => shows('alerts', 'ServerIsDown frontend-2'));
+});
+
+await step(
+  'a server that was restarted serves requests again, and its alert resolves',
+  async () => {
+    press('frontend-2', 'start');
+    await waitUntil(() => frontends.every(isServing) && !shows('alerts', 'ServerIsDown'));
+  },
+);
+
+await step('round robin gives a slow server as many requests as the others', async () => {
+  chooseAlgorithm('round-robin');
+  press('frontend-1', 'slow');
+
+  const medianOfAtLeast100Ms = /p50 (\d{3} ms|[\d.]+ s)/;
+  const isMeasuredSlow = () => medianOfAtLeast100Ms.test(textOf('frontend-1'));
+  await waitUntil(() => isMeasuredSlow() && rateOf('frontend-1') > 0.7 * rateOf('frontend-2'));
+});
+
+await step('least connections gives it fewer', async () => {
+  chooseAlgorithm('least-connections');
+  await waitUntil(() => rateOf('frontend-1') < 0.5 * rateOf('frontend-2'));
+
+  press('frontend-1', 'fast');
+});
+
+await step('a drained server finishes its requests and gets no more', async () => {
+  press('frontend-3', 'drain');
+  await waitUntil(
+    () => shows('frontend-3', 'drained, can be stopped') && rateOf('frontend-3') === 0,
+  );
+});
+
+await step('it can come back', async () => {
+  press('frontend-3', 'undrain');
+  await waitUntil(() => isServing('frontend-3'));
+});
+
+await step('a new frontend serves requests', async () => {
+  find('[data-tier=frontends]').click();
+  await waitUntil(() => isServing('frontend-4'));
+});
+
+await step('a removed frontend leaves', async () => {
+  press('frontend-4', 'remove');
+  await waitUntil(() => !document.getElementById('frontend-4'));
+});
+
+await step('an application server shows its work', async () => {
+  // Until now, the test has made only requests that a gateway can answer by itself.
+  await fetch('/read', { method: 'POST' });
+  await waitUntil(() => rateOf('server-1') > 0);
+});
+
+await step('a seat that is bought lights up in the hall', async () => {
+  /** @type {HTMLAnchorElement} */
+  const lastSection = find('#hall a:last-child');
+  const seats = findAll('i', lastSection);
+  const lastSeat = seats.length - 1;
+  const order = new URLSearchParams({ seat: String(lastSeat), customer: '1' });
+
+  // The response from another origin is opaque, so we retry until the seat shows that it worked.
+  await waitUntil(async () => {
+    await fetch(lastSection.href, { method: 'POST', mode: 'no-cors', body: order });
+    return seats[lastSeat].className === 'sold';
+  });
+});
+
+await step('its records appear in two orders', async () => {
+  await waitUntil(
+    () => shows('by-wall-clock', 'confirmed') && shows('by-hybrid-clock', 'confirmed'),
+  );
+});
+
+await step('the books report the sale', async () => {
+  await waitUntil(() => {
+    if (textOf('books-status').startsWith('1 sale ')) return true;
+
+    find('#close-books').click(); // does nothing while a job runs
+    return false;
+  });
+});
+
+await step('the frontends count the views', async () => {
+  const someViews = / [1-9][\d,]* views/;
+  await waitUntil(() => frontends.every((name) => someViews.test(textOf(name))));
+});
+
+await step('a crowd buys more seats', async () => {
+  const countSold = () => findAll('#hall .sold').length;
+  const soldBefore = countSold();
+
+  find('[data-crowd=steady]').click();
+  await waitUntil(() => countSold() > soldBefore && Number(textOf('goodput')) > 0);
+});
+
+await step('the leader of the store is marked', async () => {
+  await waitUntil(() => shows('database', 'leader'));
+});
+
+await step('an application server shows that the store is unavailable', async () => {
+  press('database-1', 'kill');
+  press('database-2', 'kill');
+  await waitUntil(() => shows('servers', 'store unavailable'));
+});
+
+await step('the chart and the cards show that requests fail', async () => {
+  const allReportFailures = () => frontends.every((name) => shows(name, 'requests fail'));
+  await waitUntil(() => Number(textOf('failed')) > 0 && allReportFailures());
+  await waitUntil(() => shows('database-3', 'no majority'));
+});
+
+await finish();

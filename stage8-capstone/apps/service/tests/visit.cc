@@ -3,7 +3,6 @@
 
 #include "runtime/http/client.h"
 #include "runtime/http/tests/browser.h"
-#include "runtime/read_file.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 
 namespace octet::service::app {
@@ -50,7 +49,7 @@ class BrowserTest {
     if (!response) co_return http::Response{.status = 502};
 
     http::Response shown{.status = response->status, .body = response->body};
-    if (request.target == "/") shown.body += "<script>" + script_ + "</script>";
+    if (request.target == "/") shown.body += script_;
     co_return shown;
   }
 
@@ -88,7 +87,7 @@ int main(int argc, char** argv) try {
   wait_until_ready(up);
 
   asio::io_context io(1);
-  BrowserTest visit(io, read_file(argv[3]));
+  BrowserTest visit(io, http::script_element(argv[3]));
   const bool has_passed =
       http::passes_in_browser(io, argv[2], std::bind_front(&BrowserTest::answer, &visit));
 

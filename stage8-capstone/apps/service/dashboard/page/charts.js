@@ -1,45 +1,140 @@
-// The last minute as two charts, with a mark for each click on a button.
+// Plots the last minute of traffic and latency, with a mark for each action.
 
-const seconds = 60;
-const markWidth = 110;  // minimum pixels between labeled marks
+import { find, svgElement } from './dom.js';
+import { formatDuration } from './format.js';
 
-// Rounds up coarsely so that the scale rarely changes.
+/** @import {Sample, State} from './state.js' */
+
+/**
+ * @typedef {object} Series
+ * @property {string} className
+ * @property {'rate' | 'goodput' | 'p99'} metric
+ *
+ * @typedef {object} Scale
+ * @property {number} width in pixels
+ * @property {number} height
+ * @property {(index: number) => number} xOf
+ * @property {(value: number) => number} yOf
+ */
+
+const visibleSeconds = 60;
+const minAxisEnd = 10;
+
+// The labels go in a strip above the plot. These are in pixels.
+const plotTop = 14;
+const labelY = plotTop - 3;
+const markLabelWidth = 110;
+const axisLabelWidth = 55;
+
+/**
+ * Rounds up coarsely, so that the scale rarely changes.
+ * @param {number} value
+ */
 function roundUp(value) {
-  const power = 10 ** Math.floor(Math.log10(value));
-  return power * [1, 1.5, 2, 3, 5, 7, 10].find(step => step * power >= value);
+  const powerOfTen = 10 ** Math.floor(Math.log10(value));
+  const factor = [1, 1.5, 2, 3, 5, 7].find((each) => each * powerOfTen >= value) ?? 10;
+  return factor * powerOfTen;
 }
 
-// `series` maps CSS classes to values, and later series are drawn on top.
-function drawChart(id, history, series, textOf) {
-  const chart = document.getElementById(id);
-  const {clientWidth: width, clientHeight: height} = chart;
-  const top = 14;
-  const most = roundUp(Math.max(10, ...Object.values(series).flatMap(valueOf => history.map(valueOf))));
-  const x = i => width * (1 - (history.length - 1 - i) / (seconds - 1));
-  const y = value => height - (height - top) * value / most;
-  const marked = history.flatMap(({mark}, i) => mark ? [{mark, at: x(i)}] : []);
-  const marks = marked.map(({mark, at}, i) => `<path class="mark" d="M${at},${top}V${height}"/>` +
-    (at < 1.5 * markWidth || marked[i + 1]?.at - at < markWidth ? ''
-      : `<text x="${at}" y="${top - 3}" text-anchor="end">${mark}</text>`));
-  const areas = Object.entries(series).map(([style, valueOf]) => {
-    const line = history.map((sample, i) => `${x(i)},${y(valueOf(sample))}`).join('L');
-    return `<g class="${style}"><path class="area" d="M${x(0)},${height}L${line}L${width},${height}"/>` +
-      `<path class="line" d="M${line}"/></g>`;
-  });
-  chart.innerHTML = `${areas.join('')}<text y="${top - 3}">${textOf(most)}</text>${marks.join('')}`;
+/**
+ * Draws a line, and shades the area below it.
+ * @param {string} className
+ * @param {number[]} values
+ * @param {Scale} scale
+ */
+function drawSeries(className, values, { width, height, xOf, yOf }) {
+  const line = values.map((value, index) => `${xOf(index)},${yOf(value)}`).join('L');
+  const area = `M${xOf(0)},${height}L${line}L${width},${height}`;
+
+  return svgElement(
+    'g',
+    { class: className },
+    svgElement('path', { class: 'area', d: area }),
+    svgElement('path', { class: 'line', d: `M${line}` }),
+  );
 }
 
-function drawHistory(history) {
-  if (!history.length) return;
-  const {numbers: {rate = 0, goodput = 0, p99}, isFromCrowd} = history[history.length - 1];
-  document.getElementById('vantage').textContent = isFromCrowd ? 'at the crowd:' : 'at the balancers:';
-  document.getElementById('offered').textContent = rate;
-  document.getElementById('goodput').textContent = goodput;
-  document.getElementById('failed').textContent = rate - goodput;
-  document.getElementById('p99').textContent = p99 ? milliseconds(p99) : '–';
+/**
+ * @param {Sample[]} history
+ * @param {Scale} scale
+ */
+function drawMarks(history, { height, xOf }) {
+  const marks = history
+    .map((sample, index) => ({ action: sample.mark, x: xOf(index) }))
+    .filter(({ action }) => action !== '');
 
-  const metric = name => ({numbers}) => numbers[name] || 0;
+  const shapes = [];
+  for (const [index, { action, x }] of marks.entries()) {
+    shapes.push(svgElement('path', { class: 'mark', d: `M${x},${plotTop}V${height}` }));
+
+    // A label extends to the left of its mark. If two would overlap, the later one wins.
+    const nextX = marks.at(index + 1)?.x ?? Infinity;
+    const hasRoom = x - markLabelWidth >= axisLabelWidth && nextX - x >= markLabelWidth;
+    if (hasRoom) shapes.push(svgElement('text', { x, y: labelY, 'text-anchor': 'end' }, action));
+  }
+  return shapes;
+}
+
+/**
+ * @param {Element} svg
+ * @param {object} content
+ * @param {Sample[]} content.history
+ * @param {Series[]} content.series from back to front
+ * @param {(value: number) => string} content.formatValue
+ */
+function drawChart(svg, { history, series, formatValue }) {
+  /** @param {Series} each */
+  const valuesOf = ({ metric }) => history.map(({ numbers }) => numbers[metric] ?? 0);
+  const axisEnd = roundUp(Math.max(minAxisEnd, ...series.flatMap(valuesOf)));
+
+  const { clientWidth: width, clientHeight: height } = svg;
+  const newestIndex = history.length - 1;
+
+  /** @type {Scale} */
+  const scale = {
+    width,
+    height,
+    xOf: (index) => width * (1 - (newestIndex - index) / (visibleSeconds - 1)),
+    yOf: (value) => height - ((height - plotTop) * value) / axisEnd,
+  };
+
+  svg.replaceChildren(
+    ...series.map((each) => drawSeries(each.className, valuesOf(each), scale)),
+    svgElement('text', { y: labelY }, formatValue(axisEnd)),
+    ...drawMarks(history, scale),
+  );
+}
+
+/** @param {Sample} latest */
+function showCaptions({ numbers, isFromCrowd }) {
+  const { rate = 0, goodput = 0, p99 } = numbers;
+
+  find('#vantage').textContent = isFromCrowd ? 'at the crowd:' : 'at the balancers:';
+  find('#offered').textContent = String(rate);
+  find('#goodput').textContent = String(goodput);
+  find('#failed').textContent = String(rate - goodput);
+  find('#p99').textContent = p99 ? formatDuration(p99) : '–';
+}
+
+/** @param {State} state */
+export function showCharts({ history }) {
+  const latest = history.at(-1);
+  if (!latest) return;
+  showCaptions(latest);
+
   // Goodput covers part of the area of all requests, so what remains visible has failed.
-  drawChart('rates', history, {bad: metric('rate'), good: metric('goodput')}, value => value);
-  drawChart('waits', history, {latency: metric('p99')}, milliseconds);
+  drawChart(find('#rates'), {
+    history,
+    series: [
+      { className: 'bad', metric: 'rate' },
+      { className: 'good', metric: 'goodput' },
+    ],
+    formatValue: String,
+  });
+
+  drawChart(find('#waits'), {
+    history,
+    series: [{ className: 'latency', metric: 'p99' }],
+    formatValue: formatDuration,
+  });
 }

@@ -1,50 +1,107 @@
-// The sharded store: a tile for each shard, and a box for each group with the cards of its servers.
+// The sharded store: a tile for each shard, and a box for each group, which holds the cards of its
+// servers.
 
-// A tile has the color of the group that serves the shard, or that still keeps its old copy.
-function updateTile(tile, shard, groups) {
-  const holders = groups.filter(({held}) => held[shard]);
-  const holder = holders.find(({held}) => held[shard].serves) || holders[0];
-  const {serves, keys} = holder?.held[shard] || {};
-  tile.dataset.group = holder?.number || '';
+import { act } from './actions.js';
+import { find, findAll, instantiate } from './dom.js';
+import { countOf } from './format.js';
+
+/** @import {Group, Store} from './state.js' */
+
+/**
+ * Returns the group that serves a shard or, failing that, one that still keeps an old copy.
+ * @param {number} shard
+ * @param {Group[]} groups
+ */
+function holderOf(shard, groups) {
+  const holders = groups.filter(({ held }) => shard in held);
+  return holders.find(({ held }) => held[shard].serves) ?? holders.at(0);
+}
+
+/**
+ * @param {HTMLElement} tile
+ * @param {number} shard
+ * @param {Group | undefined} holder
+ */
+function updateTile(tile, shard, holder) {
+  const [name, location, size] = tile.children;
+  name.textContent = `shard ${shard}`;
+
+  if (!holder) {
+    tile.dataset.group = '';
+    tile.classList.add('waits');
+    location.textContent = 'not seen';
+    size.textContent = '–';
+    return;
+  }
+
+  const { serves, keys } = holder.held[shard];
+  tile.dataset.group = String(holder.number); // selects the color
   tile.classList.toggle('waits', !serves || !holder.hasLeader);
-  const [name, place, size] = tile.children;
-  name.textContent = 'shard ' + shard;
-  place.textContent = !holder ? 'not seen' : (serves ? 'group ' : 'leaves ') + holder.number;
-  size.textContent = holder ? countOf(keys, 'key') : '–';
+  location.textContent = serves ? `group ${holder.number}` : `leaves ${holder.number}`;
+  size.textContent = countOf(keys, 'key');
 }
 
-function countOf(count, noun) {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+/** @param {Store} store */
+function showTiles({ groups, shardCount }) {
+  const row = find('#shards');
+  while (row.childElementCount < shardCount) row.append(instantiate('tile'));
+
+  for (const [shard, tile] of findAll('.tile', row).entries()) {
+    updateTile(tile, shard, holderOf(shard, groups));
+  }
 }
 
-function makeGroup({name, number}) {
-  const box = copyOf('group');
+/** @param {Group} group */
+function addGroupBox({ name, number }) {
+  const box = instantiate('group');
   box.id = name;
-  box.dataset.group = box.style.order = number;
-  box.querySelector('b').textContent = 'group ' + number;
-  box.querySelector('button').onclick = () => act('remove', name);
-  document.getElementById('groups').append(box);
+  box.dataset.group = String(number);
+  box.style.order = String(number);
+
+  find('b', box).textContent = `group ${number}`;
+  find('button', box).addEventListener('click', () => act('remove', name));
+
+  find('#groups').append(box);
   return box;
 }
 
-function updateGroup(box, {phase, hasLeader, held}, memberCount) {
-  const served = Object.values(held).filter(({serves}) => serves);
-  const keys = served.reduce((sum, shard) => sum + shard.keys, 0);
-  const content = hasLeader ? `${countOf(served.length, 'shard')}, ${countOf(keys, 'key')}` : 'no leader';
-  box.querySelector('.condition').textContent = phase === 'member' ? content : `${phase}, ${content}`;
-  box.querySelector('button').disabled = phase !== 'member' || memberCount === 1;
+/** @param {Group} group */
+function describeGroup({ phase, hasLeader, held }) {
+  const served = Object.values(held).filter((shard) => shard.serves);
+  const keyCount = served.reduce((sum, shard) => sum + shard.keys, 0);
+  const contents = `${countOf(served.length, 'shard')}, ${countOf(keyCount, 'key')}`;
+
+  const condition = hasLeader ? contents : 'no leader';
+  return phase === 'member' ? condition : `${phase}, ${condition}`;
 }
 
-function showShards({groups, shardCount, maxGroups}) {
-  document.body.classList.add('sharded');
-  const tiles = document.getElementById('shards');
-  while (tiles.children.length < shardCount) tiles.append(copyOf('tile'));
-  [...tiles.children].forEach((tile, shard) => updateTile(tile, shard, groups));
-  const memberCount = groups.filter(({phase}) => phase === 'member').length;
-  document.getElementById('store').textContent = `${shardCount} shards in ${countOf(memberCount, 'group')}`;
-  for (const group of groups) updateGroup(document.getElementById(group.name) || makeGroup(group), group, memberCount);
-  for (const box of document.querySelectorAll('#groups [data-group]')) {
-    if (!groups.some(({name}) => name === box.id)) box.remove();
+/**
+ * @param {Group[]} groups
+ * @param {number} memberCount
+ */
+function showGroups(groups, memberCount) {
+  for (const box of findAll('#groups [data-group]')) {
+    if (!groups.some((group) => group.name === box.id)) box.remove();
   }
-  document.querySelector('[data-tier=groups]').disabled = groups.length === maxGroups;
+
+  for (const group of groups) {
+    const box = document.getElementById(group.name) ?? addGroupBox(group);
+    find('.condition', box).textContent = describeGroup(group);
+
+    const isRemovable = group.phase === 'member' && memberCount > 1;
+    find('button', box).toggleAttribute('disabled', !isRemovable);
+  }
+}
+
+/** @param {Store} store */
+export function showShards(store) {
+  const { groups, shardCount, maxGroups } = store;
+  const memberCount = groups.filter((group) => group.phase === 'member').length;
+
+  document.body.classList.add('sharded');
+  find('#store').textContent = `${shardCount} shards in ${countOf(memberCount, 'group')}`;
+  find('[data-tier=groups]').toggleAttribute('disabled', groups.length === maxGroups);
+
+  showTiles(store);
+  showGroups(groups, memberCount);
 }

@@ -1,0 +1,129 @@
+// Controls the MapReduce job that closes the books, and shows its report.
+
+import { act } from './actions.js';
+import { announce, element, find } from './dom.js';
+import { countOf } from './format.js';
+import { hasStage } from './stages.js';
+
+/** @import {Books, Counts, Report, State} from './state.js' */
+
+/** @typedef {{text: string, isBad?: boolean}} Summary */
+
+/** The counts that mean trouble. */
+const discrepancies = [
+  { name: 'unpaid', description: 'sales without a charge' },
+  { name: 'unlogged', description: 'charges without a logged sale' },
+  { name: 'chargedTwice', description: 'orders charged twice' },
+  { name: 'soldTwice', description: 'seats sold twice' },
+  { name: 'lost', description: 'lost log records' },
+  { name: 'damaged', description: 'damaged lines' },
+];
+
+/** The counts that the report lists for each section. */
+const columns = [
+  { name: 'sales', heading: 'sales' },
+  { name: 'charges', heading: 'charges' },
+  { name: 'unpaid', heading: 'unpaid' },
+  { name: 'unlogged', heading: 'not logged' },
+];
+
+/**
+ * @param {Report} report
+ * @returns {Summary}
+ */
+function summarizeReport({ totals }) {
+  const sales = countOf(totals.sales ?? 0, 'sale');
+  const records = countOf(totals.records ?? 0, 'log record');
+  const charges = countOf(totals.charges ?? 0, 'charge');
+  const overview = `${sales} in ${records}, and ${charges} in the ledger.`;
+
+  const findings = discrepancies
+    .filter(({ name }) => totals[name])
+    .map(({ name, description }) => `${description}: ${totals[name]}`);
+
+  if (findings.length > 0)
+    return { text: `${overview} Found ${findings.join('; ')}.`, isBad: true };
+  return { text: `${overview} The books balance, and no record is missing.` };
+}
+
+/**
+ * @param {Books} books
+ * @returns {Summary}
+ */
+function summarizeJob({ isRunning, progress = [], problem, report }) {
+  if (isRunning) return { text: progress.at(-1) ?? '' };
+  if (problem) return { text: problem, isBad: true };
+  if (report) return summarizeReport(report);
+  return { text: "A MapReduce job checks the logs against the payment provider's ledger." };
+}
+
+/**
+ * @param {string} title
+ * @param {Counts} counts
+ */
+function renderRow(title, counts) {
+  const cells = columns.map(({ name }) => element('td', {}, String(counts[name] ?? 0)));
+  return element('tr', {}, element('td', {}, title), ...cells);
+}
+
+/** @param {Report} report */
+function renderTable({ sections, totals }) {
+  const headings = columns.map(({ heading }) => element('th', {}, heading));
+  const header = element('tr', {}, element('th'), ...headings);
+  const rows = Object.entries(sections).map(([title, counts]) => renderRow(title, counts));
+  return element('tbody', {}, header, ...rows, renderRow('total', totals));
+}
+
+/** @param {Books} books */
+function openReport({ report, progress = [] }) {
+  if (!report) return;
+
+  /** @type {HTMLDialogElement} */
+  const dialog = find('#report');
+  find('#report-summary').textContent = summarizeReport(report).text;
+  find('table', dialog).replaceChildren(renderTable(report));
+  find('pre', dialog).textContent = progress.join('\n');
+
+  // The query keeps the browser from showing the previous job's picture.
+  find('img', dialog).setAttribute('src', `/books/timeline.svg?${Date.now()}`);
+  dialog.showModal();
+}
+
+/**
+ * @param {string} selector
+ * @param {{isEnabled: boolean, onClick: () => void}} behavior
+ */
+function updateButton(selector, { isEnabled, onClick }) {
+  /** @type {HTMLButtonElement} */
+  const button = find(selector);
+  button.disabled = !isEnabled;
+  button.onclick = onClick;
+}
+
+/** @param {State} state */
+export function showBooks({ books, stages }) {
+  const { isRunning, progress = [], report } = books;
+  const hasPieces = hasStage(stages, 1) && hasStage(stages, 6);
+
+  /** @type {Summary} */
+  const summary = hasPieces ? summarizeJob(books) : { text: 'This needs stages 1 and 6.' };
+  const status = find('#books-status');
+  announce(status, summary.text);
+  status.classList.toggle('bad', summary.isBad ?? false);
+
+  // The first line of progress is about gathering the input, which precedes the workers.
+  const hasWorkers = isRunning && progress.length > 1;
+
+  updateButton('#close-books', {
+    isEnabled: hasPieces && !isRunning,
+    onClick: () => act('books', 'close'),
+  });
+  updateButton('#kill-worker', {
+    isEnabled: hasWorkers,
+    onClick: () => act('books', 'kill-worker'),
+  });
+  updateButton('#open-report', {
+    isEnabled: report !== undefined,
+    onClick: () => openReport(books),
+  });
+}

@@ -1,0 +1,155 @@
+// The state of the service, as Dashboard::state() reports it (dashboard.h).
+
+/**
+ * @typedef {object} State
+ * @property {number} port the shop's
+ * @property {boolean} startsServers false if the dashboard only watches servers that others run
+ * @property {Server[]} servers
+ * @property {string[]} algorithms those that a balancer can use
+ * @property {Store | null} store null unless the store is sharded
+ * @property {Stage[]} stages
+ * @property {string[]} alerts those that are firing
+ * @property {boolean} isScaling
+ * @property {string} problem the autoscaler's
+ * @property {boolean} hasMissingCode whether any problem comes from a function that isn't written
+ * @property {string} crowd its size: "none", "steady" or "spike"
+ * @property {Moves} moves
+ * @property {Sample[]} history one sample for each second of the last minute
+ * @property {Hall} hall
+ * @property {Purchase | null} purchase the latest
+ * @property {Books} books
+ */
+
+/**
+ * @typedef {object} Server
+ * @property {string} name
+ * @property {string} tier
+ * @property {'up' | 'paused' | 'down'} condition
+ * @property {string} problem
+ * @property {string} role its role in a Raft group, if it belongs to one
+ * @property {string} balances the tier that it sends requests to, if it is a balancer
+ * @property {string} algorithm empty unless it is a balancer
+ * @property {boolean} canIsolate
+ * @property {boolean} canSlow
+ * @property {boolean} isNew
+ * @property {boolean} isIsolated cut off from the whole network
+ * @property {boolean} isPartitioned cut off from gossip only
+ * @property {boolean} isSlow
+ * @property {boolean} isDrained
+ * @property {boolean} isIdle drained, and done with its last request
+ * @property {Traffic} numbers
+ * @property {Gauges} gauges
+ * @property {Status} status
+ *
+ * @typedef {object} Gauges
+ * @property {number} [octet_primary]
+ * @property {number} [octet_replication_lag_bytes]
+ * @property {number} [octet_queued_work]
+ * @property {number} [octet_store_failing]
+ *
+ * @typedef {object} Status
+ * @property {Record<string, string>} [problems] by the number of the stage whose code has them
+ * @property {Record<string, string>} [members] what its membership list says about each server
+ * @property {{views: number, watchers: number}} [audience]
+ * @property {boolean} [isStandby]
+ */
+
+/**
+ * A number is missing if nobody measures it (monitor.h).
+ * @typedef {object} Traffic
+ * @property {number} [rate] requests per second
+ * @property {number} [goodput] successful requests per second
+ * @property {number} [p50] latency in milliseconds
+ * @property {number} [p99]
+ * @property {number} [inProgress]
+ * @property {number} [failures]
+ * @property {number} [usable] 1 if a balancer still sends it requests, and otherwise 0
+ */
+
+/**
+ * The traffic that entered the service during one second (history.h).
+ * @typedef {object} Sample
+ * @property {Traffic} numbers
+ * @property {string} mark the action that was taken in this second, if any
+ * @property {boolean} isFromCrowd whether the crowd measured it, rather than the balancers
+ */
+
+/**
+ * The sharded store (groups.h).
+ * @typedef {object} Store
+ * @property {Group[]} groups
+ * @property {number} shardCount
+ * @property {number} maxGroups
+ *
+ * @typedef {object} Group
+ * @property {string} name
+ * @property {number} number
+ * @property {'starting' | 'member' | 'leaving'} phase
+ * @property {boolean} hasLeader
+ * @property {Record<number, {serves: boolean, keys: number}>} held its data, by shard
+ */
+
+/**
+ * A stage of the course, and the job that its code does here (stages.h).
+ * @typedef {object} Stage
+ * @property {number} number
+ * @property {string} topic
+ * @property {string} parts
+ * @property {'yours' | 'borrowed' | 'missing' | 'unused'} origin
+ * @property {string} job
+ * @property {string} degradation what happens if it is missing
+ * @property {string} problem
+ */
+
+/**
+ * How well the balancers keep each visitor on one frontend (crowd.h).
+ * @typedef {object} Moves
+ * @property {string} since the latest action
+ * @property {number} returned the visitors who have come back since then
+ * @property {number} moved those of them who reached another frontend
+ */
+
+/**
+ * @typedef {object} Hall
+ * @property {number} sections
+ * @property {number} seatsPerSection
+ * @property {Record<string, number>} charges how often each order has been charged
+ * @property {string[]} shopUrls
+ */
+
+/**
+ * The log records of one purchase (latest_purchase.h).
+ * @typedef {object} Purchase
+ * @property {number} section
+ * @property {number} seat
+ * @property {LogRecord[]} records
+ *
+ * @typedef {object} LogRecord
+ * @property {string} server
+ * @property {string} event
+ * @property {number} wallUs
+ * @property {number} timeUs the physical part of its hybrid timestamp, or 0 if it has none
+ * @property {number} counter the logical part
+ * @property {boolean} isLate whether it was stamped too late to pass the timestamp on
+ */
+
+/**
+ * The job that checks the logs against the ledger (books.h).
+ * @typedef {object} Books
+ * @property {boolean} isRunning
+ * @property {string[]} [progress]
+ * @property {string} [problem]
+ * @property {Report} [report]
+ *
+ * @typedef {object} Report
+ * @property {Counts} totals
+ * @property {Record<string, Counts>} sections
+ *
+ * @typedef {Partial<Record<string, number>>} Counts by the names in pieces/books_job.h
+ */
+
+/** @returns {Promise<State>} */
+export async function fetchState() {
+  const response = await fetch('/state');
+  return response.json();
+}
