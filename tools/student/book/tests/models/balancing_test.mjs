@@ -65,7 +65,7 @@ test('8a: weighted turns are those of the table', () => {
   assert.equal(turns.join(''), 'ABACBA');
 });
 
-test('8a: two choices gives 2 / n of the requests to the idlest host, and none to the busiest', () => {
+test('8a: two choices sends 2 / n of the load to the idlest host, and none to the busiest', () => {
   const hosts = [0, 1, 2, 3, 4].map((load) => Object.assign(new Host('A', 1), { load }));
   const balancer = { hosts, lastChosen: null, random: seededRandom() };
 
