@@ -125,6 +125,8 @@ std::string to_json(const Results& results) {
                              {"later_violations", nlohmann::json(result.outcome.later_violations)},
                              {"is_safety_test", result.registered.is_safety_test()},
                              {"triggers_cap", result.triggers_cap()},
+                             {"fails_audit", result.has_finding()},
+                             {"is_withdrawn", result.is_withdrawn},
                              {"missing_code", result.outcome.missing_code},
                              {"exhausted", result.outcome.exhausted},
                              {"trace", result.outcome.trace},

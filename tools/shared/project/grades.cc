@@ -18,8 +18,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TestResult, name, part, passed, 
                                                 part_state, claim, seed, fingerprint, seconds, work,
                                                 output, messages, trace, steps, violation,
                                                 missing_code, exhausted, suspects_memory, printed,
-                                                trace_file, triggers_cap, claimed_rules,
-                                                later_violations)
+                                                trace_file, triggers_cap, fails_audit, is_withdrawn,
+                                                claimed_rules, later_violations)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PartWeights, id, points, weights, hidden_weight, challenge)
 
 namespace {

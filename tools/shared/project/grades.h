@@ -53,12 +53,14 @@ struct TestResult {
   std::string printed = {};
   std::string trace_file = {};
   bool triggers_cap = false;  // the failure shows a safety violation or a crash
+  bool fails_audit = false;   // a node depends on more than its own events
+  bool is_withdrawn = false;  // it passed, but other tests of its part fail the audit
 
   std::string first_message() const { return messages.empty() ? "" : messages.front(); }
 
   /// Whether the test found an actual bug, as opposed to unwritten code or a compile error.
   bool shows_mistake() const {
-    return !passed && part_state == PartState::compiled && missing_code.empty();
+    return !passed && part_state == PartState::compiled && missing_code.empty() && !is_withdrawn;
   }
 };
 

@@ -89,9 +89,17 @@ Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
   return evidence;
 }
 
-/// Crashes need a separate hint, because they violate no particular rule and match few known
-/// mistakes. Returns an empty string for any other failure.
+/// Crashes and failed audits need a separate hint, because they violate no particular rule and
+/// match few known mistakes. Returns an empty string for any other failure.
 std::string crash_hint(const TestResult& test) {
+  if (test.fails_audit) {
+    return fmt::format(
+        "in {}, a node acts differently when its events are replayed.\n\n"
+        "What does its code read besides its own members, the event and the context? Think of "
+        "global and\nstatic variables, addresses, and other sources of time or randomness.\n",
+        test.name);
+  }
+
   const std::string frame = own_frame(test);
   if (!frame.empty()) {
     return fmt::format("in {}, your code stops in {}. Find out why.\n", test.name, frame);

@@ -173,9 +173,19 @@ void print_warnings(const GradingJob& job, const Grade& grade) {
   fmt::print("{}", warnings_for(job, parts, has_garbage));
 }
 
+/// A rerun ends with the score of its one test, which must not be mistaken for the real one.
+void repeat_score(const GraderRun& ran) {
+  const auto results = nlohmann::json::parse(ran.json);
+  const double max = results.at("max_score");
+  const std::string score = max > 0 ? fmt::format("{}/{}", ran.grade().score().value(), max)
+                                    : fmt::format("{} bonus", ran.grade().bonus().value());
+  fmt::print("score: {} in all; the line above counts only the test that ran again\n", score);
+}
+
 /// Reruns the first test that appears to have a memory error under AddressSanitizer, which can
 /// pinpoint the line. The score is unaffected.
-void repeat_with_sanitizer(const GradingJob& job, const Grade& grade) {
+void repeat_with_sanitizer(const GradingJob& job, const GraderRun& ran) {
+  const Grade grade = ran.grade();
   const auto test = std::ranges::find_if(grade.tests, &TestResult::suspects_memory);
   if (test == grade.tests.end()) return;
 
@@ -191,6 +201,7 @@ void repeat_with_sanitizer(const GradingJob& job, const Grade& grade) {
     Command command = program.command();
     add_words(command, {"--test", test->name, "--seed", std::to_string(test->seed)});
     run(with_room_for_warnings(job, command));
+    repeat_score(ran);
   } catch (const Failure& problem) {
     fmt::print(stderr, "The sanitizer cannot run: {}\n", problem.what());
   }
@@ -287,14 +298,15 @@ bool has_sanitizer(const GradingJob& job) {
 }
 
 /// Records a complete grade, and then prints the advice that follows the scorecard.
-void follow_up(const GradingJob& job, const Grade& grade) {
+void follow_up(const GradingJob& job, const GraderRun& ran) {
+  const Grade grade = ran.grade();
   gradescope::add_leaderboard(job.settings.gradescope, job.stage, grade);
   const Grade previous = SavedGrades(job.project).last(job.stage.number).value_or(Grade());
   std::optional<Grade> saved;
   if (tracks_progress(job)) saved = save_grade(job, grade);
 
   offer_our_parts(job, grade);
-  if (has_sanitizer(job)) repeat_with_sanitizer(job, grade);
+  if (has_sanitizer(job)) repeat_with_sanitizer(job, ran);
   print_warnings(job, grade);
   if (grade.failed_tests().empty()) print_hidden_bugs(job);
   if (saved) print_advice(job, grade, *saved, previous);
@@ -313,7 +325,7 @@ int grade_with(const GradingJob& job, Command grader) {
 
   const GraderRun ran = run_tests(job, grader);
   if (ran.verdict) link_latest_failure(job.project, *ran.verdict);
-  if (ran.verdict && ran.verdict->complete) follow_up(job, *ran.verdict);
+  if (ran.verdict && ran.verdict->complete) follow_up(job, ran);
   return ran.status;
 }
 

@@ -126,6 +126,20 @@ bool is_harness(std::string_view location) {
                      [&](std::string_view prefix) { return location.starts_with(prefix); });
 }
 
+/// Whether a demangled name, such as "void std::sort<int*>(int*, int*)", belongs to the standard
+/// library. Merely returning or taking one of its types doesn't count.
+bool is_of_standard_library(std::string_view function) {
+  std::string name;  // the last word before the parameters, without template arguments
+  int depth = 0;
+  for (const char each : function) {
+    if (each == '<') ++depth;
+    if (depth == 0 && each == '(') break;
+    if (depth == 0) name = each == ' ' ? "" : name + each;
+    if (each == '>' && depth > 0) --depth;
+  }
+  return name.starts_with("std::") || name.starts_with("__gnu_cxx::");
+}
+
 /// Makes "f() at /tree/stage1-sockets/starter/f.cc:12" relative to the tree, or returns "" to hide
 /// the frame.
 std::string project_frame(std::string_view line) {
@@ -145,6 +159,9 @@ std::string project_frame(std::string_view line) {
   }
   // Hide check_failed() by name, since addr2line can report the wrong file for it in a unity build.
   if (function.starts_with("octet::check_failed(")) return {};
+  // If the library has inlined a student's function, addr2line can pair its name with her file.
+  if (is_of_standard_library(function)) return {};
+
   const std::string_view in_tree = std::string_view(path).substr(root.size());
   return is_harness(in_tree) ? std::string() : fmt::format("{} at {}", function, in_tree);
 }

@@ -292,6 +292,16 @@ TEST(Hints, PointToTheCrashInsteadOfTheRules) {
   EXPECT_TRUE(says("stops in add()"));
 }
 
+TEST(Hints, ExplainAFailedAuditWithoutCountingTheWithdrawnTests) {
+  const TemporaryFolder root;
+  const lab::Grade grade = grade_of({{.name = "A.One", .part = "1a", .fails_audit = true},
+                                     {.name = "A.Two", .part = "1a", .is_withdrawn = true}});
+
+  const Texts hints = hints_for(grade, make_stage(root));
+  EXPECT_TRUE(has(hints.at(0), "static variables")) << hints.at(0);
+  EXPECT_TRUE(has(hints.at(1), "has failed A.One.")) << hints.at(1);
+}
+
 TEST(Hints, NeedAFailureOfWrittenCode) {
   const lab::Grade grade = grade_of(
       {{.passed = true}, {.part_state = lab::PartState::broken}, {.missing_code = "sums.cc:3"}});

@@ -43,7 +43,7 @@ class KeyedStage {
 
 /// Returns the failure of a test whose claim cites rule 1a.1.
 lab::TestResult breaking(const char* rule, const char* test, const char* part = "1a") {
-  return {.name = test, .part = part, .claim = "it adds (1a.1)", .violation = {.rule = rule}};
+  return {.name = test, .part = part, .claimed_rules = {"1a.1"}, .violation = {.rule = rule}};
 }
 
 TEST(LessonHints, TheMostSpecificKeysWin) {
