@@ -20,7 +20,8 @@ function(check_iterators options)
   string(REGEX REPLACE "(operator[*>-]+\\(\\) const _GLIBCXX_NOEXCEPT[\n\t ]*{)( return [^\n]*\\(_M_node\\)->_M_valptr)"
     [[__attribute__((__noinline__, __abi_tag__("checked"))) \1 OCTET_EXPECT_ELEMENT(_M_node);\2]] tree "${tree}")
   if(NOT version OR NOT tree MATCHES "_S_red = false.*_M_color.*_M_parent" OR NOT tree MATCHES OCTET_EXPECT_ELEMENT)
-    message(WARNING "unchecked iterators: the check does not fit this standard library. "
+    # The leading space keeps CMake from wrapping the text, of which ./lab shows only one line.
+    message(WARNING " unchecked iterators: the check does not fit this standard library. "
                     "So `*end()` of a map or set may pass a test here, and fail it on another machine.")
     return()
   endif()

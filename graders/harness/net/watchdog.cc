@@ -46,8 +46,11 @@ std::optional<Watchdog::Reason> Watchdog::wait(int socket, short events) {
   if (server_->has_paused_itself()) return Reason::paused;
   if (watch_.sample()) return Reason::idle;
   if (is_busy_without_progress()) return Reason::busy;
-  if (++polls_ > max_polls) return Reason::stuck;
-  return std::nullopt;
+  if (++polls_ <= max_polls) return std::nullopt;
+
+  // A server that only wakes up to sleep again isn't waiting for a CPU, however busy the machine
+  // is.
+  return watch_.is_mostly_asleep() ? Reason::idle : Reason::stuck;
 }
 
 void Watchdog::wait_or_fail(int socket, short events, const std::string& what) {

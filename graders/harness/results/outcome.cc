@@ -6,11 +6,13 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <sstream>
 
 #include "graders/harness/results/violation_json.h"
 #include "graders/harness/results/work_json.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/sanitizer_summary.h"
+#include "graders/harness/sandbox/jail_incident.h"
 #include "graders/harness/sandbox/memory/poison.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/test_process.h"
@@ -210,6 +212,16 @@ std::string outermost_function(const std::vector<std::string>& trace) {
   return function;
 }
 
+/// Returns the limits and denied calls that the solution's jail has reported, each on a new line.
+std::string jail_incidents(const SandboxResult& result) {
+  std::string incidents;
+  std::istringstream errors(result.standard_error.text());
+  for (std::string line; std::getline(errors, line);) {
+    if (line.starts_with(jail_incident_prefix)) incidents += '\n' + printable(line);
+  }
+  return incidents;
+}
+
 std::string printed_by(const Report& report, const SandboxResult& result) {
   std::string text = report.prints.text();
   if (printed_its_abort(report, result)) {
@@ -384,6 +396,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   outcome.missing_code = printable(report.missing_code.get());
   outcome.exhausted = printable(report.exhausted.get());
   if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits);
+  outcome.exhausted += jail_incidents(result);
   if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(outcome.trace);
 
   report.steps.visit(

@@ -28,11 +28,9 @@ void BlockedWatch::sample(bool is_quiet) {
   // A test with sockets may wait for the network, so there we time only a sealed call that doesn't
   // return. Handlers are left to HandlerWatch, which can name the guilty one.
   const volatile sim::Progress& progress = report_.progress;
-  const bool may_wait = (uses_sockets() && !report_.is_worker_running) || progress.in_handler;
-
-  if (has_worked || may_wait) {
+  if (uses_sockets() && !report_.is_worker_running) {
     asleep_ = {};
-  } else if (is_quiet && is_tree_asleep(process_)) {
+  } else if (!has_worked && !progress.in_handler && is_quiet && is_tree_asleep(process_)) {
     asleep_ += HandlerWatch::interval;
   }
 }

@@ -19,7 +19,7 @@ class BlockedWatch {
   /// Takes a sample, with the same interval and meaning as HandlerWatch::sample().
   void sample(bool is_quiet);
 
-  /// Whether the test has slept too long since it last did any work.
+  /// Whether the test has slept too long in total. Working in between earns it no extra time.
   bool is_blocked(const Limits& limits) const;
 
  private:

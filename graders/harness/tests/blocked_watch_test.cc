@@ -48,6 +48,16 @@ TEST_F(SleepingTest, IsBlockedAfterFiveSeconds) {
   EXPECT_TRUE(is_blocked_after(60));
 }
 
+TEST_F(SleepingTest, AddsUpSleepsThatAreInterrupted) {
+  start();
+  BlockedWatch watch(process_, *report_);
+  for (int i = 0; i < 120; ++i) {
+    report_->progress.in_handler = i % 2 == 0;
+    watch.sample(/*is_quiet=*/true);
+  }
+  EXPECT_TRUE(watch.is_blocked({}));
+}
+
 TEST_F(SleepingTest, MayWaitForAChildThatIsRunnable) {
   start([] {
     const pid_t parent = getpid();

@@ -44,7 +44,11 @@ void set_limits(const Jail& jail) {
   set_limit(RLIMIT_AS, bytes(jail.max_memory_mb));
   set_limit(RLIMIT_FSIZE, bytes(jail.max_file_mb));
 
-  const auto seconds = static_cast<std::size_t>(jail.max_cpu_seconds);
+  // If the caller has set a lower limit, we keep the gap between its soft and hard values as well.
+  rlimit inherited{};
+  check(getrlimit(RLIMIT_CPU, &inherited), "getrlimit");
+  const rlim_t seconds = std::min(static_cast<rlim_t>(jail.max_cpu_seconds), inherited.rlim_cur);
+
   // Set the hard limit a little above the soft one, so that the program dies of SIGXCPU, which
   // identifies the cause, rather than SIGKILL. Clang survives the first SIGXCPU, so we leave time
   // for several.

@@ -3,13 +3,15 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/sandbox/jail_incident.h"
+
 /// Sandbox for untrusted programs, namely a student's solution and the compiler that processes it.
 namespace octet::jail {
 
 using Command = std::vector<std::string>;
 
 /// Prefix of the stderr lines that report a denied system call or an exceeded limit.
-inline constexpr const char* incident_prefix = "jail: the program ";
+inline constexpr const char* incident_prefix = grading::jail_incident_prefix;
 
 /// Permissions and limits for a jailed program. In addition, the program has read-only access to
 /// system binaries and libraries, and a private, empty /tmp.
