@@ -39,27 +39,27 @@ assignments:
     weight: 10
   - name: quorums
     parts: [3e]
-    due: 2027-03-14
+    due: 2027-03-07
     weight: 12
   - name: election
     parts: [4a]
-    due: 2027-03-21
+    due: 2027-03-14
     weight: 11
   - name: replication
     parts: [4b]
-    due: 2027-04-04
+    due: 2027-03-21
     weight: 9
   - name: persistence
     parts: [4c]
-    due: 2027-04-04
+    due: 2027-03-21
     weight: 2
   - name: store
     parts: [4d]
-    due: 2027-04-11
+    due: 2027-04-04
     weight: 7
   - name: membership
     parts: [5b]
-    due: 2027-04-11
+    due: 2027-04-04
     weight: 6
   - name: mapreduce
     parts: [6a, 6b]
@@ -67,13 +67,17 @@ assignments:
     weight: 13
   - name: crdt-bft
     parts: [7a, 7b]
-    due: 2027-04-25
+    due: 2027-04-18
     weight: 5
   - name: balancing
     parts: [8a, 8b, 8j]
-    due: 2027-05-02
+    due: 2027-04-25
     weight: 9
   - name: box-office
     parts: [8k]
-    due: 2027-05-09
+    due: 2027-05-02
     weight: 16
+
+  # The last week is free for an oral check or an exam (docs/ASSISTANTS.md). Uncomment the
+  # next line to make it worth 40% of the total.
+  # - {name: oral, points: 12, due: 2027-05-09, weight: 87}

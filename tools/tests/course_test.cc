@@ -20,9 +20,19 @@ struct ExampleCourse : testing::Test {
 };
 
 TEST_F(ExampleCourse, IsThePlanOfTheMainPath) {
-  EXPECT_EQ(weeks.size(), 14U);
+  EXPECT_EQ(weeks.size(), 13U);  // the fourteenth is for supervised work
   EXPECT_EQ(as_course_file(weeks, read_file(course.file)), read_file(course.file));
   EXPECT_TRUE(deadlines_of(course).starts_with("2027-02-14 23:59 -1200  sockets: 1a\n"));
+}
+
+TEST_F(ExampleCourse, GainsSupervisedWorkWithOneEdit) {
+  std::string text = read_file(course.file);
+  const TemporaryFolder folder;
+  lab::write_file(folder.path() / "c", text.erase(text.rfind("# "), 2));
+
+  const Assignment oral = read_course(folder.path() / "c", stages).assignments.back();
+  EXPECT_EQ(oral.kind, AssignmentKind::by_hand);
+  EXPECT_EQ(course.assignments.back().why_open(oral.due), "");
 }
 
 TEST_F(ExampleCourse, RewardsEveryHourAboutEqually) {

@@ -4,22 +4,19 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <list>
 #include <map>
-#include <memory>
 #include <mutex>
-#include <set>
+#include <utility>
 
 #include "runtime/text/count_of.h"
-#include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/grading/grader_version.h"
 #include "tools/instructor/class/grading/preconditions.h"
-#include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/grading/tasks.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/instructor/class/reports/reports.h"
 #include "tools/instructor/class/reports/student_page.h"
-#include "tools/instructor/class/submissions/contained.h"
-#include "tools/shared/submission/sealed.h"
+#include "tools/instructor/class/team_grading.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/file_lock.h"
 #include "tools/shared/system/files.h"
@@ -31,39 +28,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Student reconstructed from the records, with one attempt per entry in `work.versions`.
-struct RecordedStudent : Student {
-  TeamWork work = {};
-};
+using Teams = std::vector<TeamGrading*>;
 
-/// An attempt without a grade, which several students may have submitted.
-struct Ungraded {
-  struct Owner {
-    const RecordedStudent* student;
-    std::size_t turn;  // the position among her attempts
-  };
-
-  const Attempt* attempt = nullptr;
-  std::vector<Owner> owners = {};  // none for the starter
-
-  std::set<std::string> students() const {
-    std::set<std::string> names;
-    for (const Owner& owner : owners) names.insert(owner.student->name);
-    return names.empty() ? std::set<std::string>{"the starter"} : names;
-  }
-};
-
-/// Stores the gradebook entry in `graded` and drops any attempts after the one that determines the
-/// grade.
-void apply_entry(const GradebookEntry& entry, GradedStudent& graded) {
-  graded.entry = entry;
-  while (entry.score && graded.grades.size() > 1 && graded.grade().file != entry.score->file)
-    graded.grades.pop_back();
-  if (graded.grades.empty())
-    graded.grades.push_back(without_tests("we have no gradable submission"));
-  graded.student.attempts.resize(graded.grades.size());
+bool has_any_of(const TeamGrading& team, const plan::Names& students) {
+  return std::ranges::any_of(team.members(),
+                             [&](const std::string& member) { return students.contains(member); });
 }
 
+/// One run, in which everyone gets a turn before we return to those who need longer.
 class ClassRun {
  public:
   ClassRun(const lab::Project& project, const Job& job) : project_(project), job_(job) {}
@@ -83,17 +55,18 @@ class ClassRun {
 
     for (const Student& student : listed) listed_.insert(student.name);
     const lab::FileLock lock(project_, folder_.lock_file().c_str(), "with the records");
-    folder_.add(job_.assignment.name, listed, job_.clock);
+    folder_.add(job_.assignment.name, listed, job_.clock());
+    unfetched_ = folder_.fetch(listed, budgets_, budgets_.glance(), job_.clock);
   }
 
   /// Throws Failure if a submission could not be recorded.
-  void report_snapshot() const {
-    const Records records = folder_.read();
+  void finish_snapshot() {
+    fetch_again();
     std::string problems;
-    for (const auto& [name, student] : records.assignments.at(job_.assignment.name)) {
+    for (const auto& [name, student] : records_.assignments.at(job_.assignment.name)) {
       std::string problem = student.problem;
       for (const std::string& remote : student.remotes)
-        problem += records.repositories.at(remote).problem;
+        problem += records_.repositories.at(remote).problem;
       if (!problem.empty()) problems += fmt::format("\n{}: {}", name, problem);
     }
 
@@ -101,278 +74,263 @@ class ClassRun {
     fmt::print("recorded the submissions at {}\n", job_.assignment.zone.to_text(job_.clock()));
   }
 
-  /// Reads the work of this shard's students, from this run and earlier ones.
+  /// Forms the teams of this shard, and looks up their saved results.
   void open_records() {
-    const Records records = folder_.read();
-    if (!records.assignments.contains(job_.assignment.name))
+    records_ = folder_.read();
+    if (!records_.assignments.contains(job_.assignment.name))
       throw lab::Failure("no submissions have been recorded yet; leave out --no-fetch");
 
-    const plan::Names names = students_of(job_.course, records);
-    for (const std::string& name : std::set(names.begin(), names.end())) {
-      const TeamWork work = work_of(name, job_.assignment, records);
-      const auto team = std::distance(names.begin(), names.find(*work.team.begin()));
-      if (team % job_.shard.count == job_.shard.number - 1)
-        students_.push_back({{name, {}, work.team}, work});
+    previous_ = folder_.read_scores()[job_.assignment.name];
+    const plan::Names names = students_of(job_.course, records_);
+    std::map<std::ptrdiff_t, plan::Names> members;  // by the position of the first partner
+    for (const std::string& name : names) {
+      const plan::Team team = work_of(name, job_.assignment, records_, {}).team;
+      members[std::distance(names.begin(), names.lower_bound(*team.begin()))].insert(name);
     }
 
-    lab::parallel_for(students_.size(), [&](std::size_t i) {
-      if (lab::DelayedInterrupt::is_pending()) return;
-      std::vector<Attempt>& attempts = students_[i].attempts;
-      const std::vector<Version>& versions = students_[i].work.versions;
-      const auto error = run_contained(
-          [&] { attempts = folder_.open(versions, records, whole_stage_, job_.assignment.zone); });
-      if (error) attempts.assign(versions.size(), {.problem = *error, .is_readable = false});
-      ignore_unassigned_changes(attempts, stage_);
-    });
+    for (const auto& [position, team] : members) {
+      if (position % job_.shard.count != job_.shard.number - 1) continue;
+      const auto is_listed = [&](const std::string& name) { return listed_.contains(name); };
+      const bool regrades = job_.regrade && (job_.no_fetch || std::ranges::any_of(team, is_listed));
+      teams_.emplace_back(context_, team, regrades && !job_.delegate);
+    }
 
-    if (job_.shard.count == 1) check_stage(project_, stage_, {students_.begin(), students_.end()});
+    look_up(budgets_.glance());
+    check_first_attempts();
   }
 
-  /// Grades all ungraded attempts. Because a solution could leak a hidden test's inputs to any test
-  /// that runs concurrently or later, we first run only the visible tests for the whole class and
-  /// base the feedback on that pass. While tests are being withheld, students whose code has
-  /// already run a hidden test don't receive new feedback.
-  void grade() {
-    const std::vector<Ungraded> ungraded = find_ungraded();
-    if (ungraded.empty()) return;
-    if (job_.delegate) {
-      job_.delegate();
-      return;
-    }
+  /// Gives a turn to each team, except those that exceeded their budget in the previous run.
+  void grade_front_of_queue() {
+    Teams teams = unfinished_teams();
+    std::erase_if(teams,
+                  [&](const TeamGrading* team) { return has_any_of(*team, previous_.slow); });
+    if (withholds_tests_ && !context_.feedback.tests.empty()) give_feedback(teams);
 
-    const Grader grader = make_grader(project_, job_, stage_);
-    fs::create_directories(markers_);
-    if (withholds_tests_ && !feedback_.tests.empty()) give_feedback(ungraded, grader);
-
-    std::vector<Task> tasks;
-    for (const Ungraded& each : ungraded) {
-      tasks.push_back({.students = each.students(),
-                       .run = [&] { return run_all_tests(each, grader); },
-                       .is_needed = [&] { return can_matter(each); }});
+    std::vector<Task> tasks = tasks_for(teams);
+    if (needs_starter()) {
+      prepare_grader();
+      tasks.push_back({.students = {"the starter"}, .run = [&] { return grade_starter(); }});
     }
-    run_tasks(tasks, [&] { publish(); });
+    run_tasks(tasks, budgets_, budgets_.turn(), [&] { publish(); });
+  }
+
+  /// Writes everyone else's reports, and then spends the remaining budgets of those who need them.
+  void grade_back_of_queue() {
+    plan::Names waiting = slow_students();
+    for (const Student& student : unfetched_) waiting.insert(student.name);
+
+    // A correction ends the wait for a student whose work is too slow to grade.
+    std::erase_if(waiting, [&](const std::string& name) {
+      return job_.assignment.correction_for(name).points.has_value();
+    });
+    if (waiting.empty()) return;
+
+    write_reports();
+    fmt::print("all others are done; still working on {}, unless you press Ctrl-C\n",
+               fmt::join(waiting, ", "));
+    std::fflush(stdout);
+
+    fetch_again();
+    Teams teams = all_teams();
+    std::erase_if(teams, [&](const TeamGrading* team) { return !has_any_of(*team, waiting); });
+    run_tasks(tasks_for(teams), budgets_, budgets_.whole(), [&] { publish(); });
+  }
+
+  /// Lets other processes do the grading, and then reads their results.
+  void delegate() {
+    fetch_again();
+    if (job_.regrade || !unfinished_teams().empty() || !unfetched_.empty()) job_.delegate();
+    look_up(budgets_.whole());
   }
 
   /// Writes the reports, then throws Failure if any student is still without a score.
   void report() {
-    Class all{.stage = stage_,
-              .has_leaderboard = job_.course.leaderboard,
-              .withholds_tests = withholds_tests_,
-              .released_code = released_code(project_, stage_),
-              .wants_oral_sheets = job_.grading.has_questions};
-    load_scores();
-    for (const RecordedStudent& student : students_) all.students.push_back(collect(student));
-
-    if (job_.shard.count == 1) write_reports(all);
-    if (const auto grade = results_.find(starter_, job_.grading);
-        grade && grade->score() + grade->bonus() > 0) {
+    write_reports();
+    if (const auto grade = results_.find(starter_, job_.grading); grade && grade->total() > 0) {
       fmt::print(
           "{0} scores {1} points unmodified, so submissions with missing files do too.\nTo check "
           "whether a solution was committed there, run: git log -- {0}\n",
-          (stage_.folder.filename() / "starter").string(), grade->score() + grade->bonus());
+          (stage_.folder.filename() / "starter").string(), grade->total());
     }
 
-    if (faults_.empty()) return;
+    const std::vector<std::string> all = faults();
+    if (all.empty()) return;
     std::fflush(stdout);
-    fmt::print(stderr, "{}\n", fmt::join(faults_, "\n"));
+    fmt::print(stderr, "{}\n", fmt::join(all, "\n"));
     throw lab::Failure(fmt::format("{} no score yet; fix the problem and rerun this command",
-                                   count_of(faults_.size(), "student has", "students have")));
+                                   count_of(all.size(), "student has", "students have")));
   }
 
  private:
-  bool needs_grading(const std::string& student, const Attempt& attempt) const {
-    if (!attempt.problem.empty()) return false;
-    if (job_.regrade && (job_.no_fetch || listed_.contains(student))) return true;
-
-    const std::optional<AttemptResults> known = results_.find(attempt, job_.grading);
-    return !known || (job_.grading.has_questions && !known->tests.empty() && !known->has_questions);
+  void fetch_again() {
+    const lab::FileLock lock(project_, folder_.lock_file().c_str(), "with the records");
+    folder_.fetch(unfetched_, budgets_, budgets_.turn(), job_.clock);
+    records_ = folder_.read();
   }
 
-  /// Returns the attempts that still need grading, with everyone's first attempts before any second
-  /// one, and fills `scores_` with the others. If a submission lacks files, which are then taken
-  /// from the starter, we grade the starter as well so that we can warn if it earns points by
-  /// itself.
-  std::vector<Ungraded> find_ungraded() {
-    load_scores();
-
-    std::multimap<std::size_t, Ungraded> by_turn;
-    std::map<std::string, Ungraded*> by_files;
-    bool lacks_files = false;
-    for (const RecordedStudent& student : students_) {
-      for (std::size_t turn = 0; turn < student.attempts.size(); ++turn) {
-        const Attempt& attempt = student.attempts[turn];
-        const Version& version = student.work.versions[turn];
-        lacks_files |= attempt.problem.empty() && attempt.own.size() < attempt.files.size();
-        if (!needs_grading(student.name, attempt)) continue;
-
-        Ungraded*& shared = by_files[results_.name_of(attempt, job_.grading)];
-        if (shared == nullptr) shared = &by_turn.emplace(turn, Ungraded{&attempt})->second;
-        shared->owners.push_back({&student, turn});
-        scores_.versions[version.id] = {.has_result = false, .problem = "not graded yet"};
-      }
-    }
-
-    std::vector<Ungraded> all;
-    for (const auto& [turn, ungraded] : by_turn) {
-      if (can_matter(ungraded)) all.push_back(ungraded);
-    }
-    if (lacks_files && needs_grading("", starter_)) all.push_back({&starter_});
-    return all;
+  Teams all_teams() {
+    Teams teams;
+    for (TeamGrading& team : teams_) teams.push_back(&team);
+    return teams;
   }
 
-  /// False if everyone who submitted this attempt had earned full marks by then.
-  bool can_matter(const Ungraded& ungraded) const {
-    const std::lock_guard lock(mutex_);
-    for (const auto& [student, turn] : ungraded.owners) {
-      if (!is_superseded(student->work.versions[turn], job_.assignment, student->name,
-                         student->work, scores_.versions))
-        return true;
-    }
-    return ungraded.owners.empty();
+  Teams unfinished_teams() {
+    Teams teams = all_teams();
+    std::erase_if(teams, std::mem_fn(&TeamGrading::is_finished));
+    return teams;
   }
 
-  void give_feedback(const std::vector<Ungraded>& ungraded, const Grader& grader) const {
+  plan::Names slow_students() {
+    plan::Names names;
+    for (const TeamGrading* const team : unfinished_teams()) {
+      if (!has_any_of(*team, had_turn_)) names.merge(plan::Names(team->members()));
+    }
+    return names;
+  }
+
+  void look_up(Budgets::Duration limit) {
+    const Teams teams = all_teams();
+    lab::parallel_for(teams.size(), [&](std::size_t i) {
+      if (lab::DelayedInterrupt::is_pending()) return;
+      std::ignore = budgets_.spend(teams[i]->members(), limit, [&] { teams[i]->look_up(); });
+    });
+
+    for (const TeamGrading& team : teams_) team.add_to(scores_, "not graded yet");
+  }
+
+  void check_first_attempts() const {
+    if (job_.shard.count > 1) return;
+    std::vector<Student> students;
+    for (const TeamGrading& team : teams_) {
+      Student& student = students.emplace_back(Student{*team.members().begin()});
+      if (team.first_attempt()) student.attempts = {*team.first_attempt()};
+    }
+    check_stage(project_, stage_, students);
+  }
+
+  void prepare_grader() {
+    if (!grader_) grader_ = make_grader(project_, job_, stage_);
+    fs::create_directories(markers_);
+  }
+
+  /// Runs only the visible tests, for the whole class before any hidden test, because a solution
+  /// could leak a hidden test's inputs to any test that runs concurrently or later. For the same
+  /// reason, students whose code has already run a hidden test get no new feedback. Removes the
+  /// teams that use up their turn on this.
+  void give_feedback(Teams& teams) {
+    if (teams.empty()) return;
+    prepare_grader();
     plan::Names tested;
     for (const auto& marker : fs::directory_iterator(markers_)) tested.insert(marker.path().stem());
-    const auto is_tested = [&](const std::string& name) { return tested.contains(name); };
 
     std::vector<Task> tasks;
-    for (const Ungraded& each : ungraded) {
-      const auto run_visible_tests = [&]() -> std::string {
-        if (std::ranges::all_of(each.students(), is_tested))
-          return "no new feedback after hidden tests";
-        results_.save(*each.attempt, feedback_, grader(*each.attempt, feedback_));
+    for (TeamGrading* const team : teams) {
+      const auto run_visible_tests = [&, team]() -> std::string {
+        if (has_any_of(*team, tested)) return "no new feedback after hidden tests";
+        team->give_feedback(grader_);
         return "ran the visible tests";
       };
-      tasks.push_back({.students = each.students(), .run = run_visible_tests});
+      tasks.push_back({.students = team->members(), .run = run_visible_tests});
     }
-    run_tasks(tasks);
+
+    for (const Task& slow : run_tasks(tasks, budgets_, budgets_.turn()))
+      std::erase_if(teams,
+                    [&](const TeamGrading* team) { return has_any_of(*team, slow.students); });
   }
 
-  std::string run_all_tests(const Ungraded& ungraded, const Grader& grader) {
-    for (const std::string& name : ungraded.students())
-      lab::write_file(markers_ / (name + ".txt"), "");
-    const AttemptResults grade = grader(*ungraded.attempt, job_.grading);
-    results_.save(*ungraded.attempt, job_.grading, grade);
-
-    for (const auto& [student, turn] : ungraded.owners) load_score(*student, turn);
-
-    if (grade.tests.empty()) return grade.problem;
-    return fmt::format("{} of {}{}", grade.score(), stage_.points(),
-                       grade.problem.empty() ? "" : "; a part " + grade.problem);
+  std::vector<Task> tasks_for(const Teams& teams) {
+    if (!teams.empty()) prepare_grader();
+    std::vector<Task> tasks;
+    for (TeamGrading* const team : teams)
+      tasks.push_back({.students = team->members(), .run = [this, team] { return grade(*team); }});
+    return tasks;
   }
 
-  /// Updates the gradebook with the scores so far, leaving the other students pending.
-  void publish() const {
+  std::string grade(TeamGrading& team) {
+    for (const std::string& name : team.members()) lab::write_file(markers_ / (name + ".txt"), "");
+    std::string summary = team.grade(grader_);
+    if (lab::DelayedInterrupt::is_pending()) return summary;
+
+    const std::lock_guard lock(mutex_);
+    team.add_to(scores_, "not graded yet");
+    had_turn_.insert(team.members().begin(), team.members().end());
+    unreported_.push_back(&team);
+    return summary;
+  }
+
+  /// Files that a submission lacks are taken from the starter, so we warn if it earns any points.
+  bool needs_starter() const {
+    const auto lacks_files = [](const TeamGrading& team) {
+      const std::optional<Attempt>& attempt = team.first_attempt();
+      return attempt && attempt->problem.empty() && attempt->own.size() < attempt->files.size();
+    };
+    return std::ranges::any_of(teams_, lacks_files) && !results_.find(starter_, job_.grading);
+  }
+
+  std::string grade_starter() const {
+    const AttemptResults grade = grader_(starter_, job_.grading);
+    results_.save(starter_, job_.grading, grade);
+    return fmt::format("{} of {}", grade.score(), stage_.points());
+  }
+
+  /// Updates the gradebook with the scores so far, and writes the reports of those who are done.
+  void publish() {
     if (job_.shard.count > 1) return;
+    Teams done;
     {
       const std::lock_guard lock(mutex_);
       folder_.save_scores(job_.assignment.name, scores_);
+      done = std::exchange(unreported_, {});
     }
-    refresh_gradebook(project_, job_);
+    write_student_pages(class_of(done, refresh_gradebook(project_, job_)), results_);
   }
 
-  void load_scores() {
-    for (const RecordedStudent& student : students_) {
-      for (std::size_t turn = 0; turn < student.attempts.size(); ++turn) load_score(student, turn);
-    }
-  }
+  void write_reports() {
+    const std::string reason = job_.delegate ? "no job has graded it" : budgets_.advice();
+    for (const TeamGrading& team : teams_) team.add_to(scores_, reason);
+    if (job_.shard.count > 1) return;
 
-  /// Copies the saved grade of one attempt into `scores_`.
-  void load_score(const RecordedStudent& student, std::size_t turn) {
-    const Attempt& attempt = student.attempts[turn];
-    const std::optional<AttemptResults> grade = results_of(attempt);
-    const RawScore score = grade ? raw_score(attempt, *grade)
-                                 : RawScore{.has_result = false, .problem = fault_of(attempt)};
-
-    const std::lock_guard lock(mutex_);
-    scores_.versions[student.work.versions[turn].id] = score;
-  }
-
-  static std::string fault_of(const Attempt& attempt) {
-    return attempt.is_readable ? "the grading machine has failed" : attempt.problem;
-  }
-
-  /// Returns nullopt if this machine could not read or grade the attempt.
-  std::optional<AttemptResults> results_of(const Attempt& attempt) const {
-    if (!attempt.is_readable) return std::nullopt;
-    if (!attempt.problem.empty()) return without_tests(attempt.problem);
-    std::optional<AttemptResults> grade = results_.find(attempt, job_.grading);
-    const fs::path file = job_.out() / results_.name_of(attempt, job_.grading);
-    if (!grade) return grade;
-
-    grade->file = file.lexically_relative(job_.root);
-    grade->safety_cap = job_.course.safety_cap;
-    return grade;
-  }
-
-  RawScore raw_score(const Attempt& attempt, const AttemptResults& grade) const {
-    RawScore score{.points = (grade.score() + grade.bonus()).value(),
-                   .problem = grade.tests.empty() ? grade.problem : "",
-                   .commit = attempt.commit,
-                   .file = grade.file,
-                   .warning = attempt.warning.empty() ? grade.fallback : attempt.warning,
-                   .remarks = attempt.remarks};
-
-    if (!unassigned_folder_of(grade.problem, stage_).empty())
-      score.needs_review = "code outside this assignment " + grade.problem;
-    if (has_unclear_origin(grade.problem, attempt.files, stage_))
-      score.needs_review = "code that may be outside this assignment " + grade.problem;
-    return score;
-  }
-
-  /// Returns the saved feedback, without any tests that have since been hidden or removed.
-  std::optional<AttemptResults> feedback_on(const Attempt& attempt) const {
-    if (feedback_.tests.empty() || attempt.own.empty()) return std::nullopt;
-    std::optional<AttemptResults> saved = results_.find(attempt, feedback_);
-    if (saved)
-      std::erase_if(saved->tests, [&](auto& test) { return !feedback_.tests.contains(test.name); });
-    return saved;
-  }
-
-  /// Gathers a student's results, recording any fault in `faults_`.
-  GradedStudent collect(const RecordedStudent& student) {
-    GradedStudent graded{{.name = student.name, .team = student.team}};
-    std::vector<Attempt>& attempts = graded.student.attempts;
-    std::string fault = student.work.problem;
-
-    for (std::size_t i = 0; i < student.attempts.size(); ++i) {
-      const Attempt& attempt = student.attempts[i];
-      const Version& version = student.work.versions[i];
-      const std::optional<AttemptResults> grade = results_of(attempt);
-      if (!grade &&
-          is_superseded(version, job_.assignment, student.name, student.work, scores_.versions)) {
-        scores_.versions.erase(version.id);  // we have skipped it
-        continue;
-      }
-      if (!grade) {
-        fault = fault_of(attempt);
-        continue;
-      }
-
-      if (!version.remote.empty() && !attempts.empty() && attempts.back().files == attempt.files)
-        continue;
-      attempts.push_back(attempt);
-      graded.grades.push_back(*grade);
-    }
-
-    if (!fault.empty() && !job_.assignment.correction_for(student.name).points)
-      faults_.push_back(student.name + ": " + fault);
-    return graded;
-  }
-
-  void write_reports(Class& all) const {
+    scores_.slow = slow_students();
     folder_.save_scores(job_.assignment.name, scores_);
-    const Gradebook book = write_gradebook(project_, job_);
-    for (GradedStudent& graded : all.students) {
-      apply_entry(book.entry(graded.student.name, job_.assignment.name), graded);
-      graded.free_days = free_days_section(book, graded.student.name);
-      graded.feedback = feedback_on(graded.student.attempts.back());
-    }
 
+    Class all = class_of(all_teams(), write_gradebook(project_, job_));
+    all.released_code = released_code(project_, stage_);
     if (withholds_tests_)
       fmt::print("reports withhold hidden tests unless you add --early, because {}\n", why_open_);
     write_pages(all, results_);
+  }
+
+  Class class_of(const Teams& teams, const Gradebook& book) const {
+    Class all{.stage = stage_,
+              .has_leaderboard = job_.course.leaderboard,
+              .withholds_tests = withholds_tests_,
+              .wants_oral_sheets = job_.grading.has_questions};
+    for (const TeamGrading* const team : teams) {
+      for (const std::string& name : team->members()) {
+        GradedStudent& graded = all.students.emplace_back(team->results_of(name));
+        apply_entry(book.entry(name, job_.assignment.name), graded);
+        graded.free_days = free_days_section(book, name);
+        graded.feedback = team->feedback_on(graded.student.attempts.back());
+      }
+    }
+
+    std::ranges::sort(all.students, {},
+                      [](const GradedStudent& each) { return each.student.name; });
+    return all;
+  }
+
+  /// Returns a line for each student whose work we could not read or grade.
+  std::vector<std::string> faults() const {
+    std::vector<std::string> lines;
+    for (const TeamGrading& team : teams_) {
+      for (const std::string& name : team.members()) {
+        const TeamWork work = work_of(name, job_.assignment, records_, scores_);
+        const GradebookEntry entry =
+            entry_of(job_.course, job_.assignment, name, work, scores_.versions, /*free_days=*/0);
+        if (!work.problem.empty() && !entry.points) lines.push_back(name + ": " + work.problem);
+      }
+    }
+    return lines;
   }
 
   const lab::Project& project_;
@@ -383,16 +341,32 @@ class ClassRun {
   const std::string why_open_ =
       job_.tests.hidden.empty() ? "" : job_.assignment.why_open(job_.clock());
   const bool withholds_tests_ = !why_open_.empty();
-  const GradingOptions feedback_{.seed = job_.grading.seed, .tests = job_.tests.visible};
-  mutable std::mutex mutex_;  // guards scores_ while tasks run
+
   RawScores scores_{.grader = grader_version(project_, stage_),
                     .safety_cap = job_.course.safety_cap};
-  const ResultsFolder results_{job_.out(), stage_.number, job_.is_sealed, scores_.grader};
+  const ResultsFolder results_{job_.out(), stage_, job_.is_sealed, scores_.grader};
   const RecordsFolder folder_{job_.root};
   const fs::path markers_ = job_.out() / "grades/tested";  // whose code has run all tests
-  plan::Names listed_;                                     // students in this run's sources
-  std::vector<RecordedStudent> students_;
-  std::vector<std::string> faults_;  // one line per student without a score
+  Records records_;
+  RawScores previous_;
+  const GradingContext context_{
+      .job = job_,
+      .whole_stage = whole_stage_,
+      .folder = folder_,
+      .results = results_,
+      .records = records_,
+      .previous = previous_,
+      .feedback = {.seed = job_.grading.seed, .tests = job_.tests.visible}};
+
+  Budgets budgets_{job_.budget};
+  Grader grader_;                   // built only if something needs grading
+  plan::Names listed_;              // students in this run's sources
+  std::vector<Student> unfetched_;  // whose repositories were too slow at first
+  std::list<TeamGrading> teams_;
+
+  std::mutex mutex_;      // guards scores_ and the following while tasks run
+  plan::Names had_turn_;  // whose search has ended within its time limit
+  Teams unreported_;
 };
 
 }  // namespace
@@ -406,29 +380,19 @@ void grade_class(const lab::Project& project, const Job& job) {
   run.record();
   if (interrupt.is_pending()) return;
   if (job.snapshot_only) {
-    run.report_snapshot();
+    run.finish_snapshot();
     return;
   }
 
   run.open_records();
-  if (!interrupt.is_pending()) run.grade();
-  if (!interrupt.is_pending()) run.report();
-}
-
-Grader make_grader(const lab::Project& project, const Job& job, const lab::StageFolder& stage) {
-  if (job.grader) return job.grader;
-
-  const auto compiler =
-      std::make_shared<const lab::SubmissionCompiler>(project, stage, job.is_sealed);
-  if (job.is_sealed) {
-    lab::check_jail();
-    std::vector<fs::path> secrets = job.sources;
-    secrets.insert(secrets.end(), {job.out(), job.root, job.assignment.exam_key});
-    lab::check_hidden(project, stage, secrets);
+  if (interrupt.is_pending()) return;
+  if (job.delegate) {
+    run.delegate();
+  } else {
+    run.grade_front_of_queue();
+    if (!interrupt.is_pending()) run.grade_back_of_queue();
   }
-  return [compiler, stage](const Attempt& attempt, const GradingOptions& options) {
-    return grade_attempt(*compiler, stage, attempt, options);
-  };
+  if (!interrupt.is_pending()) run.report();
 }
 
 }  // namespace octet::classroom

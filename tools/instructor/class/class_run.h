@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <filesystem>
 #include <functional>
 #include <string>
@@ -24,6 +25,7 @@ struct Job {
   bool is_sealed = false;  // run each solution in a separate process from the tests
   GradingOptions grading = {};
   Shard shard = {};
+  std::chrono::milliseconds budget = std::chrono::minutes(15);  // for each student (budgets.h)
   bool regrade = false;                   // ignore saved grades for the students in `sources`
   std::vector<std::string> formats = {};  // "canvas", "gradescope", "moodle"
   bool snapshot_only = false;             // record the submissions without grading them
@@ -38,9 +40,9 @@ struct Job {
 };
 
 /// Records the submissions to a lab, grades all ungraded work in parallel, and writes the reports
-/// unless the job covers only one shard of the class. The gradebook is updated as results arrive.
-/// Throws lab::Failure if a machine fault or an unreadable repository leaves any student without a
-/// score.
+/// unless the job covers only one shard of the class. The gradebook is updated as results arrive,
+/// and so are the students' reports. Throws lab::Failure if a machine fault, an unreadable
+/// repository or an exceeded budget leaves any student without a score.
 void grade_class(const lab::Project& project, const Job& job);
 
 /// Builds the grader of `stage.parts`. Throws lab::NoResult if this machine's jail would let a

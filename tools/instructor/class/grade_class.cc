@@ -16,6 +16,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr int max_minutes = 7 * 24 * 60;
+
 struct Options {
   std::string what;  // a stage number, an assignment name, or an exam's key file
   std::string course;
@@ -26,6 +28,7 @@ struct Options {
   bool early = false;
   std::string shard;
   int slurm = 0;
+  std::optional<int> minutes;
   classroom::Job job{.course = {}, .assignment = {}, .is_sealed = true};
 };
 
@@ -61,6 +64,7 @@ void grade_with_slurm(const Project& project, const classroom::Job& job, const O
   if (!job.course.file.empty())
     command += " --course " + shell_quote(fs::absolute(job.course.file));
   if (!options.deadline.empty()) command += " --deadline " + shell_quote(options.deadline);
+  if (options.minutes) command += fmt::format(" --minutes {}", *options.minutes);
   if (!job.is_sealed) command += " --unsealed";
   if (job.regrade) command += " --regrade";
   if (options.early) command += " --early";
@@ -149,6 +153,8 @@ int grade_submissions(const Project& project, const Options& options) {
   job.root = (fs::absolute(options.out) / "").lexically_normal().parent_path();
   job.grading.first_fresh = static_cast<std::uint64_t>(std::time(nullptr));
   job.grading.safety_cap = job.course.safety_cap;
+  job.budget *= 1 + job.grading.fresh;
+  if (options.minutes) job.budget = std::chrono::minutes(*options.minutes);
   job.shard = read_shard(options.shard);
 
   if (!options.early) job.tests = release::split_tests(job.course, job.assignment.stage);
@@ -183,6 +189,7 @@ void define(CLI::App& app, Options& options) {
       ->allow_extra_args(false);
   app.add_flag("--unsealed{false}", options.job.is_sealed);
 
+  app.add_option("--minutes", options.minutes)->check(CLI::Range(1, max_minutes));
   app.add_option("--shard", options.shard);
   app.add_option("--slurm", options.slurm)->check(CLI::PositiveNumber);
   app.add_flag("--snapshot", options.job.snapshot_only)

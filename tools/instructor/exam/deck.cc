@@ -41,6 +41,13 @@ bool share_code(const lab::Part& one, const lab::Part& other) {
   return contains(one.links, other.folder) || contains(other.links, one.folder);
 }
 
+bool share_code(const std::vector<Question>& one, const std::vector<Question>& other) {
+  const auto is_related = [](const Question& left, const Question& right) {
+    return share_code(left.part, right.part);
+  };
+  return std::ranges::find_first_of(one, other, is_related) != one.end();
+}
+
 Deck::Deck(std::vector<Question> pool, std::uint64_t seed)
     : pool_(std::move(pool)),
       hands_(of_similar_size(possible_hands())),

@@ -21,6 +21,9 @@ inline constexpr double max_size_ratio = 1.5;
 /// Whether a student who has one of these parts can see the correct code of the other.
 bool share_code(const lab::Part& one, const lab::Part& other);
 
+/// Whether any question of one hand shares code with any of the other.
+bool share_code(const std::vector<Question>& one, const std::vector<Question>& other);
+
 /// Deals hands of similar size. A hand has one question of each difficulty, easiest first, and no
 /// two of them share code, since diffing them would reveal the bugs.
 class Deck {

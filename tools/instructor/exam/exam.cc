@@ -9,6 +9,7 @@
 
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
+#include "tools/instructor/exam/dealt.h"
 #include "tools/instructor/exam/pool.h"
 #include "tools/instructor/release/students_tree.h"
 #include "tools/shared/project/graded_tests.h"
@@ -26,23 +27,32 @@ struct Seat {
   std::vector<Question> hand;
 };
 
-std::vector<std::string> read_roster(const fs::path& file) {
-  if (!is_regular_file(file)) throw lab::Failure("there is no file " + file.string());
+/// Returns what is wrong with a name in the roster, or null.
+const char* problem_with(const std::string& name, const plan::Names& earlier,
+                         const plan::Names& students) {
+  if (name[0] == '.' || name.find('/') != name.npos || printable_line(name) != name)
+    return "is not a valid folder name";
+  if (earlier.contains(name)) return "appears twice";
+  return students.empty() || students.contains(name) ? nullptr : "is not in the gradebook";
+}
+
+std::vector<std::string> read_roster(const Options& options) {
+  if (!fs::is_regular_file(options.roster))
+    throw lab::Failure("there is no file " + options.roster);
 
   std::vector<std::string> names;
   plan::Names distinct;
-  for (const std::string& name : lab::lines_of(read_file(file))) {
+  std::string problems;
+  for (std::string name : lab::lines_of(read_file(options.roster))) {
+    name.erase(name.find_last_not_of(" \t\r") + 1);
     if (name.empty()) continue;
-    const bool is_valid =
-        name[0] != '.' && name.find('/') == name.npos && printable_line(name) == name;
-    if (!is_valid || !distinct.insert(name).second) {
-      throw lab::Failure(
-          fmt::format("\"{}\" appears twice in the roster or is not a valid folder name",
-                      printable_line(name)));
-    }
+    if (const char* const problem = problem_with(name, distinct, options.students))
+      problems += fmt::format("\n\"{}\" {}", printable_line(name), problem);
     names.push_back(name);
+    distinct.insert(name);
   }
 
+  if (!problems.empty()) throw lab::Failure("correct these names in the roster:" + problems);
   if (names.empty()) throw lab::Failure("the roster is empty; write one name per line");
   return names;
 }
@@ -92,9 +102,10 @@ void write_hands(const std::vector<Seat>& seats, const fs::path& out) {
     int number = 0;
     for (const Question& question : hand) {
       const std::string bug = fmt::format("bug-{}", ++number);
-      write_drill(question.stage, question.part, question.drill, out / "students" / student / bug);
-      key += fmt::format("  {}: {{part: {}, mutant: {}}}\n", bug, question.part.id,
-                         question.drill.bug.name);
+      const fs::path folder = out / "students" / student / bug;
+      write_drill(question.stage, question.part, question.drill, folder);
+      key += fmt::format("  {}: {{part: {}, mutant: {}, dealt: {}}}\n", bug, question.part.id,
+                         question.drill.bug.name, digest_of_bug(folder));
     }
   }
   lab::write_file(out / "key.yaml", key);
@@ -102,36 +113,35 @@ void write_hands(const std::vector<Seat>& seats, const fs::path& out) {
 
 std::string summary_of(const std::vector<Seat>& seats) {
   std::set<int> sizes;
-  std::set<std::string> bugs, parts, previous_parts;
-  int neighbors_with_same_part = 0;
+  std::set<std::string> bugs, parts;
   for (const Seat& seat : seats) {
     int lines = 0;
-    std::set<std::string> own_parts;
     for (const Question& question : seat.hand) {
       lines += question.lines;
       bugs.insert(question.part.id + question.drill.bug.name);
-      own_parts.insert(question.part.id);
+      parts.insert(question.part.id);
     }
-
     sizes.insert(lines);
-    parts.insert(own_parts.begin(), own_parts.end());
-    if (std::ranges::find_first_of(own_parts, previous_parts) != own_parts.end())
-      ++neighbors_with_same_part;
-    previous_parts = own_parts;
+  }
+
+  int exposed = 0;
+  for (std::size_t i = 1; i < seats.size(); ++i) {
+    if (share_code(seats[i - 1].hand, seats[i].hand)) ++exposed;
   }
 
   return fmt::format(
-      "It uses {} in {}.\nEach student gets {} to {} lines of code, and {} of {} pairs of "
-      "neighbors share a part.\n",
+      "It uses {} in {}.\nEach student gets {} to {} lines of code.\nIn {} of {} pairs of "
+      "neighbors, one has a copy of code in which the other has a bug.\n{}",
       count_of(bugs.size(), "bug"), fmt::join(parts, ", "), *sizes.begin(), *sizes.rbegin(),
-      neighbors_with_same_part, seats.size() - 1);
+      exposed, seats.size() - 1,
+      exposed == 0 ? "" : "Seat them so that they can't see each other's screens.\n");
 }
 
 }  // namespace
 
 std::string write_exam(const lab::Project& project, const release::Request& request,
                        const Options& options, const fs::path& out) {
-  const std::vector<std::string> roster = read_roster(options.roster);
+  const std::vector<std::string> roster = read_roster(options);
   const release::Stages all = project.stages();
   release::Contents contents = release::next_release(all, {}, request, plan::now());
   contents.has_hints = false;

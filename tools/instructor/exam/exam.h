@@ -14,6 +14,7 @@ struct Options {
   std::string roster;  // a file with one name per line, in seating order
   std::uint64_t seed = 0;
   std::string bugs;  // a folder with the instructor's own bugs, which replace ours (pool.h)
+  plan::Names students = {};  // if not empty, the roster may have only these names
 };
 
 /// Creates an exam in `out`, consisting of octet/ (a student tree without hints, solutions or

@@ -7,5 +7,5 @@ set_target_properties(octet_release PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 optimize(octet_release)  # it searches every page and test with regular expressions
 
 add_unit_tests(release_test tests/hand_in_page_test.cc tests/hidden_test.cc tests/plain_test.cc tests/release_test.cc
-  tests/random_releases_test.cc tests/syllabus_test.cc LIBRARIES octet_release)
+  tests/random_releases_test.cc tests/secrets_test.cc tests/syllabus_test.cc LIBRARIES octet_release)
 target_compile_definitions(release_test PRIVATE OCTET_ROOT="${CMAKE_SOURCE_DIR}")

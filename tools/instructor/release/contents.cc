@@ -28,6 +28,7 @@ std::string message_of(const Contents& contents) {
   add("Octet-solved-parts", contents.solved_parts);
   add("Octet-left-out", contents.left_out);
   add("Octet-hidden", contents.hidden_tests);
+  add("Octet-hidden-later", contents.hidden_later);
   if (contents.has_hints) message += "Octet-hints: yes\n";
   if (contents.has_tutor_instructions) message += "Octet-tutor: yes\n";
   return message;
@@ -51,6 +52,7 @@ Contents contents_of(const std::string& message) {
       if (key == "Octet-solved-parts:") contents.solved_parts.push_back(word);
       if (key == "Octet-left-out:") contents.left_out.push_back(word);
       if (key == "Octet-hidden:") contents.hidden_tests.push_back(word);
+      if (key == "Octet-hidden-later:") contents.hidden_later.push_back(word);
     }
   }
   return contents;

@@ -20,7 +20,8 @@ struct Contents {
   std::string hand_in_page = {};               // the text of HANDING-IN.md
   int major_version = 0;                       // Octet's version; set only by contents_of()
   int safety_cap = grading::default_safety_cap;
-  std::vector<std::string> parts = {};  // the included parts; set only by itemized()
+  std::vector<std::string> parts = {};         // the included parts; set only by itemized()
+  std::vector<std::string> hidden_later = {};  // like hidden_tests, for the stages still to come
 };
 
 /// Returns a summary such as "stages 1 to 3".

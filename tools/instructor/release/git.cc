@@ -56,4 +56,19 @@ std::vector<std::string> Git::lines(const lab::Command& arguments) const {
   return lab::lines_of((*this)(arguments));
 }
 
+void Git::extract(const std::string& commit, const std::vector<std::string>& paths,
+                  const fs::path& folder) const {
+  fs::create_directories(folder);
+  const fs::path archive = folder / "release.tar";
+  lab::Command pack = {"archive", "--output", archive, commit};
+  for (const std::string& path : paths) pack.push_back(":(literal)" + path);
+  (*this)(pack);
+
+  const lab::Captured unpacked = lab::capture({"tar", "-x", "-f", archive, "-C", folder});
+  if (unpacked.status != 0) {
+    throw lab::Failure(fmt::format("cannot write {}: {}", folder.string(), unpacked.output));
+  }
+  fs::remove(archive);
+}
+
 }  // namespace octet::release

@@ -29,6 +29,10 @@ class Git {
   /// Returns the exit status and output instead of throwing on failure.
   lab::Captured try_run(const lab::Command& arguments) const;
 
+  /// Copies these files and folders from a commit into `folder`.
+  void extract(const std::string& commit, const std::vector<std::string>& paths,
+               const std::filesystem::path& folder) const;
+
   /// Returns the full command line without running it.
   lab::Command command(const lab::Command& arguments) const;
 

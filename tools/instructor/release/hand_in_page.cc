@@ -42,7 +42,7 @@ deadline.
 
 Late work never lowers your total. We keep whichever version scores best after its penalty,
 and spend your free days where they save you the most. A later assignment can therefore take
-them over, so a grade that uses them stays provisional until the others are settled.)",
+them over if that raises your total, in which case the earlier grade goes down.)",
       count_of(static_cast<std::size_t>(max_days), "day"),
       count_of(static_cast<std::size_t>(course.free_late_days), "free late day"),
       course.late_penalty);
@@ -64,6 +64,9 @@ std::string hand_in_page(const plan::Course& course) {
 We grade the files in the stage's `starter/` with the same tests that you have, plus any hidden
 ones, and ignore any copies that you keep elsewhere. Before submitting, grade each part at home.
 Adding `--sealed` runs it the way we do.
+
+Your grade is that of the best commit or upload that you hand in on time, on any branch, so
+you can safely start on the next assignment or try out an idea.
 
 ## Late days
 

@@ -244,20 +244,31 @@ void remove_tests_of_left_out(const fs::path& tree, const lab::StageFolder& stag
   }
 }
 
+std::map<std::string, std::string> selected_tests(const std::vector<lab::StageFolder>& stages,
+                                                  const std::vector<std::string>& words) {
+  std::map<std::string, std::string> selected;
+  for (const lab::StageFolder& stage : stages) {
+    for (const lab::Part& part : stage.parts) {
+      for (const fs::path& file : test_files(stage.folder.parent_path(), stage, part)) {
+        for (const std::string& test : lab::test_names(read_file(file))) {
+          const auto selects_it = [&](const auto& word) { return selects(word, part, file, test); };
+          if (std::ranges::any_of(words, selects_it)) selected[test] = part.id;
+        }
+      }
+    }
+  }
+  return selected;
+}
+
 TestSplit split_tests(const plan::Course& course, const lab::StageFolder& stage) {
   std::vector<std::string> words;
   for (const plan::Assignment& each : course.assignments)
     std::ranges::copy(each.hidden, std::back_inserter(words));
 
+  const std::map<std::string, std::string> hidden = selected_tests({stage}, words);
   TestSplit tests;
-  for (const lab::Part& part : stage.parts) {
-    for (const fs::path& file : test_files(stage.folder.parent_path(), stage, part)) {
-      for (const std::string& test : lab::test_names(read_file(file))) {
-        const auto hides = [&](const std::string& word) { return selects(word, part, file, test); };
-        (std::ranges::any_of(words, hides) ? tests.hidden : tests.visible).insert(test);
-      }
-    }
-  }
+  for (const auto& [test, part] : selected_tests({stage}, {"*"}))
+    (hidden.contains(test) ? tests.hidden : tests.visible).insert(test);
   return tests;
 }
 

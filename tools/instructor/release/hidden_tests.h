@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -20,6 +21,10 @@ void hide_tests(const std::filesystem::path& tree, const std::vector<lab::StageF
 
 /// Removes all tests of the stage's left-out parts and marks their declarations LEFT_OUT.
 void remove_tests_of_left_out(const std::filesystem::path& tree, const lab::StageFolder& stage);
+
+/// Maps each test of `stages` that one of `words` selects to the id of its part.
+std::map<std::string, std::string> selected_tests(const std::vector<lab::StageFolder>& stages,
+                                                  const std::vector<std::string>& words);
 
 /// The test names of `stage.parts`, partitioned by whether the course hides them.
 struct TestSplit {

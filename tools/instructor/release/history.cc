@@ -11,8 +11,8 @@
 #include "runtime/text/count_of.h"
 #include "runtime/version.h"
 #include "tools/instructor/release/git.h"
+#include "tools/instructor/release/starters.h"
 #include "tools/instructor/release/syllabus.h"
-#include "tools/shared/project/parts.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
 
@@ -30,12 +30,6 @@ std::string find_release(const fs::path& course, const std::string& tip = "HEAD"
   const lab::Captured found = Git(course).try_run(
       {"log", "-1", "--format=%H", fmt::format("--grep={}", release_pattern), tip, "--"});
   return found.status == 0 ? found.output.substr(0, found.output.find('\n')) : "";
-}
-
-std::string last_release(const fs::path& course, const std::string& tip = "HEAD") {
-  const std::string commit = find_release(course, tip);
-  if (!commit.empty()) return commit;
-  throw lab::Failure(fmt::format("{} was not created by ./lab release", course.string()));
 }
 
 /// Returns `stages` with only the parts that the release in `commit` declares.
@@ -65,16 +59,6 @@ std::set<std::string> uncommitted(const Git& git) {
   throw lab::Failure(fmt::format("nothing was written; {}: {}", advice, fmt::join(files, ", ")));
 }
 
-/// Recomputes the digests from the starters that students actually have, or ./lab would report
-/// untouched parts as started.
-void rewrite_digests(const lab::Project& project, const fs::path& tree) {
-  for (lab::StageFolder stage : project.stages()) {
-    stage.folder = tree / stage.folder.filename();
-    if (!fs::exists(stage.folder / "api")) continue;
-    for (const auto& [file, digests] : lab::starter_digests(stage)) lab::write_file(file, digests);
-  }
-}
-
 }  // namespace
 
 void begin_history(const lab::Project& project, const fs::path& tree, const Contents& contents) {
@@ -86,6 +70,12 @@ void begin_history(const lab::Project& project, const fs::path& tree, const Cont
 
 bool has_release(const fs::path& course) {
   return !find_release(course).empty();
+}
+
+std::string last_release(const fs::path& course, const std::string& tip) {
+  const std::string commit = find_release(course, tip);
+  if (!commit.empty()) return commit;
+  throw lab::Failure(fmt::format("{} was not created by ./lab release", course.string()));
 }
 
 Contents last_contents(const lab::Project& project, const fs::path& course,
@@ -123,7 +113,7 @@ Draft draft_release(const lab::Project& project, const fs::path& course, const f
     lab::Command restore = {"checkout", "--quiet", last, "--"};
     restore.insert(restore.end(), draft.kept.begin(), draft.kept.end());
     git(restore);
-    rewrite_digests(project, tree);
+    rewrite_digests(project.stages(), tree);
     git({"add", "--", ":(glob)stage*/api/**/starter.digests"});
   }
 

@@ -9,14 +9,17 @@
 #include <unordered_map>
 
 #include "runtime/contains.h"
-#include "runtime/read_file.h"
+#include "runtime/temporary_folder.h"
+#include "runtime/version.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/history.h"
+#include "tools/instructor/release/starters.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/project/release_list.h"
+#include "tools/shared/project/sources.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/student/compare/step_diffs.h"
 
 namespace octet::release {
 namespace {
@@ -56,6 +59,18 @@ std::string normalized(std::string line, const fs::path& file) {
 /// Maps each distinctive solution line to the file that contains it.
 using SolutionLines = std::unordered_map<std::string, std::string>;
 
+/// Returns the files under `folder` in the project's last commit. The work tree won't do, since the
+/// instructor may have solved her starter.
+lab::SolutionFiles committed_files(const lab::Project& project, const fs::path& folder) {
+  const Git git(project.root());
+  const std::string name = folder.lexically_relative(project.root());
+  if (git({"ls-tree", "HEAD", "--", name}).empty()) return {};
+
+  const TemporaryFolder tree;
+  git.extract("HEAD", {name}, tree.path());
+  return lab::read_sources(tree.path());
+}
+
 SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
                                const std::string& commit) {
   SolutionLines secret;
@@ -63,13 +78,13 @@ SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
 
   const std::vector<std::string> released = git.lines({"ls-tree", "-r", "--name-only", commit});
   const auto add = [&](const fs::path& folder, SolutionLines& unless_released) {
-    if (!fs::exists(folder)) return;
-    for (const fs::path& file : lab::tree_files(folder, {})) {
+    for (const auto& [name, contents] : committed_files(project, folder)) {
+      const fs::path file = project.root() / name;
       if (file.extension() == ".md") continue;  // walkthroughs only quote the sources
       if (*file.lexically_relative(folder).begin() == "tests") continue;
-      const std::string name = file.lexically_relative(project.root());
+
       SolutionLines& lines = contains(released, name) ? given : unless_released;
-      for (const std::string& text : lab::lines_of(read_file(file))) {
+      for (const std::string& text : lab::lines_of(contents)) {
         const std::string line = normalized(text, file);
         if (line.size() < min_distinctive_length || line.starts_with("#include")) continue;
         lines.emplace(line, name);
@@ -87,7 +102,7 @@ SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
   return secret;
 }
 
-/// Returns the folders, such as "stage2-x/reference/rpc/", of the solutions that `given` doesn't
+/// Returns the prefixes, such as "stage2-x/reference/rpc/", of the solutions that `given` doesn't
 /// list.
 std::vector<std::string> unnamed_solutions(const lab::Project& project, const Contents& given) {
   std::vector<std::string> folders;
@@ -98,6 +113,8 @@ std::vector<std::string> unnamed_solutions(const lab::Project& project, const Co
         folders.push_back(ours.lexically_relative(project.root()) / part.folder / "");
       };
       add(stage.folder / "reference");
+      const fs::path checkpoints = compare::released_step_diff(part, /*step=*/1).parent_path();
+      folders.push_back(stage.folder.filename() / checkpoints / (part.id + "-"));
 
       // The plain reference has only placeholders for the electives, which it needs to compile.
       if (has_plain_reference(stage, part)) add(plain_reference(stage));
@@ -173,45 +190,127 @@ class LeakScanner {
   std::vector<std::string> leaks_;
 };
 
+/// Part of a course's history, given as arguments for git log.
+using Range = lab::Command;
+
+std::vector<std::string> commits_in(const Git& git, const Range& range,
+                                    const lab::Command& filters = {}) {
+  lab::Command command = {"rev-list"};
+  lab::add_words(command, filters);
+  lab::add_words(command, range);
+  command.emplace_back("--");
+  return git.lines(command);
+}
+
+/// Returns a git log command that shows only these commits, and of a merge only the manual edits.
+lab::Command log_of(const std::vector<std::string>& commits, const lab::Command& options) {
+  // Pass explicit options so that the user's git configuration can't change the output format.
+  lab::Command command = {"log",        "--no-walk",     "--format=",   "--diff-merges=remerge",
+                          "--no-color", "--no-ext-diff", "--no-renames"};
+  lab::add_words(command, options);
+  lab::add_words(command, commits);
+  command.emplace_back("--");
+  return command;
+}
+
+class HistoryCheck {
+ public:
+  HistoryCheck(const lab::Project& project, const fs::path& course, const std::string& tip,
+               const Range& range)
+      : project_(project), course_(course), tip_(tip), range_(range) {}
+
+  std::vector<std::string> leaks() {
+    std::vector<std::string> commits = commits_in(git_, range_);
+    const std::vector<std::string> current =
+        commits_in(git_, range_, {fmt::format("--grep=^Octet-version: {}$", octet_version)});
+    std::erase_if(commits, [&](const std::string& commit) {
+      return contains(releases_, commit) && !contains(current, commit);
+    });
+
+    check_released_starters();
+    check_edited_starters();
+    if (!commits.empty()) check_names(commits);
+
+    std::vector<std::string> all(findings_.begin(), findings_.end());
+    if (!commits.empty()) lab::add_words(all, matching_lines(commits));
+    return all;
+  }
+
+ private:
+  void check_released_starters() {
+    for (const std::string& release : releases_) {
+      for (const ChangedStarter& each : changed_starters(git_, release, project_.stages())) {
+        if (each.has_digest)
+          findings_.insert(each.folder.string() + "/ was released with edits that nobody named");
+      }
+    }
+  }
+
+  /// The instructor may have tried the labs in the course repository itself. If she pushes such a
+  /// commit herself, we take it that she means to.
+  void check_edited_starters() {
+    lab::Command command = {"log", "--no-merges", "--format=%h", "--invert-grep",
+                            fmt::format("--grep={}", release_pattern)};
+    lab::add_words(command, {tip_, "--not", "--remotes"});
+    lab::add_words(command, {"--", ":(glob)stage*/starter/**", ":(glob)stage*/my-tests/**"});
+
+    for (const std::string& commit : git_.lines(command)) {
+      findings_.insert(fmt::format(
+          "commit {} edits starter/ or my-tests/; drop it, or push it if students should get it",
+          commit));
+    }
+  }
+
+  void check_names(const std::vector<std::string>& commits) {
+    const lab::ReleaseList list(project_);
+    const std::vector<std::string> unnamed =
+        unnamed_solutions(project_, last_contents(project_, course_, tip_));
+
+    for (const std::string& file :
+         git_.lines(log_of(commits, {"--name-only", "--diff-filter=d"}))) {
+      if (list.first_stage_of(file) == lab::ReleaseList::secret)
+        findings_.insert(file + " is only for the staff");
+      for (const std::string& folder : unnamed) {
+        if (file.starts_with(folder))
+          findings_.insert(folder + " is a solution that no release has named");
+      }
+    }
+  }
+
+  std::vector<std::string> matching_lines(const std::vector<std::string>& commits) const {
+    const SolutionLines unreleased = unreleased_lines(project_, git_, tip_);
+    LeakScanner search(unreleased);
+    const lab::Command log =
+        log_of(commits, {"--patch", "--unified=0", "--src-prefix=a/", "--dst-prefix=b/"});
+
+    const auto scan = [&](std::string_view line) { search.read(std::string(line)); };
+    if (lab::run_lines(git_.command(log), scan) != 0)
+      throw lab::Failure(fmt::format("cannot read the history of {}", course_.string()));
+    return search.leaks();
+  }
+
+  const lab::Project& project_;
+  const fs::path course_;
+  const std::string tip_;
+  const Range range_;
+  const Git git_{course_};
+  const std::vector<std::string> releases_ =
+      commits_in(git_, range_, {fmt::format("--grep={}", release_pattern)});
+  std::set<std::string> findings_;
+};
+
 }  // namespace
 
 std::vector<std::string> find_leaks(const lab::Project& project, const fs::path& course,
                                     const std::string& commit, const std::string& known) {
-  const Git git(course);
-  const SolutionLines unreleased = unreleased_lines(project, git, commit);
+  const Range range = known.empty() ? Range{commit} : Range{commit, "^" + known};
+  return HistoryCheck(project, course, commit, range).leaks();
+}
 
-  const auto log = [&](lab::Command options) {
-    // Pass explicit options so that the user's git configuration can't change the output format.
-    options.insert(options.begin(), {"log", "--format=", "--diff-merges=first-parent", "--no-color",
-                                     "--no-ext-diff", "--no-renames", commit});
-    if (!known.empty()) options.push_back("^" + known);
-    options.emplace_back("--");
-    return options;
-  };
-
-  const lab::ReleaseList list(project);
-  const std::vector<std::string> unnamed =
-      unnamed_solutions(project, last_contents(project, course, commit));
-  std::set<std::string> secrets;
-  for (const std::string& file : git.lines(log({"--name-only", "--diff-filter=d"}))) {
-    if (list.first_stage_of(file) == lab::ReleaseList::secret)
-      secrets.insert(file + " is only for the staff");
-    for (const std::string& folder : unnamed) {
-      if (file.starts_with(folder))
-        secrets.insert(folder + " is a solution that no release has named");
-    }
-  }
-
-  LeakScanner search(unreleased);
-  const int status = lab::run_lines(
-      git.command(log({"--patch", "--unified=0", "--src-prefix=a/", "--dst-prefix=b/"})),
-      [&](std::string_view line) { search.read(std::string(line)); });
-  if (status != 0)
-    throw lab::Failure(fmt::format("cannot read the history of {}", course.string()));
-
-  std::vector<std::string> leaks = search.leaks();
-  leaks.insert(leaks.begin(), secrets.begin(), secrets.end());
-  return leaks;
+std::vector<std::string> find_unpushed_leaks(const lab::Project& project, const fs::path& course) {
+  // The last release descends from all others, each of which was checked when it was made.
+  const Range by_hand = {"HEAD", "--not", "--remotes", last_release(course)};
+  return HistoryCheck(project, course, "HEAD", by_hand).leaks();
 }
 
 }  // namespace octet::release

@@ -4,8 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
 #include "runtime/contains.h"
+#include "tools/instructor/release/hidden_tests.h"
 #include "tools/shared/system/errors.h"
 
 namespace octet::release {
@@ -38,7 +40,8 @@ Contents with_settings(const Stages& all, const Contents& last, const Request& r
     follow_course(*request.course, next);
   } else {
     next.left_out = with_words(last.left_out, request.leave_out);
-    next.hidden_tests = with_words(last.hidden_tests, request.hide);
+    next.has_hints = last.has_hints || contains(request.unhide, "hints");
+    next.hidden_tests = without_words(with_words(last.hidden_tests, request.hide), request.unhide);
   }
   return next;
 }
@@ -91,6 +94,52 @@ void check_deadlines(const Request& request, const Contents& last, const Content
   }
 }
 
+/// Compares the tests that `last` has recorded as hidden with those that `next` hides. Editing the
+/// course file isn't enough to reveal any, since a new draft of that file loses them all at once.
+void check_still_hidden(const Stages& all, const Request& request, const Contents& last,
+                        const Contents& next, plan::Timestamp now) {
+  const Words before = with_words(last.hidden_tests, last.hidden_later);
+  const Words after = with_words(next.hidden_tests, next.hidden_later);
+  for (const std::string& word : request.unhide) {
+    if (word == "hints" || !contains(after, word)) continue;
+    throw lab::UsageError(fmt::format("the course file still hides {}; remove it there", word));
+  }
+
+  Words unnamed, parts;
+  for (const std::string& word : without_words(before, after)) {
+    // Other words may cover the same tests. If this one matches none, we can't tell where they are.
+    std::map<std::string, std::string> revealed = selected_tests(all, {word});
+    const bool has_matches = !revealed.empty();
+    for (const auto& [test, part] : selected_tests(all, after)) revealed.erase(test);
+    if (has_matches && revealed.empty()) continue;
+
+    if (!contains(request.unhide, word)) unnamed.push_back(word);
+    if (contains(next.parts, word)) parts.push_back(word);
+    for (const auto& [test, part] : revealed) {
+      if (contains(next.parts, part)) parts.push_back(part);
+    }
+  }
+
+  if (!unnamed.empty()) {
+    throw lab::UsageError(
+        fmt::format("these tests are no longer hidden: {}; restore them in the course file, or add "
+                    "--unhide '{}'",
+                    fmt::join(unnamed, ", "), fmt::join(unnamed, ",")));
+  }
+  if (!request.course || request.is_early) return;
+  if (const std::string open = why_open(*request.course, parts, now); !open.empty())
+    throw lab::UsageError(fmt::format(
+        "these tests should stay hidden, because {}; to release them anyway, add --early", open));
+}
+
+void check_hints(const Request& request, const Contents& last, const Contents& next) {
+  const bool were_off = last.through > 0 && !last.has_hints;
+  if (!were_off || !next.has_hints || contains(request.unhide, "hints")) return;
+  throw lab::UsageError(
+      "hints have been off so far; restore \"hints: false\" in the course file, or add --unhide "
+      "hints");
+}
+
 }  // namespace
 
 Contents next_release(const Stages& all, const Contents& last, const Request& request,
@@ -109,6 +158,8 @@ Contents next_release(const Stages& all, const Contents& last, const Request& re
   }
   check_all_named(all, last, named, next);
   check_deadlines(request, last, next, now);
+  check_still_hidden(all, request, last, next, now);
+  check_hints(request, last, next);
   return next;
 }
 

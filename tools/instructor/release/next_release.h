@@ -7,7 +7,8 @@
 #include "tools/instructor/release/syllabus.h"
 
 /// Decides what a release contains. It gives students a solution only if they already have it, or
-/// if this very command names it or a solution that includes it.
+/// if this very command names it or a solution that includes it. Likewise, whatever one release has
+/// recorded as hidden stays hidden until a command names it.
 namespace octet::release {
 
 /// What the instructor has asked for.
@@ -17,12 +18,13 @@ struct Request {
   std::vector<std::string> hide = {};       // only without a course file
   std::vector<std::string> leave_out = {};  // likewise
   std::optional<plan::Course> course = {};
-  bool is_early = false;  // release solutions even to assignments that are still open
+  bool is_early = false;                 // release secrets even of assignments that are still open
+  std::vector<std::string> unhide = {};  // hidden tests as they were written, or "hints"
 };
 
 /// Returns the itemized() contents of the release that follows `last`, which is either itemized or
-/// empty. Throws UsageError if that release would take a part away, reveal a solution that wasn't
-/// named, or reveal one that students could still hand in at `now`.
+/// empty. Throws UsageError if that release would take a part away, reveal a secret that wasn't
+/// named, or reveal one of an assignment that is still open at `now`.
 Contents next_release(const Stages& all, const Contents& last, const Request& request,
                       plan::Timestamp now);
 

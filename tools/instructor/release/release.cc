@@ -6,6 +6,7 @@
 
 #include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
+#include "tools/instructor/class/marks/marks.h"
 #include "tools/instructor/exam/exam.h"
 #include "tools/instructor/release/hidden_tests.h"
 #include "tools/instructor/release/history.h"
@@ -13,7 +14,6 @@
 #include "tools/instructor/release/next_release.h"
 #include "tools/instructor/release/students_tree.h"
 #include "tools/instructor/release/syllabus.h"
-#include "tools/shared/project/parts.h"
 #include "tools/shared/project/release_list.h"
 #include "tools/shared/system/interrupt.h"
 #include "tools/student/compare/released.h"
@@ -35,13 +35,14 @@ struct Options {
   std::string check;
   std::string gradescope;
   exam::Options exam;
+  std::string results;
 };
 
 void expect_no_leaks(const std::vector<std::string>& leaks) {
   if (leaks.empty()) return;
   for (const std::string& leak : leaks) fmt::print(stderr, "{}\n", leak);
   throw Failure(
-      "nothing was written, because the locations above reveal solutions; fix them first");
+      "nothing was written, because the findings above could reveal solutions; fix them first");
 }
 
 void print_result(const fs::path& out, const release::Contents& contents,
@@ -66,16 +67,12 @@ std::string write_tree(const Project& project, const Options& options,
                            ReleaseList::file, fmt::join(unlisted, "\n  "));
   }
 
+  if (!options.measures) return warnings;
+
   const auto is_solved = [&](const Part& part) { return contains(contents.solved_parts, part.id); };
-  for (StageFolder stage : release::syllabus(project.stages(), contents)) {
-    if (std::ranges::all_of(stage.parts, is_solved)) continue;
-    if (options.measures) compare::release_measurements(project, stage, tree, options.out);
-    stage.folder = tree / stage.folder.filename();
-    if (started_parts(stage).empty()) continue;
-    warnings += fmt::format(
-        "{0}/starter has changed and might contain a solution. See: git log -- {0}/starter\nIf the "
-        "change is intended, run: ./lab test digests --rewrite\n",
-        stage.folder.filename().string());
+  for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
+    if (!std::ranges::all_of(stage.parts, is_solved))
+      compare::release_measurements(project, stage, tree, options.out);
   }
   return warnings;
 }
@@ -111,12 +108,16 @@ int make_tree(const Project& project, const Options& options, const fs::path& ou
   return 0;
 }
 
-/// Lists changed and removed files individually, and summarizes new files by top-level folder.
-void print_changes(const release::Draft& draft) {
+/// Lists changed and removed files and new tests individually, and summarizes the other new files
+/// by top-level folder.
+void print_changes(const release::Draft& draft, bool adds_parts) {
   std::map<fs::path, int> added;
   for (const std::string& change : draft.changes) {
     const fs::path file = change.substr(2);
-    if (change[0] == 'A') {
+    const bool is_new_test = !adds_parts && file.string().ends_with("_test.cc");
+    if (change[0] == 'A' && is_new_test) {
+      fmt::print("new     {}\n", file.string());
+    } else if (change[0] == 'A') {
       ++added[*file.begin()];
     } else {
       fmt::print("{} {}\n", change[0] == 'D' ? "removed" : "changed", file.string());
@@ -159,6 +160,7 @@ int update(const Project& project, const Options& options, const fs::path& out) 
   const release::Contents last = release::last_contents(project, out);
   const release::Contents contents =
       next_release(project.stages(), last, options.request, plan::now());
+  expect_no_leaks(release::find_unpushed_leaks(project, out));
 
   const TemporaryFolder folder;
   const std::string warnings = write_tree(project, options, contents, folder.path() / "tree");
@@ -167,7 +169,7 @@ int update(const Project& project, const Options& options, const fs::path& out) 
   expect_no_leaks(release::find_leaks(project, out, draft.commit, draft.commit + "^"));
   merge(out, draft);
 
-  print_changes(draft);
+  print_changes(draft, /*adds_parts=*/contents.parts != last.parts);
   fmt::print("\n");
   print_result(out, contents, removed_files(draft));
   warn_of_history(release::hidden_too_late(project, out, draft.commit));
@@ -203,8 +205,14 @@ int make_autograder(const Project& project, const Options& options, const fs::pa
   return 0;
 }
 
-int make_exam(const Project& project, const Options& options, const fs::path& out) {
+int make_exam(const Project& project, Options options, const fs::path& out) {
   check_new(project, out);
+  if (!options.results.empty()) {
+    if (!options.request.course) throw UsageError("--results requires a course file");
+    options.exam.students =
+        classroom::KnownStudents(*options.request.course, options.results).names();
+  }
+
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
   const std::string summary =
@@ -246,6 +254,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--solutions", options.request.solutions)->delimiter(',')->allow_extra_args(false);
   app.add_flag("--early", options.request.is_early);
   app.add_option("--hide", options.request.hide)->allow_extra_args(false);
+  app.add_option("--unhide", options.request.unhide)->delimiter(',')->allow_extra_args(false);
   app.add_option("--leave-out", options.request.leave_out)->delimiter(',')->allow_extra_args(false);
   app.add_option("--course", options.course_file);
   app.add_option("--out", options.out);
@@ -260,6 +269,7 @@ void define(CLI::App& app, Options& options) {
                                 ->excludes("--update", "--solutions", "--gradescope");
   exam->needs(app.add_option("--seed", options.exam.seed)->needs(exam));
   app.add_option("--bugs", options.exam.bugs)->needs(exam);
+  app.add_option("--results", options.results)->needs(exam);
 }
 
 const Subcommand subcommand("release", define, run_release);

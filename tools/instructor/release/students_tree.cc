@@ -11,6 +11,7 @@
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/left_out.h"
+#include "tools/instructor/release/starters.h"
 #include "tools/instructor/release/texts.h"
 #include "tools/shared/project/graded_tests.h"
 #include "tools/shared/project/grades.h"
@@ -76,20 +77,6 @@ Files sort_files(const lab::Project& project, const Git& git, const Stages& stag
   return files;
 }
 
-void copy_last_commit(const Git& git, const std::vector<std::string>& files, const fs::path& tree) {
-  fs::create_directories(tree);
-  const fs::path archive = tree / "release.tar";
-  lab::Command pack = {"archive", "--output", archive, "HEAD"};
-  for (const std::string& file : files) pack.push_back(":(literal)" + file);
-  git(pack);
-
-  const lab::Captured unpacked = lab::capture({"tar", "-x", "-f", archive, "-C", tree});
-  if (unpacked.status != 0) {
-    throw lab::Failure(fmt::format("cannot write {}: {}", tree.string(), unpacked.output));
-  }
-  fs::remove(archive);
-}
-
 /// Removes a part's section from a walkthrough, along with its entry in the table of contents.
 void remove_section(std::string& page, const lab::Part& part) {
   for (const auto& [opening, end] : {std::pair("\n## ", "\n## "), {"\n- [", "\n"}}) {
@@ -145,8 +132,10 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
 
   const Git git(project.root());
   check_committed(git);
+  check_starters(git, stages);
   const Files files = sort_files(project, git, stages);
-  copy_last_commit(git, files.released, tree);
+  git.extract("HEAD", files.released, tree);
+  rewrite_digests(project.stages(), tree);
 
   const std::set<std::string> solved = solved_parts(stages, contents);
   for (const lab::StageFolder& stage : stages) withhold_solutions(tree, stage, solved);

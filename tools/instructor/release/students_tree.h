@@ -11,7 +11,7 @@ namespace octet::release {
 /// Writes the student tree to a new folder using the listed files from HEAD, and returns the
 /// committed files and folders that the ReleaseList doesn't mention. Throws Failure if there are
 /// uncommitted changes outside starter/ and my-tests/, where an instructor might have solved a
-/// stage.
+/// stage, or committed changes inside them that no digest vouches for (starters.h).
 std::set<std::string> write_students_tree(const lab::Project& project, const Contents& contents,
                                           const std::filesystem::path& tree);
 

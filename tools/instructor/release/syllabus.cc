@@ -10,6 +10,7 @@
 #include "tools/instructor/release/hand_in_page.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/system/errors.h"
+#include "tools/shared/system/subprocess.h"
 #include "tools/student/plan/term.h"
 
 namespace octet::release {
@@ -163,10 +164,10 @@ void follow_course(const plan::Course& course, Contents& contents) {
   contents.deadlines = plan::deadlines_of(course);
   contents.hand_in_page = hand_in_page(course);
 
-  contents.hidden_tests = {};
+  contents.hidden_tests = contents.hidden_later = {};
   for (const plan::Assignment& assignment : course.assignments) {
-    if (assignment.stage.number > contents.through) continue;
-    std::ranges::copy(assignment.hidden, std::back_inserter(contents.hidden_tests));
+    const bool is_later = assignment.stage.number > contents.through;
+    lab::add_words(is_later ? contents.hidden_later : contents.hidden_tests, assignment.hidden);
   }
 }
 

@@ -25,8 +25,7 @@ std::set<std::string> solved_parts(const Stages& stages, const Contents& content
 /// Returns the left_out words that exclude everything except `only`.
 std::vector<std::string> all_but(const Stages& all, const std::vector<std::string>& only);
 
-/// Updates `contents` with the course's settings and its hidden tests through stage
-/// `contents.through`.
+/// Updates `contents` with the course's settings and its hidden tests.
 void follow_course(const plan::Course& course, Contents& contents);
 
 /// Lists the parts and the solutions in `contents` one by one. A release records these lists rather

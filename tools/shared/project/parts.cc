@@ -34,6 +34,33 @@ std::filesystem::path digests_file(const StageFolder& stage, const Part& part) {
   return (exists(own / "solution.h") ? own : own.parent_path()) / "starter.digests";
 }
 
+/// Returns the files of starter/, along with the student's own tests.
+SolutionFiles students_files(const StageFolder& stage) {
+  SolutionFiles files = read_sources(stage.folder / "starter");
+  for (const auto& [name, text] : read_sources(stage.folder / my_tests_folder))
+    files[std::filesystem::path(my_tests_folder) / name] = text;
+  return files;
+}
+
+bool has_folder(const SolutionFiles& files, const std::string& folder) {
+  return std::ranges::any_of(
+      files, [&](const auto& file) { return file.first.starts_with(folder + "/"); });
+}
+
+/// Returns the stage's parts, and a stand-in for each other folder in which students write.
+std::vector<Part> with_other_folders(const StageFolder& stage, const SolutionFiles& files) {
+  std::vector<Part> parts = stage.compiled_parts();
+  for (const char* const folder : {"python", my_tests_folder}) {
+    if (has_folder(files, folder)) parts.push_back({.id = {}, .folder = folder, .title = {}});
+  }
+  return parts;
+}
+
+bool matches_digest(const StageFolder& stage, const Part& part, const SolutionFiles& files) {
+  const std::string given = try_read_file(digests_file(stage, part)).value_or("");
+  return given.find(digest_line(part.folder, files)) != std::string::npos;
+}
+
 }  // namespace
 
 std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::string>& ids,
@@ -67,21 +94,28 @@ bool are_my_tests(const std::vector<Part>& parts) {
 }
 
 Digests starter_digests(const StageFolder& stage) {
-  const SolutionFiles files = read_sources(stage.folder / "starter");
+  const SolutionFiles files = students_files(stage);
   Digests digests;
-  for (const Part& part : stage.compiled_parts()) {
+  for (const Part& part : with_other_folders(stage, files)) {
     digests[digests_file(stage, part)] += digest_line(part.folder, files);
   }
   return digests;
 }
 
+std::vector<std::string> edited_folders(const StageFolder& stage) {
+  const SolutionFiles files = students_files(stage);
+  std::vector<std::string> folders;
+  for (const Part& part : with_other_folders(stage, files)) {
+    if (has_folder(files, part.folder) && !matches_digest(stage, part, files))
+      folders.push_back(part.folder);
+  }
+  return folders;
+}
+
 std::vector<Part> edited_parts(const StageFolder& stage) {
   const SolutionFiles files = read_sources(stage.folder / "starter");
   std::vector<Part> parts = stage.compiled_parts();
-  std::erase_if(parts, [&](const Part& part) {
-    const std::string given = try_read_file(digests_file(stage, part)).value_or("");
-    return given.find(digest_line(part.folder, files)) != std::string::npos;
-  });
+  std::erase_if(parts, [&](const Part& part) { return matches_digest(stage, part, files); });
   return parts;
 }
 

@@ -23,9 +23,14 @@ void check_part_ids(const StageFolder& stage, const std::vector<std::string>& id
 bool are_my_tests(const std::vector<Part>& parts);
 
 /// Contents of the starter.digests files, computed from the current starter. Each part's digest
-/// goes in the file next to the solution.h that declares the part's functions.
+/// goes in the file next to the solution.h that declares the part's functions. The other
+/// folders in which students write have digests too.
 using Digests = std::map<std::filesystem::path, std::string>;
 Digests starter_digests(const StageFolder& stage);
+
+/// Returns the folders in which students write, such as "clocks" or "my-tests", that have files but
+/// no matching digest.
+std::vector<std::string> edited_folders(const StageFolder& stage);
 
 /// Returns the parts whose own starter files differ from the recorded digest.
 std::vector<Part> edited_parts(const StageFolder& stage);

@@ -73,7 +73,8 @@ std::vector<StageFolder> Project::stages() const {
                        .suites = part.at("suites"),
                        .needs = part.value("needs", std::vector<std::string>()),
                        .links = part.value("links", std::vector<std::string>()),
-                       .extends = part.value("extends", std::vector<std::string>())});
+                       .extends = part.value("extends", std::vector<std::string>()),
+                       .safety = part.value("safety", std::vector<std::string>())});
     }
   }
   return stages;

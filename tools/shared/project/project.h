@@ -23,6 +23,7 @@ struct Part {
   std::vector<std::string> needs = {};    // prerequisite parts, such as "4c"
   std::vector<std::string> links = {};    // solution folders linked into the program
   std::vector<std::string> extends = {};  // parts whose files also hold this part's code
+  std::vector<std::string> safety = {};   // the rules and tests whose failure caps the score
 
   /// Returns a path such as "lessons/4a-election", relative to the stage.
   std::string lesson() const { return "lessons/" + id + "-" + folder; }

@@ -2,20 +2,21 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <sys/statvfs.h>
 
 #include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <utility>
 
-#include "graders/harness/sandbox/machine/disturbance.h"
 #include "runtime/contains.h"
 #include "runtime/parse.h"
+#include "runtime/read_file.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/jail/jail.h"
 #include "tools/shared/project/build.h"
-#include "tools/shared/project/compiler_errors.h"
 #include "tools/shared/project/given_files.h"
+#include "tools/shared/submission/compiler_run.h"
 #include "tools/shared/submission/sealed.h"
 #include "tools/shared/system/files.h"
 
@@ -32,21 +33,6 @@ constexpr int max_compiler_memory_mb = 4096;
 constexpr int max_compiler_cpu_seconds = 120;
 constexpr int max_compiler_output_mb = 4;
 constexpr int max_compiler_wall_seconds = 7200;  // generous, since the machine may be overloaded
-
-/// Maps a pattern in the compiler's output to a message about the exceeded limit.
-struct ExceededLimit {
-  std::string_view pattern;
-  const char* what;
-};
-constexpr const char* too_large = "the program has more than 200 MB";
-constexpr ExceededLimit limit_messages[] = {
-    {"CPU time limit exceeded", "the compiler needs more than 2 minutes"},
-    {"out of memory allocating", "the compiler needs more than 4 GB of memory"},
-    {"LLVM ERROR: out of memory", "the compiler needs more than 4 GB of memory"},
-    {"memory exhausted", "the compiler needs more than 4 GB of memory"},
-    {"File size limit exceeded", too_large},
-    {"MB of output", "the compiler prints too many errors"},
-};
 
 void replace_all(std::string& text, const std::string& old, const std::string& replacement) {
   for (std::size_t at = 0; (at = text.find(old, at)) != std::string::npos;
@@ -71,35 +57,6 @@ bool is_stopped_from_outside(int status) {
   return contains(statuses, status);
 }
 
-/// One run of a compiler or linker.
-struct CompilerRun {
-  CompilerRun(const Command& command, const fs::path& solution) : errors(solution) {
-    status = run_lines(command, [&](std::string_view line) {
-      errors.read(line);
-      for (const auto& [pattern, what] : limit_messages) {
-        if (line.find(pattern) != std::string_view::npos) exceeded = what;
-      }
-      has_crashed |= line.find("internal compiler error") != std::string_view::npos ||
-                     line.find("frontend command failed") != std::string_view::npos;
-      names_shortage |= grading::suggests_disturbance(line);
-    });
-  }
-
-  /// Returns true if the run failed in a way that the machine might have caused: the output
-  /// mentions a resource shortage, or there is neither a compiler error nor an exceeded limit. A
-  /// student's mistake normally produces one of those two.
-  bool may_be_disturbed() const {
-    return status != 0 && (names_shortage || errors.is_out_of_resources() ||
-                           (errors.all().empty() && exceeded == nullptr));
-  }
-
-  CompilerErrors errors;
-  int status = 0;
-  const char* exceeded = nullptr;
-  bool has_crashed = false;
-  bool names_shortage = false;
-};
-
 /// Returns the remaining size budget for a folder's object files, throwing if it is exhausted.
 int megabytes_left(const fs::path& folder) {
   std::uintmax_t size = 0;
@@ -109,6 +66,21 @@ int megabytes_left(const fs::path& folder) {
   const int left = max_objects_mb - static_cast<int>(size >> 20);
   if (left <= 0) throw CompileLimitExceeded(fmt::format("does not compile: {}", too_large));
   return left;
+}
+
+/// `location` is either empty or a line of the solution, such as "echo/codec.cc:7".
+CompileProblem problem_at(const std::string& location, const std::string& message) {
+  const std::string line = location.empty() ? message : location + ": " + message;
+  return {.message = "does not compile: " + printable_line(line),
+          .folder = location.substr(0, location.find('/'))};
+}
+
+void check_executable(const fs::path& folder) {
+  struct statvfs file_system{};
+  if (statvfs(folder.c_str(), &file_system) != 0 || (file_system.f_flag & ST_NOEXEC) == 0) return;
+  throw NoResult(
+      fmt::format("{} is mounted noexec; set TMPDIR to a folder in which programs can run",
+                  folder.parent_path().string()));
 }
 
 /// Scope guard that holds one of the compiler slots.
@@ -133,6 +105,7 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
       on_reference_(has_earlier_references(project, stage)),
       readable_(given_files(project, stage)),
       compilers_(build_jobs()) {
+  check_executable(programs_.path());
   const std::string program = is_sealed
                                   ? worker_target(stage, SolutionKind::starter, on_reference_)
                                   : grader_target(stage, SolutionKind::starter, "", on_reference_);
@@ -201,79 +174,79 @@ void SubmissionCompiler::check_machine() const {
   }
 }
 
-Command SubmissionCompiler::compile(const SolutionFiles& files,
-                                    const std::set<std::string>& perhaps_replaced,
-                                    const fs::path& folder) const {
+CompiledSubmission SubmissionCompiler::compile(const SolutionFiles& files,
+                                               const std::set<std::string>& perhaps_replaced,
+                                               const fs::path& folder, ObjectCache* cache) const {
   SolutionFiles own = files;
   for (const std::string& file : perhaps_replaced) own.erase(file);
   std::vector<const SolutionFiles*> attempts = {&files};
   if (own.size() < files.size()) attempts.push_back(&own);
 
   fs::path best;
-  BrokenParts fewest;
-  std::string first_error;
+  Problems fewest;
   for (const SolutionFiles* const attempt : attempts) {
     const fs::path inner = folder / (attempt == &files ? "all" : "handed-in");
     try {
-      BrokenParts broken = make_programs(*attempt, inner);
-      if (!best.empty() && broken.size() >= fewest.size()) continue;
+      Problems problems = make_programs(*attempt, inner, cache);
+      if (!best.empty() && problems.size() >= fewest.size()) continue;
       best = inner;
-      fewest = std::move(broken);
+      fewest = std::move(problems);
       if (fewest.empty()) break;
     } catch (const CompileLimitExceeded&) {
-      if (best.empty()) throw;
-    } catch (const DoesNotCompile& compile_error) {
-      if (first_error.empty()) first_error = compile_error.what();
+      if (best.empty() || fewest.size() == stage_.parts.size()) throw;
     }
   }
-  if (best.empty()) throw DoesNotCompile(first_error);
+  if (fewest.size() == stage_.parts.size()) throw NoPartCompiles(fewest.begin()->second);
 
   if (!is_sealed_) fs::create_symlink(programs_.path() / "grader", best / "grader");
   Command grader = is_sealed_
                        ? sealed_grader(stage_, programs_.path() / "grader", best / "worker.PART")
                        : Command{best / "grader"};
   if (on_reference_) grader.emplace_back("--on-reference");
-  add_findings(grader, fewest, files, "");
-  return grader;
+
+  BrokenParts broken;
+  for (const auto& [id, problem] : fewest) broken[id] = problem.message;
+  add_findings(grader, broken, files, "");
+  if (fewest.empty()) return {grader};
+  return {grader, fewest.begin()->second};
 }
 
-/// Builds folder/grader.ID or folder/worker.ID for each part, throwing if every part fails.
-BrokenParts SubmissionCompiler::make_programs(const SolutionFiles& files,
-                                              const fs::path& folder) const {
+/// Builds folder/grader.ID or folder/worker.ID for each part that compiles.
+SubmissionCompiler::Problems SubmissionCompiler::make_programs(const SolutionFiles& files,
+                                                               const fs::path& folder,
+                                                               ObjectCache* cache) const {
   for (const auto& [name, text] : files) write_with_folders(folder / "solution" / name, text);
 
   const Permit permit(compilers_);
   std::map<std::string, Compiled> compiled;
-  BrokenParts broken;
+  Problems problems;
   for (const Part& part : stage_.parts) {
     Compiled all;
     for (const std::string& name : part.links) {
       const std::vector<Part> own = stage_.compiled_parts();
       const auto linked = std::ranges::find(own, name, &Part::folder);
-      if (linked == own.end() || !all.problem.empty()) continue;
-      if (!compiled.contains(name)) compiled[name] = compile_folder(*linked, files, folder);
+      if (linked == own.end() || all.problem) continue;
+      if (!compiled.contains(name)) compiled[name] = compile_folder(*linked, files, folder, cache);
       all = {all.objects + compiled[name].objects, compiled[name].problem};
     }
 
-    if (all.problem.empty())
-      all.problem = run(linker(part, all.objects, folder), folder / "solution");
-    if (!all.problem.empty()) broken[part.id] = "does not compile: " + all.problem;
+    if (!all.problem) all.problem = run(linker(part, all.objects, folder), folder / "solution");
+    if (all.problem) problems[part.id] = *all.problem;
   }
-
-  if (broken.size() == stage_.parts.size()) throw DoesNotCompile(broken.begin()->second);
-  return broken;
+  return problems;
 }
 
 /// Compiles the same files as the regular build does for this part, in the same order.
 SubmissionCompiler::Compiled SubmissionCompiler::compile_folder(const Part& part,
                                                                 const SolutionFiles& files,
-                                                                const fs::path& folder) const {
-  std::vector<std::string> sources;
+                                                                const fs::path& folder,
+                                                                ObjectCache* cache) const {
+  std::vector<std::string> sources;  // the student's are relative to her solution
   for (const auto& [name, text] : files) {
     const fs::path parent = fs::path(name).parent_path();
     const bool is_of_part =
         parent == part.folder || (part.has_folders && parent.parent_path() == part.folder);
-    if (is_of_part && name.ends_with(".cc")) sources.push_back(folder / "solution" / name);
+    if (is_of_part && name.ends_with(".cc")) sources.push_back(name);
   }
   for (const auto& [name, file] : adapters_) {
     if (name == part.folder) sources.push_back(file);
@@ -281,15 +254,22 @@ SubmissionCompiler::Compiled SubmissionCompiler::compile_folder(const Part& part
 
   const auto deadline = std::chrono::steady_clock::now() + compile_timeout;
   Compiled compiled;
-  for (std::size_t i = 0; i < sources.size() && compiled.problem.empty(); ++i) {
+  for (std::size_t i = 0; i < sources.size() && !compiled.problem; ++i) {
     if (std::chrono::steady_clock::now() > deadline) {
       throw CompileLimitExceeded("does not compile within half an hour");
     }
-    const std::string object = shell_quote(folder / fmt::format("{}{}.o", part.id, i));
-    compiled.objects += object + " ";
-    compiled.problem =
-        run(compiler(fmt::format("-o {} -c {}", object, shell_quote(sources[i])), folder),
-            folder / "solution");
+
+    const fs::path object = folder / fmt::format("{}{}.o", part.id, i);
+    compiled.objects += shell_quote(object) + " ";
+    if (cache != nullptr && cache->restore(sources[i], files, object)) continue;
+
+    const fs::path dependencies = fs::path(object).replace_extension(".d");
+    const std::string arguments =
+        fmt::format("-MD -MF {} -o {} -c {}", shell_quote(dependencies), shell_quote(object),
+                    shell_quote(folder / "solution" / sources[i]));
+    compiled.problem = run(compiler(arguments, folder), folder / "solution");
+    if (cache != nullptr && !compiled.problem)
+      cache->save(sources[i], files, object, read_file(dependencies));
   }
   return compiled;
 }
@@ -337,10 +317,11 @@ Command SubmissionCompiler::in_jail(const std::string& command, const fs::path& 
                                               .quiet = true});
 }
 
-/// Runs a build command and returns the first error, or "". Throws CompileLimitExceeded if a limit
+/// Runs a build command and returns the first error, if any. Throws CompileLimitExceeded if a limit
 /// is reached, or NoResult if the machine is at fault. We blame the machine only when our own
 /// measurements confirm it, since students can make the compiler print anything.
-std::string SubmissionCompiler::run(const Command& command, const fs::path& solution) const {
+std::optional<CompileProblem> SubmissionCompiler::run(const Command& command,
+                                                      const fs::path& solution) const {
   const long oom_kills_before = grading::oom_kills();
   CompilerRun ran(command, solution);
   for (int attempt = 1; ran.may_be_disturbed(); ++attempt) {
@@ -349,7 +330,7 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     ran = CompilerRun(command, solution);
   }
 
-  if (ran.status == 0) return {};
+  if (ran.status == 0) return std::nullopt;
   if (ran.exceeded != nullptr)
     throw CompileLimitExceeded(fmt::format("does not compile: {}", ran.exceeded));
   if (fs::space(solution).available >> 20 < max_objects_mb) {
@@ -361,7 +342,8 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     if (grading::oom_kills() > oom_kills_before)
       throw NoResult("this machine has too little memory to compile");
     if (is_stopped_from_outside(ran.status)) throw NoResult("the compiler was stopped");
-    return ran.has_crashed ? "the compiler crashes" : "the compiler or the linker refuses it";
+    return problem_at(
+        "", ran.has_crashed ? "the compiler crashes" : "the compiler or the linker refuses it");
   }
 
   errors.locate_in_solution("");
@@ -372,7 +354,7 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     if (first.location.starts_with(part.folder + "/")) location = first.location;
     if (!location) location = errors.first_location(part.folder + "/");
   }
-  return printable_line(location ? *location + ": " + first.message : first.message);
+  return problem_at(location.value_or(""), first.message);
 }
 
 }  // namespace octet::lab

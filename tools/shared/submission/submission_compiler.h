@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <semaphore>
 #include <set>
 #include <string>
@@ -10,6 +11,7 @@
 #include "runtime/temporary_folder.h"
 #include "tools/shared/project/grader_program.h"
 #include "tools/shared/project/project.h"
+#include "tools/shared/submission/object_cache.h"
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/subprocess.h"
@@ -22,6 +24,25 @@ class CompileLimitExceeded : public DoesNotCompile {
   using DoesNotCompile::DoesNotCompile;
 };
 
+/// The first error from the compiler or the linker.
+struct CompileProblem {
+  std::string message = {};  // "does not compile: echo/codec.cc:7: expected ';'"
+  std::string folder = {};   // of the part in which it lies, unless we can't tell
+};
+
+class NoPartCompiles : public DoesNotCompile {
+ public:
+  explicit NoPartCompiles(const CompileProblem& first)
+      : DoesNotCompile(first.message), problem(first) {}
+
+  CompileProblem problem;
+};
+
+struct CompiledSubmission {
+  Command grader;
+  std::optional<CompileProblem> problem = {};  // of the first part that doesn't compile
+};
+
 /// Compiles submissions in separate folders, which isolates them and allows concurrent builds. The
 /// graders, the runtime and the given code are built just once. Each submission is then compiled
 /// and linked in a jail, using the same commands that the build uses for the starter.
@@ -31,11 +52,14 @@ class SubmissionCompiler {
   /// Throws Failure if this machine cannot compile and link in a jail.
   SubmissionCompiler(const Project& project, const StageFolder& stage, bool is_sealed);
 
-  /// Compiles a solution in the empty `folder` and returns the grader command. If a part fails to
-  /// compile, we retry without the `perhaps_replaced` files, and any part that still fails scores
-  /// zero. Throws DoesNotCompile if no part compiles, or Failure if the machine is at fault.
-  Command compile(const SolutionFiles& files, const std::set<std::string>& perhaps_replaced,
-                  const std::filesystem::path& folder) const;
+  /// Compiles a solution in the empty `folder`, reusing objects from `cache` if given. If a part
+  /// fails to compile, we retry without the `perhaps_replaced` files, and any part that still fails
+  /// scores zero. Throws NoPartCompiles, CompileLimitExceeded, or Failure if the machine is at
+  /// fault.
+  CompiledSubmission compile(const SolutionFiles& files,
+                             const std::set<std::string>& perhaps_replaced,
+                             const std::filesystem::path& folder,
+                             ObjectCache* cache = nullptr) const;
 
  private:
   /// A part's link command without the student's objects, using paths relative to the build folder.
@@ -47,20 +71,24 @@ class SubmissionCompiler {
   /// Result of compiling one folder.
   struct Compiled {
     std::string objects;  // shell-quoted paths
-    std::string problem;  // first error, if any
+    std::optional<CompileProblem> problem;
   };
+
+  using Problems = std::map<std::string, CompileProblem>;  // by part id
 
   void read_commands(const Project& project, const std::string& given_program);
   void check_machine() const;
-  BrokenParts make_programs(const SolutionFiles& files, const std::filesystem::path& folder) const;
+  Problems make_programs(const SolutionFiles& files, const std::filesystem::path& folder,
+                         ObjectCache* cache) const;
   Compiled compile_folder(const Part& part, const SolutionFiles& files,
-                          const std::filesystem::path& folder) const;
+                          const std::filesystem::path& folder, ObjectCache* cache) const;
   Command compiler(const std::string& arguments, const std::filesystem::path& folder) const;
   Command linker(const Part& part, const std::string& objects,
                  const std::filesystem::path& folder) const;
   Command in_jail(const std::string& command, const std::filesystem::path& folder,
                   const std::vector<std::string>& readable) const;
-  std::string run(const Command& command, const std::filesystem::path& solution) const;
+  std::optional<CompileProblem> run(const Command& command,
+                                    const std::filesystem::path& solution) const;
 
   StageFolder stage_;
   std::filesystem::path build_;

@@ -14,6 +14,7 @@
 #include "runtime/process/child_process.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/interrupt.h"
+#include "tools/shared/system/time_limit.h"
 
 namespace octet::lab {
 namespace {
@@ -55,9 +56,12 @@ int run(const Command& command) {
 
 int run_lines(const Command& command, const std::function<void(std::string_view)>& on_line) {
   ChildProcess process(launch(command, Launch::Output::pipe));
+  const std::jthread watchdog = TimeLimit::watch(process.pid());
   while (const auto line = process.read_line()) on_line(*line);
   const int status = status_of(process.wait());
+
   if (DelayedInterrupt::is_pending()) throw Failure("interrupted");
+  TimeLimit::check();
   return status;
 }
 

@@ -218,10 +218,11 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
   const std::vector<Team> teams = read_teams(top.or_empty("teams"));
   for (const YamlValue& value : top.at("assignments").list()) {
     Assignment assignment = read_assignment(value, course, stages);
-    if (assignment.kind != AssignmentKind::exam) {
-      assignment.max_late_days = max_late_days;
-      assignment.teams = value.find("teams") ? read_teams(value.at("teams")) : teams;
-    }
+    if (assignment.kind != AssignmentKind::exam) assignment.max_late_days = max_late_days;
+
+    // Work that is graded by hand, such as an oral check, is individual unless it has teams itself.
+    if (assignment.kind == AssignmentKind::lab) assignment.teams = teams;
+    if (const auto own = value.find("teams")) assignment.teams = read_teams(*own);
     course.assignments.push_back(std::move(assignment));
   }
 

@@ -44,6 +44,21 @@ std::vector<Draft> draft_assignments(const std::vector<Week>& weeks) {
   return drafts;
 }
 
+/// Returns a commented-out assignment for the week after the last lab.
+std::string supervised_work(const std::vector<Draft>& drafts) {
+  constexpr double share = 0.4;
+  int labs = 0;
+  for (const Draft& draft : drafts) labs += hours_of(draft.tasks);
+
+  return fmt::format(
+      "\n  # The last week is free for an oral check or an exam (docs/ASSISTANTS.md). Uncomment "
+      "the\n"
+      "  # next line to make it worth {:.0f}% of the total.\n"
+      "  # - {{name: oral, points: 12, due: {}, weight: {:.0f}}}\n",
+      100 * share, to_string(drafts.back().due + std::chrono::weeks(1)),
+      labs * share / (1 - share));
+}
+
 }  // namespace
 
 std::string as_course_file(const std::vector<Week>& weeks, const std::string& example) {
@@ -68,7 +83,7 @@ std::string as_course_file(const std::vector<Week>& weeks, const std::string& ex
                         in_stage == 1 ? first.stage_name : first.part.folder, fmt::join(ids, ", "),
                         to_string(draft.due), hours_of(draft.tasks));
   }
-  return text;
+  return text + supervised_work(drafts);
 }
 
 std::vector<Task> tasks_of(const Course& course, const std::vector<lab::StageFolder>& stages) {

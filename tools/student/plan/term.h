@@ -9,8 +9,8 @@
 namespace octet::plan {
 
 /// Drafts a course file whose assignments are weighted by their hours and due in the week that the
-/// plan finishes them. The text before "start:" is copied from `example`. The weeks must have
-/// dates.
+/// plan finishes them, followed by a week for supervised work. The text before "start:" is copied
+/// from `example`. The weeks must have dates.
 std::string as_course_file(const std::vector<Week>& weeks, const std::string& example);
 
 /// The parts of all assignments, with their deadlines.

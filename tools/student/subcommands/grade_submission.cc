@@ -42,8 +42,10 @@ int compile_and_grade(const GradingJob& job, const Submission& submission) {
   }
 
   const TemporaryFolder folder;
-  Command grader = compiler.compile(with_starter_files(submission, job.stage),
-                                    perhaps_replaced(submission), folder.path());
+  Command grader = compiler
+                       .compile(with_starter_files(submission, job.stage),
+                                perhaps_replaced(submission), folder.path())
+                       .grader;
   grader.emplace_back("--solution=submission");
   // On Gradescope we omit --source, so that the report does not name a folder that doesn't exist on
   // the student's machine.

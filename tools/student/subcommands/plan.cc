@@ -30,7 +30,10 @@ struct Options {
 
 int hours_per_week(const Options& options, int work) {
   if (!options.weeks) return options.hours.value_or(default_hours);
-  const int weeks = std::max(*options.weeks - static_cast<int>(options.breaks.size()), 1);
+
+  // A course keeps its last week for supervised work.
+  const int free = static_cast<int>(options.breaks.size()) + (options.format == "yaml" ? 1 : 0);
+  const int weeks = std::max(*options.weeks - free, 1);
   const int needed = (work + weeks - 1) / weeks;
   if (options.hours.value_or(needed) >= needed) return options.hours.value_or(needed);
   throw UsageError(
@@ -58,6 +61,13 @@ std::vector<plan::Date> breaks_of(const Options& options) {
   std::vector<plan::Date> days;
   for (const std::string& text : options.breaks) days.push_back(date_of("--break", text));
   return days;
+}
+
+void print_other_assignments(const plan::Course& course) {
+  for (const plan::Assignment& each : course.assignments) {
+    if (each.kind != plan::AssignmentKind::lab)
+      fmt::print("In addition, {} is due on {}.\n", each.name, each.zone.to_text(each.due));
+  }
 }
 
 void print_releases(const std::vector<plan::Release>& releases) {
@@ -111,7 +121,10 @@ int run_plan(const Project& project, const Options& options) {
 
   fmt::print("{}", plan::as_text(weeks));
   print_summary(options, tasks, weeks.back().number, hours);
-  if (course) print_releases(plan::releases_of(*course, weeks));
+  if (course) {
+    print_other_assignments(*course);
+    print_releases(plan::releases_of(*course, weeks));
+  }
 
   if (course || !first_day) return 0;
   plan::save_plan(project, tasks, hours, *first_day);

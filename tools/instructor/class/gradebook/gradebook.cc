@@ -70,8 +70,9 @@ class RowMaker {
  private:
   Choices choices_in(const plan::Assignment& assignment, const std::string& student) const {
     if (assignment.kind == plan::AssignmentKind::lab) {
-      return choices_of(course_, assignment, student, work_of(student, assignment, records_),
-                        scores_.at(assignment.name).versions);
+      const RawScores& scores = scores_.at(assignment.name);
+      return choices_of(course_, assignment, student,
+                        work_of(student, assignment, records_, scores), scores.versions);
     }
     const auto [work, scores] =
         marked_work(student, assignment, records_.marks.at(assignment.name));
@@ -92,7 +93,8 @@ class RowMaker {
   static void wait_for(const plan::Assignment& rival, GradebookEntry& entry) {
     if (entry.status != Status::final) return;
     entry.status = Status::provisional;
-    entry.waits_for = fmt::format("the free late days depend on {}, which isn't final", rival.name);
+    entry.waits_for =
+        fmt::format("its free late days can still move to {} if that raises the total", rival.name);
   }
 
   std::optional<double> total_of(const GradebookRow& row) const {

@@ -8,10 +8,15 @@ namespace {
 std::optional<Mark> mark_of(const std::string& student, const plan::Team& team,
                             const Marks& marks) {
   if (marks.contains(student)) return marks.at(student);
+
+  std::optional<Mark> shared;
   for (const std::string& partner : team) {
-    if (marks.contains(partner)) return marks.at(partner);
+    if (!marks.contains(partner)) continue;
+    if (shared && shared->points != marks.at(partner).points)
+      return Mark{.problem = "her partners have different scores, so she needs one of her own"};
+    shared = marks.at(partner);
   }
-  return std::nullopt;
+  return shared;
 }
 
 std::string problem_with(const std::optional<Mark>& mark, const plan::Assignment& assignment) {

@@ -20,11 +20,13 @@ std::string cause_of_zero(const GradebookEntry& entry) {
   return fmt::format("{}", fmt::join(lab::lines_of(cause + '\n' + score.remarks), "; "));
 }
 
-/// Orders the versions that earn points, with the best one last.
+/// Orders the versions, with the best one last.
 struct Rank {
-  double points = 0;   // after any penalty
+  double points = 0;  // after any penalty
+  bool passes_a_test = false;
   int days_early = 0;  // negative for late work
   bool is_verified = false;
+  bool has_work = false;
 
   auto operator<=>(const Rank&) const = default;
 };
@@ -32,25 +34,23 @@ struct Rank {
 class Policy {
  public:
   Policy(const plan::Assignment& assignment, const std::string& student, const TeamWork& work,
-         const VersionScores& scores, double late_penalty = 0)
+         const VersionScores& scores, double late_penalty)
       : assignment_(assignment),
         work_(work),
-        scores_(scores),
+        standings_(assignment, student, work, scores),
         late_penalty_(late_penalty),
         correction_(assignment.correction_for(student)) {}
 
   GradebookEntry entry(int free_days) const {
-    const GradebookEntry best = best_version(free_days);
-    GradebookEntry entry = correction_.points ? corrected(best, free_days) : with_status(best);
+    const Version* const version = best_version(free_days);
+    const GradebookEntry best = version ? entry_for(*version, free_days) : without_work();
+
+    GradebookEntry entry =
+        correction_.points ? corrected(best, free_days) : with_status(best, version);
     if (entry.points) entry.rule += decisions();
     if (entry.score && !entry.score->comment.empty()) entry.rule += "; " + entry.score->comment;
     add_warnings(entry);
     return entry;
-  }
-
-  bool is_superseded(const Version& version) const {
-    const std::optional<int> days = late_days_of(version);
-    return days && has_reached(assignment_.max_points(), *days);
   }
 
  private:
@@ -69,47 +69,6 @@ class Policy {
             .free_days = free};
   }
 
-  /// Returns the ID of the last undated upload, preferring one from the student named in the
-  /// correction.
-  std::string last_undated() const {
-    std::string own, any;
-    for (const Version& version : work_.versions) {
-      if (!version.is_undated()) continue;
-      (plan::Names{correction_.student}.contains(version.uploader) ? own : any) = version.id;
-    }
-    return own.empty() ? any : own;
-  }
-
-  /// Returns how many days late a version is, or nullopt if only a staff correction can tell us. If
-  /// a correction specifies late_days, that number applies to an upload without a date. For all
-  /// other versions it is only an upper bound, so that a late upload never penalizes on-time work.
-  std::optional<int> late_days_of(const Version& version) const {
-    if (!assignment_.has_deadline()) return 0;
-    if (version.upload.is_marked_late) return correction_.late_days;
-    if (!correction_.late_days) return version.late_days;
-
-    const bool has_marked = std::ranges::any_of(
-        work_.versions, [](const Version& each) { return each.upload.is_marked_late; });
-    if (!has_marked && version.is_undated() && version.id == last_undated_)
-      return correction_.late_days;
-    return std::min(version.late_days, *correction_.late_days);
-  }
-
-  /// Explains why the version can't be ranked yet, or returns "" if it can.
-  std::string obstacle_of(const Version& version) const {
-    const auto score = scores_.find(version.id);
-    if (score == scores_.end()) {
-      return fmt::format("stale, because the course file or the submission changed; grade {} again",
-                         assignment_.name);
-    }
-    if (!score->second.has_result) return "no result: " + score->second.problem;
-    return late_days_of(version) ? "" : "Canvas marks it as late; add a correction with late_days";
-  }
-
-  std::string hash_of(const Version& version) const {
-    return version.remote.empty() ? version.upload.digest : scores_.at(version.id).commit;
-  }
-
   /// Returns a phrase such as "first seen 2027-02-15 02:05, 2 hours after the deadline".
   std::string first_seen(const Version& version) const {
     const auto delay = version.seen - std::min(version.seen, work_.cutoffs.front());
@@ -119,41 +78,26 @@ class Policy {
                        hours < 48 ? count_of(hours, "hour") : count_of(hours / 24, "day"));
   }
 
-  bool needs_acceptance(const Version& version) const {
-    // A version submitted after the last late day counts only if the staff accepts it explicitly. A
-    // correction's late_days isn't enough, since it might refer to earlier work.
-    const bool is_revived = correction_.late_days && version.late_days > assignment_.max_late_days;
-    return version.evidence == Evidence::none || is_revived;
-  }
-
-  bool counts(const Version& version) const {
-    return obstacle_of(version).empty() &&
-           (!needs_acceptance(version) || assignment_.accepted.contains(hash_of(version)));
-  }
-
-  /// True if an eligible version scored at least `points` while being at most `days` late.
-  bool has_reached(double points, int days) const {
-    return std::ranges::any_of(work_.versions, [&](const Version& version) {
-      return counts(version) && late_days_of(version) <= days &&
-             scores_.at(version.id).points >= points;
-    });
+  GradebookEntry without_work() const {
+    const bool has_any = !work_.versions.empty() || !work_.late_commit.empty();
+    return {.points = 0, .rule = has_any ? "we saw no work in time" : "nothing was submitted"};
   }
 
   /// Returns the grade that `version` earns, with its explanation.
   GradebookEntry entry_for(const Version& version, int free_days) const {
-    const RawScore& score = scores_.at(version.id);
+    const RawScore& score = *standings_.score_of(version);
     if (score.points == 0) {  // the date makes no difference, so we don't mention it
       return {.points = 0,
               .rule = score.problem.empty() ? "the tests award no points" : score.problem,
               .score = score};
     }
 
-    const int days = *late_days_of(version);
+    const int days = *standings_.late_days_of(version);
     GradebookEntry entry = after_penalty(score.points, days, free_days);
     entry.score = score;
     if (days == 0 && version.is_undated()) entry.rule = "undated, so there is no penalty";
-    if (needs_acceptance(version))
-      entry.rule += fmt::format("; the staff accepted the date of {:.10}, {}", hash_of(version),
+    if (standings_.needs_acceptance(version))
+      entry.rule += fmt::format("; the staff accepted the date of {:.10}, {}", version.hash(),
                                 first_seen(version));
     if (version.evidence == Evidence::first_run && !version.remote.empty() && entry.points > 0)
       entry.warnings.emplace_back(
@@ -163,73 +107,93 @@ class Policy {
 
   /// Selects the version with the most points, preferring fewer late days and then a verified date.
   /// If no version passes any test, the latest one gives the most useful feedback.
-  GradebookEntry best_version(int free_days) const {
-    GradebookEntry best{
-        .points = 0,
-        .rule = work_.versions.empty() ? "nothing was submitted" : "we saw no work in time"};
-    std::optional<Rank> best_rank;
+  const Version* best_version(int free_days) const {
+    const Version* best = nullptr;
+    Rank best_rank;
 
     for (const Version& version : work_.versions) {
-      if (!counts(version)) continue;
-      const GradebookEntry entry = entry_for(version, free_days);
-      std::optional<Rank> rank;
-      if (entry.score->points > 0)
-        rank = Rank{*entry.points, -*late_days_of(version), !needs_acceptance(version)};
+      if (!standings_.counts(version)) continue;
+      const RawScore& score = *standings_.score_of(version);
+      Rank rank{.has_work = !score.file.empty()};
+      if (score.points > 0) {
+        const int days = *standings_.late_days_of(version);
+        rank = {.points = *after_penalty(score.points, days, free_days).points,
+                .passes_a_test = true,
+                .days_early = -days,
+                .is_verified = !standings_.needs_acceptance(version)};
+      }
+
       if (rank < best_rank) continue;
-      best = entry;
+      best = &version;
       best_rank = rank;
     }
     return best;
   }
 
-  /// True if an on-time version has full marks. The grade is then final even before the late days
-  /// are over, because no late work can improve it.
-  bool has_full_marks_on_time() const {
-    return std::ranges::any_of(work_.versions, [&](const Version& version) {
-      return counts(version) && version.late_days == 0 && late_days_of(version) == 0 &&
-             scores_.at(version.id).points == assignment_.max_points();
-    });
+  /// Explains why we can't tell yet which version is the best, or returns "" if we can.
+  std::string obstacle() const {
+    if (!standings_.ungraded().empty()) return why_stale(assignment_);
+
+    for (const Version& version : work_.versions) {
+      const RawScore* const score = standings_.score_of(version);
+      if (score && !standings_.late_days_of(version) && !standings_.has_reached(score->points, 0))
+        return "Canvas marks it as late; add a correction with late_days";
+    }
+    return {};
   }
 
-  GradebookEntry with_status(GradebookEntry entry) const {
-    const auto waiting = [&](const char* what, plan::Timestamp cutoff) {
-      return fmt::format("{} until {}; collect and grade it again after that", what,
-                         assignment_.zone.to_text(cutoff));
-    };
+  /// Returns the questions that only the staff can settle, and lists the dates that they could
+  /// accept in `entry`. `best` is the version that counts, if any.
+  std::set<std::string> doubts(const Version* best, GradebookEntry& entry) const {
+    std::set<std::string> all;
+    for (const Version& version : work_.versions) {
+      const RawScore* const score = standings_.score_of(version);
+      const std::optional<int> days = standings_.late_days_of(version);
+      if (!score || !days || standings_.has_reached(assignment_.max_points(), *days)) continue;
+
+      // A problem that she had solved by the version that counts can't have cost her anything.
+      const bool is_recent = best == nullptr || &version >= best;
+      if (!score->needs_review.empty() && is_recent && standings_.counts(version) &&
+          *days <= assignment_.max_late_days)
+        all.insert(score->needs_review + "; review it and add a correction with points");
+
+      const bool is_best_claim = score->points > 0 && standings_.rival_of(version) == &version &&
+                                 !standings_.has_reached(score->points, *days);
+      if (!is_best_claim) continue;
+      entry.unverified.emplace(version.hash(), first_seen(version));
+      all.insert(fmt::format("{:.10} claims {} points with {}, but was {}", version.hash(),
+                             score->points, count_of(static_cast<std::size_t>(*days), "late day"),
+                             first_seen(version)));
+    }
+    return all;
+  }
+
+  /// Explains how long further work can count, or returns "" once we have collected all of it.
+  std::string open_until() const {
+    const plan::Timestamp due = work_.cutoffs.front();
+    if (work_.known_until >= work_.cutoffs.back()) return {};
+
+    const bool is_due = work_.known_until >= due;
+    const char* const before = due > assignment_.due ? "extension" : "open";
+    return fmt::format("{} until {}; collect and grade it again after that",
+                       is_due ? "late work counts" : before,
+                       assignment_.zone.to_text(is_due ? work_.cutoffs.back() : due));
+  }
+
+  GradebookEntry with_status(GradebookEntry entry, const Version* best) const {
+    // Nothing can improve on full marks in time, so they are final as soon as the class's deadline
+    // has passed, even during an extension.
+    const bool is_due = work_.known_until >= assignment_.due;
+    entry.status = Status::final;
+    if (is_due && standings_.has_reached(assignment_.max_points(), 0)) return entry;
 
     if (!work_.problem.empty()) return {.waits_for = work_.problem};
-    if (const plan::Timestamp due = work_.cutoffs.front(); work_.known_until < due) {
-      return {.waits_for = waiting(due > assignment_.due ? "extension" : "open", due)};
-    }
+    if (!is_due) return {.waits_for = open_until()};
+    if (const std::string why = obstacle(); !why.empty()) return {.waits_for = why};
 
-    entry.status = Status::final;
-    if (has_full_marks_on_time()) return entry;
-
-    std::set<std::string> doubts;  // questions that only the staff can settle
-    for (const Version& version : work_.versions) {
-      if (is_superseded(version)) continue;
-      if (const std::string why = obstacle_of(version); !why.empty()) return {.waits_for = why};
-      const RawScore& score = scores_.at(version.id);
-      const int days = *late_days_of(version);
-      if (!score.needs_review.empty() && counts(version) && days <= assignment_.max_late_days &&
-          !has_reached(assignment_.max_points(), days))
-        doubts.insert(score.needs_review + "; review it and add a correction with points");
-
-      if (score.points == 0 || has_reached(score.points, days) ||
-          !entry.unverified.emplace(hash_of(version), first_seen(version)).second)
-        continue;
-      doubts.insert(fmt::format("{:.10} claims {} points with {}, but was {}", hash_of(version),
-                                score.points, count_of(static_cast<std::size_t>(days), "late day"),
-                                first_seen(version)));
-    }
-
-    if (!doubts.empty()) {
-      entry.waits_for = fmt::format("{}", fmt::join(doubts, "; "));
-    } else if (work_.known_until < work_.cutoffs.back()) {
-      entry.waits_for = waiting("late work counts", work_.cutoffs.back());
-    } else {
-      return entry;
-    }
+    entry.waits_for = fmt::format("{}", fmt::join(doubts(best, entry), "; "));
+    if (entry.waits_for.empty()) entry.waits_for = open_until();
+    if (entry.waits_for.empty()) return entry;
 
     entry.status = Status::provisional;
     if (entry.points > 0) return entry;
@@ -266,34 +230,49 @@ class Policy {
     return text + fmt::format(" ({}): {}", correction_.where, correction_.reason);
   }
 
+  /// Whether a commit would improve the grade if a snapshot hadn't refuted its date.
+  bool would_gain_by_its_date(const Version& version) const {
+    const RawScore* const score = standings_.score_of(version);
+    return !version.remote.empty() && version.claimed_late_days < version.late_days && score &&
+           score->points > 0 && !standings_.has_reached(score->points, version.claimed_late_days);
+  }
+
   void add_warnings(GradebookEntry& entry) const {
     std::ranges::copy(work_.warnings, std::back_inserter(entry.warnings));
 
-    std::string contradiction;
+    if (entry.score && !entry.score->warning.empty())
+      entry.warnings.push_back(entry.score->warning);
+
+    std::string backdated;
     std::set<std::string> undated;  // uploads whose lateness we have to assume
     for (const Version& version : work_.versions) {
       if (version.is_undated()) undated.insert(version.id);
-      if (contradiction.empty() && scores_.contains(version.id))
-        contradiction = scores_.at(version.id).warning;
+      if (would_gain_by_its_date(version)) backdated = version.commit;
     }
-    if (!contradiction.empty()) entry.warnings.push_back(contradiction);
+    if (!backdated.empty()) {
+      entry.warnings.push_back(fmt::format(
+          "commit {:.10} was pushed late or may be backdated, since a later snapshot lacks it",
+          backdated));
+    }
 
     if (!entry.points || correction_.points) return;
     if (entry.points == 0) entry.warnings.push_back("0 points: " + cause_of_zero(entry));
+    if (entry.points == 0 && !work_.late_commit.empty())
+      entry.warnings.push_back(
+          fmt::format("commit {:.10} is too late to count", work_.late_commit));
     if (undated.size() > 1 && assignment_.has_deadline())
       entry.warnings.emplace_back(
           "the best of several undated submissions counts; check their dates");
-    if (correction_.late_days > 0 && last_undated_.empty())
+    if (correction_.late_days > 0 && !standings_.has_undated())
       entry.warnings.emplace_back(
           "all submissions have dates, so the correction's late_days can only reduce a penalty");
   }
 
   const plan::Assignment& assignment_;
   const TeamWork& work_;
-  const VersionScores& scores_;
+  const Standings standings_;
   const double late_penalty_;  // in percent per day
   const plan::Correction correction_;
-  const std::string last_undated_ = last_undated();
 };
 
 }  // namespace
@@ -314,11 +293,6 @@ GradebookEntry entry_of(const plan::Course& course, const plan::Assignment& assi
                         const std::string& student, const TeamWork& work,
                         const VersionScores& scores, int free_days) {
   return Policy(assignment, student, work, scores, course.late_penalty).entry(free_days);
-}
-
-bool is_superseded(const Version& version, const plan::Assignment& assignment,
-                   const std::string& student, const TeamWork& work, const VersionScores& scores) {
-  return Policy(assignment, student, work, scores).is_superseded(version);
 }
 
 double rounded(double points) {

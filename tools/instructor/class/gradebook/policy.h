@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/instructor/class/gradebook/versions.h"
+#include "tools/instructor/class/gradebook/standings.h"
 
 /// Applies the course's policy to one student's work on one assignment.
 namespace octet::classroom {
@@ -34,19 +34,12 @@ struct GradebookEntry {
   std::string explanation() const;
 };
 
-/// Raw scores by Version::id.
-using VersionScores = std::map<std::string, RawScore>;
-
 /// Selects the version with the most points after penalties, given that the student may spend up to
 /// `free_days` on this assignment. The entry is pending while a version that could matter is
 /// unscored.
 GradebookEntry entry_of(const plan::Course& course, const plan::Assignment& assignment,
                         const std::string& student, const TeamWork& work,
                         const VersionScores& scores, int free_days);
-
-/// True if `version` needs no score, because the student had full marks no later than that.
-bool is_superseded(const Version& version, const plan::Assignment& assignment,
-                   const std::string& student, const TeamWork& work, const VersionScores& scores);
 
 /// Rounds to a hundredth.
 double rounded(double points);

@@ -19,7 +19,7 @@ struct Branch {
 /// The state of a repository when we fetched it.
 struct Snapshot {
   plan::Timestamp time = {};          // when the fetch started
-  std::vector<Branch> branches = {};  // default branch first
+  std::vector<Branch> branches = {};  // most recently changed first
   bool is_rewritten = false;          // a branch has lost commits since the previous snapshot
 };
 
@@ -69,19 +69,34 @@ struct Records {
 /// Test score for one version of a student's work, before any penalty.
 struct RawScore {
   double points = 0;
-  bool has_result = true;    // false if this machine could not read or grade it
-  std::string problem = {};  // why no tests ran, if none did
+  bool is_upper_bound = false;  // we have run only enough tests to rule this version out
+  std::string problem = {};     // why no tests ran, if none did
   std::string commit = {};
   std::string file = {};          // test results, relative to the term's folder
-  std::string warning = {};       // for the staff, such as a sign of backdating
-  std::string remarks = {};       // notes on files and branches, which can explain a zero
+  std::string remarks = {};       // notes on files, which can explain a zero
   std::string needs_review = {};  // why the score might be unfairly low
+  std::string warning = {};       // for the staff, if this version counts
   std::string comment = {};       // from a Mark
 };
 
-/// Scores from the latest grading run of an assignment, which can be recomputed from the records.
+struct Commit {
+  std::string hash = {};
+  plan::Timestamp authored = {};  // as claimed by the student
+  std::size_t snapshot = 0;       // the first one that contains it
+};
+
+/// The commits of one repository that might have changed a stage's solution.
+struct History {
+  std::vector<Commit> commits = {};  // oldest first
+  std::size_t snapshots = 0;         // how many of them we have searched
+};
+
+/// Results of the latest grading run of an assignment, which can be recomputed from the records.
 struct RawScores {
   std::map<std::string, RawScore> versions = {};  // by Version::id
+  std::map<std::string, History> histories = {};  // by remote
+  plan::ByStudent<std::string> unfinished = {};   // why we haven't graded all of her work
+  plan::Names slow = {};                          // who has exceeded her budget
   std::string grader = {};                        // see grader_version()
   int safety_cap = grading::default_safety_cap;
 };

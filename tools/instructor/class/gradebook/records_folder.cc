@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <fstream>
+#include <mutex>
 #include <nlohmann/json.hpp>
 
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
+#include "tools/instructor/class/gradebook/old_scores.h"
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/class/submissions/repositories.h"
@@ -36,20 +38,36 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StudentRecord, remotes, uploads, first_seen, 
                                    problem)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Mark, points, late_days, comment, problem, time)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Records, repositories, assignments, fetches, runs)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScore, points, has_result, problem, commit, file,
-                                                warning, remarks, needs_review)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RawScores, versions, grader, safety_cap)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScore, points, is_upper_bound, problem, commit,
+                                                file, remarks, needs_review, warning)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Commit, hash, authored, snapshot)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(History, commits, snapshots)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScores, versions, histories, unfinished, slow,
+                                                grader, safety_cap)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Attempt, own, replaced, remarks, signs, problem)
 
 namespace {
 
 namespace fs = std::filesystem;
 
+[[noreturn]] void reject_damaged(const fs::path& file) {
+  throw lab::Failure(fmt::format("{} is damaged; restore it from a backup", file.string()));
+}
+
 template <class Value>
 Value load(const fs::path& file) try {
   return nlohmann::json::parse(try_read_file(file).value_or("")).get<Value>();
 } catch (const nlohmann::json::exception&) {
-  throw lab::Failure(fmt::format("{} is damaged; restore it from a backup", file.string()));
+  reject_damaged(file);
+}
+
+/// Reads a file from version 5.2 or earlier, which also lists the versions without a result.
+RawScores old_scores_in(const nlohmann::json& json) {
+  auto scores = json.get<RawScores>();
+  std::erase_if(scores.versions, [&](const auto& version) {
+    return !json.at("versions").at(version.first).value("has_result", true);
+  });
+  return scores;
 }
 
 /// Loads each NAME.json in `folder`.
@@ -84,75 +102,84 @@ void RecordsFolder::add_marks(const std::string& assignment, const Marks& marks)
 }
 
 void RecordsFolder::add(const std::string& assignment, const std::vector<Student>& students,
-                        const std::function<plan::Timestamp()>& clock) const {
+                        plan::Timestamp now) const {
   Records records = read();
   AssignmentRecord& submitted = records.assignments[assignment];
-  const plan::Timestamp now = clock();
   records.runs[assignment].insert(now);
 
-  std::vector<std::string> remotes;
   for (const Student& student : students) {
     if (auto known = submitted.extract(student.name)) {
       if (known.key() != student.name)
         fmt::print(stderr, "{} is now spelled {}\n", known.key(), student.name);
       submitted[student.name] = std::move(known.mapped());
     }
+
     StudentRecord& record = submitted[student.name];
     if (const auto error = run_contained([&] { add_student(student, now, record); }))
       record.problem = *error;
-    for (const std::string& remote : student.remotes) {
-      records.repositories.try_emplace(remote);
-      if (!contains(remotes, remote)) remotes.push_back(remote);
-    }
+    for (const std::string& remote : student.remotes) records.repositories.try_emplace(remote);
   }
-
-  lab::parallel_for(remotes.size(), [&](std::size_t i) {
-    if (lab::DelayedInterrupt::is_pending()) return;
-    RepositoryRecord& record = records.repositories.at(remotes[i]);
-    const auto error = run_contained([&] {
-      record.snapshots.push_back(
-          take_snapshot(remotes[i], mirror_of(remotes[i]), record.snapshots, clock()));
-    });
-    if (!error || !lab::DelayedInterrupt::is_pending()) record.problem = error.value_or("");
-  });
-
-  if (!remotes.empty()) records.fetches.insert({now, clock()});
   replace_json(folder_ / "records.json", records);
 }
 
-std::vector<Attempt> RecordsFolder::open(const std::vector<Version>& versions,
-                                         const Records& records, const lab::StageFolder& stage,
-                                         const plan::TimeZone& zone) const {
-  std::vector<Attempt> attempts;
-  CommitReader reader(stage);
-  for (const Version& version : versions) {
-    if (version.remote.empty()) {
-      attempts.push_back(open_upload(version.upload, stage));
-      continue;
-    }
-
-    const std::vector<Snapshot>& snapshots = records.repositories.at(version.remote).snapshots;
-    const Snapshot& deciding = snapshots[version.snapshot];
-    const fs::path mirror = mirror_of(version.remote);
-    Attempt& attempt = attempts.emplace_back(
-        reader.last_before(version.cutoff, mirror, {snapshots.data(), version.snapshot + 1}));
-
-    // If later snapshots claim different work for the same cutoff, a commit was backdated.
-    if (deciding.time < version.cutoff || deciding.branches == snapshots.back().branches) continue;
-    const Attempt claimed = reader.last_before(version.cutoff, mirror, snapshots);
-    if (claimed.commit == attempt.commit)
-      attempt.remarks = claimed.remarks;  // the latest snapshot's remarks also mention later work
-    if (!claimed.problem.empty() || claimed.files == attempt.files) continue;
-    attempt.warning = fmt::format(
-        "commit {:.10} may be backdated: it claims to be the work as of {}, but our snapshot of {} "
-        "disagrees",
-        claimed.commit, zone.to_text(version.cutoff), zone.to_text(deciding.time));
+std::vector<Student> RecordsFolder::fetch(const std::vector<Student>& students, Budgets& budgets,
+                                          Budgets::Duration limit,
+                                          const std::function<plan::Timestamp()>& clock) const {
+  std::map<std::string, plan::Names> owners;  // by remote
+  for (const Student& student : students) {
+    for (const std::string& remote : student.remotes) owners[remote].insert(student.name);
   }
-  return attempts;
+  if (owners.empty()) return {};
+
+  Records records = read();
+  records.fetches.insert(clock());
+  std::mutex mutex;
+  plan::Names slow;
+
+  const auto fetch_one = [&](std::size_t i) {
+    if (lab::DelayedInterrupt::is_pending()) return;
+    const std::string& remote = std::next(owners.begin(), static_cast<std::ptrdiff_t>(i))->first;
+    RepositoryRecord& record = records.repositories.at(remote);
+    const auto add_snapshot = [&] {
+      record.snapshots.push_back(
+          take_snapshot(remote, mirror_of(remote), record.snapshots, clock()));
+    };
+
+    std::optional<std::string> error;
+    if (!budgets.spend(owners.at(remote), limit, [&] { error = run_contained(add_snapshot); })) {
+      error = "not fetched in time; check its server, or allow more time with --minutes";
+      const std::lock_guard lock(mutex);
+      slow.insert(owners.at(remote).begin(), owners.at(remote).end());
+    }
+    if (!error || !lab::DelayedInterrupt::is_pending()) record.problem = error.value_or("");
+  };
+  constexpr unsigned fetches_per_core = 4;  // they mostly wait for the network
+  lab::parallel_for(owners.size(), fetch_one, fetches_per_core);
+
+  records.fetches.insert(clock());
+  replace_json(folder_ / "records.json", records);
+
+  std::vector<Student> waiting = students;
+  std::erase_if(waiting, [&](const Student& student) { return !slow.contains(student.name); });
+  return waiting;
+}
+
+Attempt RecordsFolder::open(const Version& version, const lab::StageFolder& stage) const {
+  if (version.remote.empty()) return open_upload(version.upload, stage);
+  return read_commit(mirror_of(version.remote), version.commit, stage);
 }
 
 std::map<std::string, RawScores> RecordsFolder::read_scores() const {
-  return load_all<RawScores>(folder_ / "scores");
+  std::map<std::string, RawScores> all;
+  for (const auto& [name, json] : load_all<nlohmann::json>(folder_ / "scores")) {
+    try {
+      all[name] = json.contains("histories") ? json.get<RawScores>()
+                                             : with_histories(old_scores_in(json), read());
+    } catch (const nlohmann::json::exception&) {
+      reject_damaged(folder_ / "scores" / (name + ".json"));
+    }
+  }
+  return all;
 }
 
 void RecordsFolder::save_scores(const std::string& assignment, const RawScores& scores) const {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/instructor/class/gradebook/versions.h"
+#include "tools/instructor/class/grading/budgets.h"
 #include "tools/instructor/class/submissions/handed_in.h"
 
 namespace octet::classroom {
@@ -29,23 +30,30 @@ class RecordsFolder {
 
   Records read() const;
 
-  /// Adds these students' uploads and a new snapshot of their repositories.
+  /// Adds these students' uploads and the addresses of their repositories.
   void add(const std::string& assignment, const std::vector<Student>& students,
-           const std::function<plan::Timestamp()>& clock) const;
+           plan::Timestamp now) const;
+
+  /// Takes a snapshot of each of these students' repositories, giving up on one after `limit`.
+  /// Returns the students whose repositories were too slow.
+  std::vector<Student> fetch(const std::vector<Student>& students, Budgets& budgets,
+                             Budgets::Duration limit,
+                             const std::function<plan::Timestamp()>& clock) const;
 
   /// Replaces the marks of these students, and keeps everyone else's.
   void add_marks(const std::string& assignment, const Marks& marks) const;
 
-  /// Loads the files for each of `versions`, preserving their order.
-  std::vector<Attempt> open(const std::vector<Version>& versions, const Records& records,
-                            const lab::StageFolder& stage, const plan::TimeZone& zone) const;
+  /// Returns the bare repository that holds the snapshots of `remote`.
+  std::filesystem::path mirror_of(const std::string& remote) const;
+
+  /// Loads the files of a commit or an upload.
+  Attempt open(const Version& version, const lab::StageFolder& stage) const;
 
   /// Returns all saved scores, keyed by assignment name.
   std::map<std::string, RawScores> read_scores() const;
   void save_scores(const std::string& assignment, const RawScores& scores) const;
 
  private:
-  std::filesystem::path mirror_of(const std::string& remote) const;
   void add_student(const Student& student, plan::Timestamp now, StudentRecord& record) const;
   Upload save_upload(const Attempt& attempt) const;
   Attempt open_upload(const Upload& upload, const lab::StageFolder& stage) const;

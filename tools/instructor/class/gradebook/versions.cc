@@ -34,56 +34,81 @@ int late_days_at(plan::Timestamp time, const TeamWork& work) {
   return static_cast<int>(std::ranges::lower_bound(work.cutoffs, time) - work.cutoffs.begin());
 }
 
+/// How long after a cutoff a snapshot still proves that work was in time. A scheduled one needs a
+/// while to reach every repository (docs/GRADING.md, "Dates").
+constexpr std::chrono::hours snapshot_grace(1);
+
 /// Classifies the evidence that work first observed at `seen` already existed at `cutoff`. `runs`
 /// are the times at which we collected the class's work.
-Evidence evidence_for(plan::Timestamp cutoff, plan::Timestamp seen,
-                      const plan::Assignment& assignment, const std::set<plan::Timestamp>& runs) {
-  // A scheduled snapshot needs some time to reach every repository (docs/GRADING.md, "Dates").
-  constexpr std::chrono::hours grace(1);
-  if (seen - grace <= cutoff) return Evidence::observed;
-  const auto first = runs.lower_bound(assignment.due);
-  return first != runs.end() && seen - grace <= *first ? Evidence::first_run : Evidence::none;
+Evidence evidence_for(plan::Timestamp cutoff, plan::Timestamp seen, const TeamWork& work,
+                      const std::set<plan::Timestamp>& runs) {
+  if (seen - snapshot_grace <= cutoff) return Evidence::observed;
+  const auto first = runs.lower_bound(work.cutoffs.front());
+  const bool is_first_run = first != runs.end() && seen - snapshot_grace <= *first;
+  return is_first_run ? Evidence::first_run : Evidence::none;
 }
 
-void add_commits(const std::string& remote, const plan::Assignment& assignment,
-                 const Records& records, TeamWork& work) {
+/// Returns the commit's date, corrected to lie between the last snapshot without it and the first
+/// one with it.
+plan::Timestamp plausible_date(const Commit& commit, const std::vector<Snapshot>& snapshots) {
+  plan::Timestamp date = commit.authored;
+  if (commit.snapshot > 0)
+    date = std::max(date, snapshots[commit.snapshot - 1].time + std::chrono::seconds(1));
+  return std::min(date, snapshots[commit.snapshot].time);
+}
+
+void add_commits(const std::string& remote, const History& history,
+                 const plan::Assignment& assignment, const Records& records, TeamWork& work) {
   const std::vector<Snapshot>& snapshots = records.repositories.at(remote).snapshots;
   std::set<plan::Timestamp> runs = records.runs.at(assignment.name);
   runs.insert(records.fetches.begin(), records.fetches.end());
 
-  std::size_t at = 0;
-  for (const plan::Timestamp cutoff : work.cutoffs) {
-    const auto evidence = [&](std::size_t i) {
-      return evidence_for(cutoff, snapshots[i].time, assignment, runs);
-    };
-    const auto add = [&](std::size_t i) {
-      std::string id = std::to_string(cutoff.time_since_epoch().count()) + " " + remote;
-      for (const Branch& branch : snapshots[i].branches) id += " " + branch.commit;
-      work.versions.push_back({.id = id,
-                               .late_days = late_days_at(cutoff, work),
-                               .evidence = evidence(i),
-                               .remote = remote,
-                               .snapshot = i,
-                               .cutoff = cutoff,
-                               .seen = snapshots[i].time});
-    };
-
-    // An earlier snapshot still counts if the next one has lost its commits or can't be trusted.
-    for (; at + 1 < snapshots.size() && snapshots[at].time < cutoff; ++at) {
-      if (snapshots[at + 1].is_rewritten || evidence(at + 1) == Evidence::none) add(at);
+  for (const Commit& commit : history.commits) {
+    Version version{.id = commit.hash,
+                    .late_days = late_days_at(plausible_date(commit, snapshots), work),
+                    .remote = remote,
+                    .commit = commit.hash,
+                    .claimed_late_days = late_days_at(commit.authored, work),
+                    .seen = snapshots[commit.snapshot].time};
+    if (version.late_days > assignment.max_late_days) {
+      work.late_commit = commit.hash;
+      continue;
     }
-    add(at);
-    if (snapshots[at].time < cutoff) return;
+
+    version.evidence = evidence_for(work.cutoffs[version.late_days], version.seen, work, runs);
+    work.versions.push_back(version);
+    if (version.evidence != Evidence::none) continue;
+
+    version.late_days = late_days_at(version.seen - snapshot_grace, work);
+    version.claimed_late_days = version.late_days;
+    version.evidence = Evidence::observed;
+    if (version.late_days <= assignment.max_late_days) work.versions.push_back(version);
   }
 }
 
-void add_repository(const std::string& remote, const plan::Assignment& assignment,
-                    const Records& records, TeamWork& work) {
-  const auto& [snapshots, problem] = records.repositories.at(remote);
-  const plan::Timestamp fetched = snapshots.empty() ? plan::Timestamp() : snapshots.back().time;
-  work.known_until = std::min(work.known_until, fetched);
+/// Returns the time of the last snapshot whose commits are all in `history`.
+plan::Timestamp searched_until(const History& history, const std::vector<Snapshot>& snapshots) {
+  if (history.snapshots == 0) return {};
+  std::size_t last = history.snapshots - 1;
+  while (last + 1 < snapshots.size() && snapshots[last + 1].branches == snapshots[last].branches)
+    ++last;
+  return snapshots[last].time;
+}
 
-  if (!problem.empty() && fetched < work.cutoffs.front()) {
+void add_repository(const std::string& remote, const plan::Assignment& assignment,
+                    const Records& records, const RawScores& scores, TeamWork& work) {
+  const auto& [snapshots, problem] = records.repositories.at(remote);
+  const auto history = scores.histories.find(remote);
+  if (history != scores.histories.end() && history->second.snapshots <= snapshots.size()) {
+    work.known_until = std::min(work.known_until, searched_until(history->second, snapshots));
+    add_commits(remote, history->second, assignment, records, work);
+  } else {
+    work.known_until = {};
+    work.problem = why_stale(assignment);
+  }
+
+  const plan::Timestamp fetched = snapshots.empty() ? plan::Timestamp() : snapshots.back().time;
+  if (!problem.empty() && fetched < assignment.due) {
     work.problem = problem;
   } else if (!problem.empty()) {
     work.warnings.push_back(fmt::format("our snapshot of {} counts, because the repository was {}",
@@ -96,8 +121,6 @@ void add_repository(const std::string& remote, const plan::Assignment& assignmen
     work.warnings.push_back(fmt::format("the history was rewritten after our snapshot of {}",
                                         assignment.zone.to_text(std::next(rewrite)->time)));
   }
-
-  if (!snapshots.empty()) add_commits(remote, assignment, records, work);
 }
 
 /// For a student without a submission, returns the time up to which we are sure that she submitted
@@ -116,12 +139,12 @@ plan::Timestamp absent_until(const std::string& student, const AssignmentRecord&
 }  // namespace
 
 TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
-                 const Records& records) {
+                 const Records& records, const RawScores& scores) {
   const AssignmentRecord& submitted = records.assignments.at(assignment.name);
   TeamWork work{.team = whole_team(student, assignment, submitted)};
   work.cutoffs = assignment.cutoffs_for(work.team);
 
-  std::set<std::string> remotes;
+  std::set<std::string>& remotes = work.remotes;
   std::vector<Version> uploads;
   for (const std::string& member : work.team) {
     if (!submitted.contains(member)) continue;
@@ -135,8 +158,8 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
       version.late_days = late_days_at(upload.time, work);
       version.seen = record.first_seen.at(upload.digest);
       if (!version.is_undated()) continue;
-      version.evidence = evidence_for(work.cutoffs.front(), version.seen, assignment,
-                                      records.runs.at(assignment.name));
+      version.evidence =
+          evidence_for(work.cutoffs.front(), version.seen, work, records.runs.at(assignment.name));
     }
   }
 
@@ -145,7 +168,9 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
   } else if (uploads.empty()) {
     work.known_until = absent_until(student, submitted, records);
   }
-  for (const std::string& remote : remotes) add_repository(remote, assignment, records, work);
+  for (const std::string& remote : remotes)
+    add_repository(remote, assignment, records, scores, work);
+  if (scores.unfinished.contains(student)) work.problem = scores.unfinished.at(student);
   if (!assignment.has_deadline()) work.known_until = plan::Timestamp::max();
 
   if (work.team.size() > assignment.team_of(student).size())
@@ -163,6 +188,11 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
       version.id += fmt::format(" {}={}", part.id, part.points);
   }
   return work;
+}
+
+std::string why_stale(const plan::Assignment& assignment) {
+  return fmt::format("stale, because the course file or the submission changed; grade {} again",
+                     assignment.name);
 }
 
 plan::Names students_of(const plan::Course& course, const Records& records) {

@@ -16,40 +16,46 @@ enum class Evidence {
   none        // ignored unless the staff accepts it
 };
 
-/// One version of a student's work: either an upload, or the last commit before a cutoff in one
-/// snapshot of the repository.
+/// A commit or an upload, together with a date at which it may have been handed in. A commit whose
+/// date we can't verify appears twice: as of that date, and as of when we first saw it.
 struct Version {
   std::string id = {};  // equal IDs imply equal scores
-  int late_days = 0;    // max_late_days + 1 if past the last cutoff
+  int late_days = 0;    // max_late_days + 1 for an upload after the last cutoff
   Evidence evidence = Evidence::observed;
 
   std::string remote = {};  // empty for an upload
-  std::size_t snapshot = 0;
-  plan::Timestamp cutoff = {};
+  std::string commit = {};
+  int claimed_late_days = 0;  // by the commit's date, which a snapshot may have refuted
 
   std::string uploader = {};
   Upload upload = {};
 
-  plan::Timestamp seen = {};  // when we took the snapshot or first collected the upload
+  plan::Timestamp seen = {};  // when we first fetched the commit or collected the upload
 
   bool is_undated() const { return remote.empty() && upload.time == plan::Timestamp(); }
+  const std::string& hash() const { return remote.empty() ? upload.digest : commit; }
 };
 
 /// What a student and her partners have submitted for an assignment.
 struct TeamWork {
   plan::Team team = {};                       // includes the student
   std::vector<plan::Timestamp> cutoffs = {};  // the deadline, and the end of each late day
-  std::vector<Version> versions = {};
+  std::vector<Version> versions = {};         // each source's oldest first
+  std::set<std::string> remotes = {};
+  std::string late_commit = {};            // the newest one after the last cutoff
   plan::Timestamp known_until = {};        // the records might not include work after this time
-  std::string problem = {};                // why we could not read the submission
+  std::string problem = {};                // why we could not read or grade all of it
   std::vector<std::string> warnings = {};  // for the staff
 };
 
-/// Collects the versions submitted by `student`'s team for an assignment, which has to be in
-/// `records`. We resolve each cutoff using the first snapshot taken after it, which prevents later
-/// pushes from meeting the cutoff by backdating. Work discarded by a force push remains eligible.
+/// Collects every upload by `student`'s team for an assignment, which has to be in `records`, and
+/// every commit in `scores.histories` that isn't too late. Neither further work nor a later
+/// deadline ever removes a version, makes it later, or weakens its evidence.
 TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
-                 const Records& records);
+                 const Records& records, const RawScores& scores);
+
+/// Explains that the assignment has to be graded again.
+std::string why_stale(const plan::Assignment& assignment);
 
 /// Returns the students who have submitted anything or have a mark, and their partners, except
 /// those who have dropped the course.

@@ -31,12 +31,18 @@ struct AttemptNotes {
   std::vector<quiz::Question> questions = {};
   std::string file = {};      // where this grade is stored, relative to the term's folder
   std::string fallback = {};  // explains which folders we replaced with the starter's
+  bool has_compile_error = false;
+  std::string broken_folder = {};  // the part's folder in which that error lies, if we can tell
+  bool is_upper_bound = false;     // some tests haven't run, and are recorded as passed
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AttemptNotes, problem, first_seed, seconds,
                                                 pictures, fresh, has_questions, questions, file,
-                                                fallback)
+                                                fallback, has_compile_error, broken_folder,
+                                                is_upper_bound)
 
 struct AttemptResults : lab::Grade, AttemptNotes {
+  Points total() const { return score() + bonus(); }
+
   friend void to_json(nlohmann::json& json, const AttemptResults& grade) {
     json = lab::Grade(grade);
     json.update(AttemptNotes(grade));

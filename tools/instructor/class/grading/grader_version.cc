@@ -1,10 +1,10 @@
 #include "tools/instructor/class/grading/grader_version.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
-#include <regex>
 #include <set>
 
 #include "runtime/contains.h"
@@ -49,14 +49,6 @@ std::string without_comment_lines(const fs::path& file) {
     if (indent != line.npos && line.find(comment) != indent) code += line + '\n';
   }
   return code;
-}
-
-/// Returns the text of the part's add_part() call from SAFETY onward.
-std::string safety_list(const lab::StageFolder& stage, const lab::Part& part) {
-  const std::string text = try_read_file(stage.folder / "CMakeLists.txt").value_or("");
-  const std::regex declaration(R"(add_part\()" + part.id + R"( (?:"[^"]*"|[^")])*(SAFETY[^)]*))");
-  std::smatch found;
-  return std::regex_search(text, found, declaration) ? found.str(1) : "";
 }
 
 /// Source code by its path in the tree.
@@ -126,7 +118,7 @@ std::string grader_version(const lab::Project& project, const lab::StageFolder& 
 
   std::string all;
   for (const lab::Part& part : stage.parts)
-    all += fmt::format("{}={} {}\n", part.id, part.points, safety_list(stage, part));
+    all += fmt::format("{}={} {}\n", part.id, part.points, fmt::join(part.safety, " "));
   for (const auto& [file, text] : without_unrelated_parts(code, stage, project.stages()))
     all += fmt::format("{} {}\n{}", file.string(), text.size(), text);
   return hex_digest(all);

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
@@ -60,31 +61,24 @@ void add_questions(const lab::Command& grader, const lab::StageFolder& stage,
   }
 }
 
-AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
-                                const lab::StageFolder& stage, const Attempt& attempt,
-                                const GradingOptions& options) {
-  const auto start = std::chrono::steady_clock::now();
-  const TemporaryFolder folder;
-
-  lab::Command grader;
-  try {
-    grader = compiler.compile(attempt.files, attempt.replaced, folder.path());
-  } catch (const lab::DoesNotCompile& compile_error) {
-    return without_tests(printable(compile_error.what()));
-  }
-
+AttemptResults run_tests(lab::Command grader, const lab::StageFolder& stage, const Attempt& attempt,
+                         const GradingOptions& options, const fs::path& traces) {
   grader.insert(grader.end(), {"--solution", "starter", "--jobs", test_jobs, "--safety-cap",
                                std::to_string(options.safety_cap)});
   lab::add_each(grader, "--part", lab::ids_of(stage.parts));
+
+  if (options.rival && !options.rival->failed_tests.empty()) {
+    lab::Command screening = grader;
+    lab::add_each(screening, "--test", options.rival->failed_tests);
+    screening.emplace_back("--verdict-only");
+    AttemptResults bound = upper_bound_of(grade_with_seed(screening, traces, options.seed), stage);
+    if (bound.total() <= options.rival->total) return bound;
+  }
+
   lab::add_each(grader, "--test", {options.tests.begin(), options.tests.end()});
   if (options.is_verdict_only) grader.emplace_back("--verdict-only");
-
-  const fs::path traces = folder.path() / "traces";
   AttemptResults grade{grade_with_seed(grader, traces, options.seed), {.first_seed = options.seed}};
   for (const lab::TestResult& test : grade.tests) {
-    if (test.part_state == lab::PartState::broken && grade.problem.empty()) {
-      grade.problem = test.first_message();
-    }
     if (const std::string svg = picture_of(test); !svg.empty()) grade.pictures[test.name] = svg;
   }
 
@@ -95,6 +89,32 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
   }
 
   if (options.has_questions) add_questions(grader, stage, attempt, options.first_fresh, grade);
+  return grade;
+}
+
+AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
+                                const lab::StageFolder& stage, const Attempt& attempt,
+                                const GradingOptions& options) {
+  const auto start = std::chrono::steady_clock::now();
+  const TemporaryFolder folder;
+
+  lab::CompiledSubmission compiled;
+  try {
+    compiled = compiler.compile(attempt.files, attempt.replaced, folder.path(), options.objects);
+  } catch (const lab::NoPartCompiles& failure) {
+    compiled.problem = failure.problem;
+  } catch (const lab::CompileLimitExceeded& failure) {
+    compiled.problem = {.message = failure.what()};
+  }
+
+  AttemptResults grade;
+  if (!compiled.grader.empty())
+    grade = run_tests(compiled.grader, stage, attempt, options, folder.path() / "traces");
+  if (compiled.problem) {
+    grade.problem = compiled.problem->message;
+    grade.has_compile_error = true;
+    grade.broken_folder = compiled.problem->folder;
+  }
 
   grade.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
   return grade;
@@ -102,10 +122,22 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
 
 }  // namespace
 
+AttemptResults upper_bound_of(lab::Grade partial, const lab::StageFolder& stage) {
+  for (const lab::PartWeights& part : partial.parts) {
+    if (!contains(stage.parts, part.id, &lab::Part::id)) continue;
+    for (const auto& [test, weight] : part.weights) {
+      if (!contains(partial.tests, test, &lab::TestResult::name))
+        partial.tests.push_back({.name = test, .part = part.id, .passed = true});
+    }
+  }
+  return {std::move(partial), {.is_upper_bound = true}};
+}
+
 AttemptResults grade_attempt(const lab::SubmissionCompiler& compiler, const lab::StageFolder& stage,
                              const Attempt& attempt, const GradingOptions& options) {
   AttemptResults grade = compile_and_test(compiler, stage, attempt, options);
-  const std::string folder = suspected_draft(grade.problem, attempt.files, stage);
+  if (!grade.has_compile_error) return grade;
+  const std::string folder = suspected_draft(grade.broken_folder, attempt.files, stage);
   if (folder.empty()) return grade;
 
   // A draft of a later part shouldn't cost any points, so we try again without it.
@@ -115,7 +147,7 @@ AttemptResults grade_attempt(const lab::SubmissionCompiler& compiler, const lab:
   retry.fallback +=
       fmt::format("{}{}/ isn't assigned, so we used the starter's version after a compile error",
                   retry.fallback.empty() ? "" : "; ", folder);
-  return retry.score() + retry.bonus() > grade.score() + grade.bonus() ? retry : grade;
+  return retry.total() > grade.total() ? retry : grade;
 }
 
 }  // namespace octet::classroom

@@ -8,6 +8,7 @@
 
 #include "runtime/keys/digest.h"
 #include "runtime/read_file.h"
+#include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/shared/system/errors.h"
 
 namespace octet::classroom {
@@ -16,6 +17,9 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t digest_bytes = 20;
 
+/// Upper bounds have files of their own, so that one student's can't replace another's results.
+constexpr const char* bound_extension = ".bound.json";
+
 bool has_results(const fs::path& folder) {
   std::error_code ignored;  // a student's folder can be unreadable or contain a symlink loop
   const auto has = [&](const char* name) { return fs::exists(folder / name, ignored); };
@@ -23,7 +27,8 @@ bool has_results(const fs::path& folder) {
 }
 
 void replace_file(const fs::path& file, const std::string& text) {
-  const fs::path partial = fmt::format("{}.partial-{}", file.string(), getpid());
+  const std::string thread = fmt::format("{}-{}", getpid(), gettid());
+  const fs::path partial = fmt::format("{}.partial-{}", file.string(), thread);
   errno = 0;
   std::ofstream out(partial, std::ios::binary);
   out << text;
@@ -56,9 +61,11 @@ std::string hex_digest(const std::string& text) {
   return digits;
 }
 
-ResultsFolder::ResultsFolder(fs::path folder, int stage, bool is_sealed, std::string version)
+ResultsFolder::ResultsFolder(fs::path folder, lab::StageFolder stage, bool is_sealed,
+                             std::string version)
     : folder_(std::move(folder)),
-      kind_(fmt::format("stage{}{}", stage, is_sealed ? "-sealed" : "")),
+      stage_(std::move(stage)),
+      kind_(fmt::format("stage{}{}", stage_.number, is_sealed ? "-sealed" : "")),
       version_(std::move(version)) {
   std::error_code problem;
   const bool is_foreign = fs::exists(folder_, problem) &&
@@ -77,7 +84,8 @@ ResultsFolder::ResultsFolder(fs::path folder, int stage, bool is_sealed, std::st
 
   for (const fs::directory_entry& grade : fs::directory_iterator(folder_ / "grades")) {
     const std::string name = grade.path().filename();
-    if (!name.starts_with("stage") || name.starts_with(fmt::format("stage{}-", stage))) continue;
+    if (!name.starts_with("stage") || name.starts_with(fmt::format("stage{}-", stage_.number)))
+      continue;
     throw lab::Failure(fmt::format("{} contains results for another stage; choose a new folder",
                                    folder_.string()));
   }
@@ -85,15 +93,28 @@ ResultsFolder::ResultsFolder(fs::path folder, int stage, bool is_sealed, std::st
 
 std::optional<AttemptResults> ResultsFolder::find(const Attempt& attempt,
                                                   const GradingOptions& options) const {
-  auto grade = lab::read_grade<AttemptResults>(folder_ / name_of(attempt, options));
-  const bool has_fresh =
-      grade && (!grade->problem.empty() || std::ssize(grade->fresh) >= options.fresh);
-  return has_fresh ? grade : std::nullopt;
+  const auto load = [&](const fs::path& name) {
+    std::optional<AttemptResults> grade = lab::read_grade<AttemptResults>(folder_ / name);
+    if (grade) grade->safety_cap = options.safety_cap;
+    return grade;
+  };
+  fs::path name = name_of(attempt, options);
+
+  if (std::optional<AttemptResults> grade = load(name)) {
+    const bool has_fresh = !grade->problem.empty() || std::ssize(grade->fresh) >= options.fresh;
+    if (has_fresh) return grade;
+  }
+
+  if (!options.rival) return std::nullopt;
+  std::optional<AttemptResults> bound = load(name.replace_extension(bound_extension));
+  return bound && bound->total() <= options.rival->total ? bound : std::nullopt;
 }
 
 void ResultsFolder::save(const Attempt& attempt, const GradingOptions& options,
                          const AttemptResults& grade) const {
-  replace_json(folder_ / name_of(attempt, options), grade);
+  fs::path name = name_of(attempt, options);
+  if (grade.is_upper_bound) name.replace_extension(bound_extension);
+  replace_json(folder_ / name, grade);
 }
 
 std::string ResultsFolder::read(const fs::path& name) const {
@@ -103,11 +124,17 @@ std::string ResultsFolder::read(const fs::path& name) const {
 std::string ResultsFolder::name_of(const Attempt& attempt, const GradingOptions& options) const {
   const bool is_feedback = !options.tests.empty();
   std::string all = is_feedback ? "feedback" : version_;
-  for (const auto& [file, text] : attempt.files) {
+
+  // Feedback has to keep its name across updates, so only a grade's name omits irrelevant files.
+  const lab::SolutionFiles files =
+      is_feedback ? attempt.files : relevant_files(attempt.files, stage_);
+  for (const auto& [file, text] : files) {
     if (is_feedback && !attempt.own.contains(file)) continue;
     all += fmt::format("{} {}\n{}", file, text.size(), text);
   }
-  for (const std::string& file : attempt.replaced) all += file;
+  for (const std::string& file : attempt.replaced) {
+    if (files.contains(file)) all += file;
+  }
   return fmt::format("grades/{}-seed{}-{}.json", kind_, options.seed, hex_digest(all));
 }
 

@@ -22,9 +22,9 @@ void replace_json(const std::filesystem::path& file, const nlohmann::json& json)
 /// Returns a hash of `text` as forty hexadecimal digits.
 std::string hex_digest(const std::string& text);
 
-/// Content-addressed store for a class's results. Because each grade is keyed by the submitted
-/// files and the grader version, an interrupted run can resume where it stopped and will only grade
-/// new or changed work, whereas a new grader version invalidates every grade.
+/// Content-addressed store for a class's results. Because each grade is keyed by the files
+/// that can affect it and the grader version, an interrupted run can resume where it stopped and
+/// will only grade new or changed work, whereas a new grader version invalidates every grade.
 ///
 /// Feedback, which comes from a run of only the visible tests, is keyed by the student's own files
 /// alone. It has to outlive an update, because we can't repeat that run after the hidden tests.
@@ -32,11 +32,14 @@ class ResultsFolder {
  public:
   /// Throws lab::Failure if `folder` is unwritable or contains anything other than this stage's
   /// results.
-  ResultsFolder(std::filesystem::path folder, int stage, bool is_sealed, std::string version = "");
+  ResultsFolder(std::filesystem::path folder, lab::StageFolder stage, bool is_sealed,
+                std::string version = "");
 
   /// Returns the path of an attempt's grade file, relative to the folder.
   std::string name_of(const Attempt& attempt, const GradingOptions& options) const;
 
+  /// Returns the attempt's complete results or, failing that, an upper bound that doesn't exceed
+  /// the score of `options.rival`.
   std::optional<AttemptResults> find(const Attempt& attempt, const GradingOptions& options) const;
   void save(const Attempt& attempt, const GradingOptions& options,
             const AttemptResults& grade) const;
@@ -52,6 +55,7 @@ class ResultsFolder {
 
  private:
   std::filesystem::path folder_;
+  lab::StageFolder stage_;
   std::string kind_;     // file name prefix, such as "stage1-sealed"
   std::string version_;  // see grader_version()
 };

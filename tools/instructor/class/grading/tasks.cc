@@ -31,17 +31,25 @@ class TaskQueue {
   }
 
   /// Waits until some task may start, and runs it. Call this once per task.
-  void run_next() {
+  void run_next(Budgets& budgets, Budgets::Duration limit) {
     const Task& task = take();
-    std::optional<std::string> result;
-    const auto error = run_contained([&] {
-      if (!lab::DelayedInterrupt::is_pending() && task.is_needed()) result = task.run();
-    });
-    if (error) result = "not graded: " + *error;
+    std::string result;
+    const auto run = [&] {
+      if (lab::DelayedInterrupt::is_pending()) return;
+      if (const auto error = run_contained([&] { result = task.run(); }))
+        result = "not graded: " + *error;
+    };
 
-    // Ctrl-C also stops the grader, whose complaint would only be noise.
-    finish(task, lab::DelayedInterrupt::is_pending() ? std::nullopt : result);
+    if (!budgets.spend(task.students, limit, run)) {
+      result = "out of time";
+      const std::lock_guard lock(mutex_);
+      unfinished_.push_back(task);
+    }
+    finish(task, result);
   }
+
+  /// Call this after all tasks have ended.
+  const std::vector<Task>& unfinished() const { return unfinished_; }
 
   /// Returns whether any task has produced a result since the last call.
   bool take_news() {
@@ -80,7 +88,7 @@ class TaskQueue {
 
   /// Finds the first task that shares no student with a running task or an earlier waiting one.
   std::list<const Task*>::iterator first_ready() {
-    std::set<std::string> busy;
+    plan::Names busy;
     for (const auto& [task, running] : running_)
       busy.insert(task->students.begin(), task->students.end());
 
@@ -91,20 +99,19 @@ class TaskQueue {
     return next;
   }
 
-  void finish(const Task& task, const std::optional<std::string>& result) {
+  void finish(const Task& task, const std::string& result) {
     const std::lock_guard lock(mutex_);
     running_.erase(&task);
     has_finished_.notify_all();
-    if (!result) {
-      --total_;
-      return;
-    }
+
+    // Ctrl-C also stops the grader, whose complaint would only be noise.
+    if (lab::DelayedInterrupt::is_pending()) return;
 
     has_news_ = true;
     ++done_;
     const auto left = (TaskClock::now() - start_) / done_ * (total_ - done_);
     const auto minutes = left / std::chrono::minutes(1);
-    print(fmt::format("[{}/{}] {}: {}{}", done_, total_, fmt::join(task.students, ", "), *result,
+    print(fmt::format("[{}/{}] {}: {}{}", done_, total_, fmt::join(task.students, ", "), result,
                       minutes == 0 ? "" : fmt::format("   ({} min left)", minutes)));
   }
 
@@ -118,20 +125,22 @@ class TaskQueue {
   std::condition_variable has_finished_;
   std::list<const Task*> waiting_;
   std::map<const Task*, Running> running_;
-  std::size_t total_;  // excludes the tasks that we have skipped
+  std::vector<Task> unfinished_;
+  const std::size_t total_;
   std::size_t done_ = 0;
   bool has_news_ = false;
 };
 
 }  // namespace
 
-void run_tasks(const std::vector<Task>& tasks, const std::function<void()>& publish) {
+std::vector<Task> run_tasks(const std::vector<Task>& tasks, Budgets& budgets,
+                            Budgets::Duration limit, const std::function<void()>& publish) {
   constexpr std::chrono::milliseconds poll_interval(50);
   constexpr int rest_factor = 10;  // so that publishing takes at most a tenth of one core
 
   TaskQueue queue(tasks);
   std::future<void> workers = std::async(std::launch::async, [&] {
-    lab::parallel_for(tasks.size(), [&](std::size_t) { queue.run_next(); });
+    lab::parallel_for(tasks.size(), [&](std::size_t) { queue.run_next(budgets, limit); });
   });
 
   for (TaskClock::duration rest{};
@@ -146,6 +155,7 @@ void run_tasks(const std::vector<Task>& tasks, const std::function<void()>& publ
   // No final report follows an interruption.
   if (lab::DelayedInterrupt::is_pending() && queue.take_news())
     std::ignore = run_contained(publish);
+  return queue.unfinished();
 }
 
 }  // namespace octet::classroom

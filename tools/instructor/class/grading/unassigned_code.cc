@@ -36,8 +36,60 @@ std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
   return folders;
 }
 
-/// Returns the files that can affect the assignment's score. We drop the folders of other parts,
-/// unless its programs link them or a remaining file mentions them.
+std::string cpp_examples_in(const std::string& page) {
+  std::string code;
+  bool is_example = false;
+  for (const std::string& line : lab::lines_of(page)) {
+    if (line.find("```") != line.npos) {
+      is_example = line.ends_with("```cpp");
+    } else if (is_example) {
+      code += line + '\n';
+    }
+  }
+  return code;
+}
+
+}  // namespace
+
+bool is_unassigned(const std::string& folder, const lab::StageFolder& stage) {
+  return contains(unassigned_folders(stage), folder);
+}
+
+std::string suspected_draft(const std::string& broken_folder, const lab::SolutionFiles& files,
+                            const lab::StageFolder& stage) {
+  if (is_unassigned(broken_folder, stage) &&
+      with_starter_folder(files, broken_folder, stage) != files)
+    return broken_folder;
+
+  const std::set<std::string> edited = lab::folders_with_own_code(files, stage);
+  std::set<std::string> linked;
+  for (const lab::Part& part : stage.parts) linked.insert(part.links.begin(), part.links.end());
+  std::string latest;
+  for (const std::string& folder : unassigned_folders(stage)) {
+    if (edited.contains(folder) && linked.contains(folder)) latest = folder;
+  }
+  return latest;
+}
+
+bool has_unclear_origin(const std::string& broken_folder, const lab::SolutionFiles& files,
+                        const lab::StageFolder& stage) {
+  return broken_folder.empty() && !suspected_draft(broken_folder, files, stage).empty();
+}
+
+lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
+                                       const lab::StageFolder& stage) {
+  std::erase_if(files, [&](const auto& file) { return file.first.starts_with(folder + "/"); });
+  files.merge(lab::with_starter_files({}, stage));
+  return files;
+}
+
+bool mentions_folder(const std::string& code, const std::string& folder) {
+  // The name has to be a whole component, or "stage2-clocks-rpc/" would count as a mention of rpc.
+  return std::ranges::any_of(std::string_view("\"</"), [&](char before) {
+    return code.find(before + folder + "/") != std::string::npos;
+  });
+}
+
 lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::StageFolder& stage) {
   std::set<std::string> unused;
   for (const lab::Part& part : stage.left_out) unused.insert(part.folder);
@@ -59,87 +111,6 @@ lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::St
     }
   }
   return relevant;
-}
-
-std::string cpp_examples_in(const std::string& page) {
-  std::string code;
-  bool is_example = false;
-  for (const std::string& line : lab::lines_of(page)) {
-    if (line.find("```") != line.npos) {
-      is_example = line.ends_with("```cpp");
-    } else if (is_example) {
-      code += line + '\n';
-    }
-  }
-  return code;
-}
-
-}  // namespace
-
-std::string unassigned_folder_of(const std::string& error, const lab::StageFolder& stage) {
-  for (const std::string& folder : unassigned_folders(stage)) {
-    if (error.starts_with("does not compile: " + folder + "/")) return folder;
-  }
-  return {};
-}
-
-std::string suspected_draft(const std::string& error, const lab::SolutionFiles& files,
-                            const lab::StageFolder& stage) {
-  if (!error.starts_with("does not compile: ")) return {};
-  std::string named = unassigned_folder_of(error, stage);
-  if (!named.empty() && with_starter_folder(files, named, stage) != files) return named;
-
-  const std::set<std::string> edited = lab::folders_with_own_code(files, stage);
-  std::set<std::string> linked;
-  for (const lab::Part& part : stage.parts) linked.insert(part.links.begin(), part.links.end());
-  std::string latest;
-  for (const std::string& folder : unassigned_folders(stage)) {
-    if (edited.contains(folder) && linked.contains(folder)) latest = folder;
-  }
-  return latest;
-}
-
-bool has_unclear_origin(const std::string& error, const lab::SolutionFiles& files,
-                        const lab::StageFolder& stage) {
-  for (const lab::Part& part : stage.compiled_parts()) {
-    if (error.starts_with("does not compile: " + part.folder + "/")) return false;
-  }
-  return !suspected_draft(error, files, stage).empty();
-}
-
-lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
-                                       const lab::StageFolder& stage) {
-  std::erase_if(files, [&](const auto& file) { return file.first.starts_with(folder + "/"); });
-  files.merge(lab::with_starter_files({}, stage));
-  return files;
-}
-
-bool mentions_folder(const std::string& code, const std::string& folder) {
-  // The name has to be a whole component, or "stage2-clocks-rpc/" would count as a mention of rpc.
-  return std::ranges::any_of(std::string_view("\"</"), [&](char before) {
-    return code.find(before + folder + "/") != std::string::npos;
-  });
-}
-
-void ignore_unassigned_changes(std::vector<Attempt>& attempts, const lab::StageFolder& stage) {
-  for (std::size_t i = 1; i < attempts.size(); ++i) {
-    const Attempt& previous = attempts[i - 1];
-    Attempt& attempt = attempts[i];
-    if (!previous.problem.empty() || !attempt.problem.empty()) continue;
-    if (previous.files == attempt.files) continue;
-
-    const lab::SolutionFiles relevant = relevant_files(attempt.files, stage);
-    const auto is_treated_alike = [&](const auto& file) {
-      return previous.replaced.contains(file.first) == attempt.replaced.contains(file.first);
-    };
-    if (relevant != relevant_files(previous.files, stage) ||
-        !std::ranges::all_of(relevant, is_treated_alike))
-      continue;
-
-    attempt.files = previous.files;
-    attempt.own = previous.own;
-    attempt.replaced = previous.replaced;
-  }
 }
 
 std::vector<std::string> released_code(const lab::Project& project, const lab::StageFolder& stage) {

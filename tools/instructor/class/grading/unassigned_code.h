@@ -11,18 +11,18 @@
 /// restricted to the assignment's parts.
 namespace octet::classroom {
 
-/// Returns the folder in which a compile error lies, provided that its part is neither assigned nor
-/// a prerequisite, and "" otherwise. For example, 4a's program also links the folder of 4f.
-std::string unassigned_folder_of(const std::string& error, const lab::StageFolder& stage);
+/// Whether `folder` belongs to a part that is neither assigned nor a prerequisite. For example,
+/// 4a's program also links the folder of 4f.
+bool is_unassigned(const std::string& folder, const lab::StageFolder& stage);
 
-/// Returns the folder of the draft that most likely caused a compile error, or "" if there is no
-/// such error or no draft. A draft is the student's code in an unassigned folder. If the error
-/// names none, as is usual for the linker, we suspect the latest part that the assignment links.
-std::string suspected_draft(const std::string& error, const lab::SolutionFiles& files,
+/// Returns the folder of the draft that most likely caused a compile error in `broken_folder`, or
+/// "" if there is no draft. A draft is the student's code in an unassigned folder. If the error
+/// lies in none, as is usual for the linker, we suspect the latest part that the assignment links.
+std::string suspected_draft(const std::string& broken_folder, const lab::SolutionFiles& files,
                             const lab::StageFolder& stage);
 
-/// True if a compile error names no part's folder, although a draft may have caused it.
-bool has_unclear_origin(const std::string& error, const lab::SolutionFiles& files,
+/// True if a compile error lies in no part's folder, although a draft may have caused it.
+bool has_unclear_origin(const std::string& broken_folder, const lab::SolutionFiles& files,
                         const lab::StageFolder& stage);
 
 /// Replaces one folder of a solution with the starter's version.
@@ -32,9 +32,9 @@ lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::stri
 /// True if `code` contains a path through a folder of this name, as an #include would.
 bool mentions_folder(const std::string& code, const std::string& folder);
 
-/// Gives each attempt the files of the previous one if they differ only in code that the assignment
-/// neither links nor includes, such as a start on the next assignment. Both then share one grade.
-void ignore_unassigned_changes(std::vector<Attempt>& attempts, const lab::StageFolder& stage);
+/// Returns the files that can affect the assignment's score. We drop the folders of other parts,
+/// unless its programs link them or a remaining file mentions them.
+lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::StageFolder& stage);
 
 /// Returns the code that students are free to copy, apart from the starter: api/, the examples in
 /// the stage's lessons, and our solutions of the parts that the assignment builds on. We can't tell

@@ -56,7 +56,7 @@ std::vector<std::string> column_titles(const fs::path& file, const std::vector<C
 /// Collects the marks from several files, along with everything that is wrong with them.
 class ScoreReader {
  public:
-  explicit ScoreReader(const Job& job) : job_(job), known_(job) {}
+  explicit ScoreReader(const Job& job) : job_(job), known_(job.course, job.root) {}
 
   void read(const fs::path& file) {
     if (!fs::is_regular_file(file)) {
@@ -84,9 +84,13 @@ class ScoreReader {
  private:
   /// Returns what is wrong with the row, or "" if it is fine.
   std::string add(const std::vector<std::string>& cells, const std::vector<std::string>& titles) {
-    if (cells.size() > titles.size())
-      return "there are more cells than columns; write 9.5 rather than 9,5, and put quotation "
-             "marks around text with commas";
+    // If rows could omit cells, a decimal comma would go unnoticed.
+    if (cells.size() != titles.size()) {
+      return fmt::format(
+          "there are {} cells for {} columns; keep the commas of empty cells, write 9.5 rather "
+          "than 9,5, and put quotation marks around text with commas",
+          cells.size(), titles.size());
+    }
     std::map<std::string, std::string> row;
     for (std::size_t i = 0; i < cells.size(); ++i) row[titles[i]] = cells[i];
 
@@ -105,17 +109,33 @@ class ScoreReader {
       return fmt::format("late_days must be a whole number from 0 to {}, not \"{}\"",
                          plan::max_days_in_term, printable_line(row["late_days"]));
 
+    if (number_in(row["comment"], max_decimals))
+      return "the comment is only a number; write 9.5 rather than 9,5";
+
     const Mark mark{.points = *points,
                     .late_days = *late_days,
                     .comment = row["comment"],
                     .time = job_.clock()};
     if (!marks_.emplace(student, mark).second)
       return printable_line(student) + " already has a score";
-    return {};
+    return conflict_with_saved(student, mark);
   }
+
+  std::string conflict_with_saved(const std::string& student, const Mark& mark) const {
+    if (job_.regrade || !saved_.contains(student)) return {};
+    const Mark& old = saved_.at(student);
+    if (old.points == mark.points && old.late_days == mark.late_days) return {};
+
+    return fmt::format("{} already has {} points with {}; to replace them, add --regrade",
+                       printable_line(student), old.points,
+                       count_of(static_cast<std::size_t>(old.late_days), "late day"));
+  }
+
+  static constexpr int max_decimals = 99;
 
   const Job& job_;
   const KnownStudents known_;
+  const Marks saved_ = saved_marks(job_);
   Marks marks_;
   std::vector<std::string> problems_;
 };
@@ -125,10 +145,18 @@ class ScoreReader {
 void grade_by_hand(const lab::Project& project, const Job& job) {
   ScoreReader reader(job);
   for (const fs::path& file : job.sources) reader.read(fs::proximate(file));
+  const Marks before = saved_marks(job);
   save_marks(project, job, reader.marks());
 
+  print_changed_marks(before, reader.marks());
+  for (const auto& [student, mark] : reader.marks()) {
+    if (mark.late_days == 0) continue;
+    fmt::print("{}: {} points, {} late\n", student, mark.points,
+               count_of(static_cast<std::size_t>(mark.late_days), "day"));
+  }
   fmt::print("recorded {}\n", count_of(reader.marks().size(), "score"));
   write_mark_pages(write_gradebook(project, job), job);
+  fmt::print("{}/students/\n", fs::proximate(job.out()).string());
 }
 
 }  // namespace octet::classroom

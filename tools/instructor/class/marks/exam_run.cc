@@ -15,6 +15,7 @@
 #include "tools/instructor/class/marks/marks.h"
 #include "tools/instructor/class/reports/reports.h"
 #include "tools/instructor/class/submissions/contained.h"
+#include "tools/instructor/exam/dealt.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/system/csv_cell.h"
 #include "tools/shared/system/interrupt.h"
@@ -46,10 +47,12 @@ Verdict verdict_of(const AttemptResults& grade) {
 /// What a student has handed in for one bug.
 struct Repair {
   std::string student;
-  std::string bug;   // "bug-1"
-  std::string part;  // "2c"
+  std::string bug;    // "bug-1"
+  std::string part;   // "2c"
+  std::string dealt;  // digest of the folder that she was given, if the key has it
   Attempt attempt = {};
   Verdict verdict = {};
+  bool has_run = false;
 };
 
 /// What we need to grade the repairs of one part.
@@ -84,30 +87,40 @@ class ExamRun {
     if (!fs::is_directory(folder_)) throw lab::Failure("there is no folder " + folder_.string());
 
     const auto key = lab::YamlValue::load(job.assignment.exam_key).entries();
+    std::string problems;
     for (const fs::path& entry : fs::directory_iterator(folder_)) {
       if (key.contains(entry.filename()) || lab::is_tool_artifact(entry.filename())) continue;
-      throw lab::Failure(fmt::format("{} is not in the roster; rename or remove it",
-                                     printable_line(entry.string())));
+      problems += fmt::format("\n{} is not in the roster", printable_line(entry.string()));
     }
 
-    const auto known = job.course.file.empty() ? std::nullopt : std::optional<KnownStudents>(job);
+    std::optional<KnownStudents> known;
+    if (!job.course.file.empty()) known.emplace(job.course, job.root);
     for (const auto& [student, bugs] : key) {
       if (const std::string problem = known ? known->problem_with(student) : ""; !problem.empty())
-        bugs.fail(problem + "; correct the name here and in her folder");
+        problems += fmt::format("\n{}: {}", bugs.where(), problem);
       add_repairs(student, bugs);
     }
+    if (!problems.empty())
+      throw lab::Failure("no grade was changed; correct these names in the key and the folders:" +
+                         problems);
     options_.is_verdict_only = true;
   }
 
   void read_folders() {
+    // Without a course file, the instructor is checking that the bugs as dealt earn no points.
+    for (const Repair& repair : repairs_) {
+      if (job_.course.file.empty() || is_edited(repair)) collected_.insert(repair.student);
+    }
+
     for (Repair& repair : repairs_) {
-      const fs::path folder = folder_ / repair.student / repair.bug;
-      if (!has_handed_in(repair.student)) {
-        repair.verdict.reason = "the student's folder is missing";
-      } else if (!is_real_folder(folder)) {
-        repair.verdict = {Verdict::Kind::fail, "not handed in"};
+      if (!is_real_folder(folder_ / repair.student)) {
+        repair.verdict.reason = "her folder is missing; collect it, or add a correction";
+      } else if (!is_real_folder(folder_of(repair))) {
+        repair.verdict.reason = "its folder is missing; collect it, or add a correction";
+      } else if (!collected_.contains(repair.student)) {
+        repair.verdict.reason = "her folders are unchanged; collect them, or add a correction";
       } else {
-        read(folder, repair);
+        read(folder_of(repair), repair);
       }
     }
   }
@@ -126,10 +139,20 @@ class ExamRun {
           tasks.emplace_back(Task{.run = [this, repairs = identical] { return run(repairs); }});
       for (const Repair* const repair : identical) task.students.insert(repair->student);
     }
-    run_tasks(tasks, [&] {
+
+    const auto publish = [&] {
       save_marks(project_, job_, marks());
-      refresh_gradebook(project_, job_);
-    });
+      write_mark_pages(refresh_gradebook(project_, job_), job_);
+    };
+    Budgets budgets(job_.budget);
+    const std::vector<Task> slow = run_tasks(tasks, budgets, budgets.turn(), publish);
+    if (lab::DelayedInterrupt::is_pending()) return;
+
+    for (Repair* const repair : ungraded_) {
+      if (!repair->has_run) repair->verdict.reason = budgets.advice();
+    }
+    if (!slow.empty()) publish();
+    run_tasks(slow, budgets, budgets.whole(), publish);
   }
 
   void report() const {
@@ -139,15 +162,17 @@ class ExamRun {
       table +=
           fmt::format("{},{},{},{},{}\n", lab::csv_cell(repair.student), lab::csv_cell(repair.bug),
                       repair.part, repair.verdict.word(), lab::csv_cell(repair.verdict.reason));
-      if (repair.verdict.kind == Verdict::Kind::no_result && has_handed_in(repair.student))
+      if (repair.verdict.kind == Verdict::Kind::no_result && collected_.contains(repair.student) &&
+          !job_.assignment.correction_for(repair.student).points)
         without_result.insert(repair.student);
     }
     fs::create_directories(job_.out());
     replace_file(job_.out() / "exam.csv", table);
 
     save_marks(project_, job_, marks());
+    print_changed_marks(earlier_, marks());
     write_mark_pages(write_gradebook(project_, job_), job_);
-    fmt::print("{}\n", fs::proximate(job_.out() / "exam.csv").string());
+    fmt::print("{0}/students/\n{0}/exam.csv\n", fs::proximate(job_.out()).string());
 
     if (without_result.empty()) return;
     throw lab::NoResult(
@@ -164,17 +189,27 @@ class ExamRun {
     for (const auto& [bug, question] : bugs.entries()) {
       const std::string part = question.at("part").text();
       check_part_ids(project_.stage(part.substr(0, 1)), {part});
-      repairs_.push_back({student, bug, part});
+      const auto dealt = question.find("dealt");
+      repairs_.push_back({student, bug, part, dealt ? dealt->text() : ""});
     }
   }
 
-  bool has_handed_in(const std::string& student) const { return is_real_folder(folder_ / student); }
+  fs::path folder_of(const Repair& repair) const { return folder_ / repair.student / repair.bug; }
+
+  /// A folder that is exactly as we dealt it may never have been collected.
+  bool is_edited(const Repair& repair) const {
+    if (!is_real_folder(folder_ / repair.student) || !is_real_folder(folder_of(repair)))
+      return false;
+    std::string digest;
+    const auto error = run_contained([&] { digest = exam::digest_of_bug(folder_of(repair)); });
+    return error || digest != repair.dealt;
+  }
 
   ExamPart& part_named(const std::string& id) {
     if (!parts_.contains(id)) {
       const lab::StageFolder whole = project_.stage(id.substr(0, 1));
       const lab::StageFolder stage = with_only(whole, select_parts(whole, {id}));
-      const ResultsFolder results(job_.out() / "parts" / id, stage.number, job_.is_sealed,
+      const ResultsFolder results(job_.out() / "parts" / id, stage, job_.is_sealed,
                                   grader_version(project_, stage));
       parts_.emplace(id, ExamPart{whole, stage, results});
     }
@@ -186,8 +221,7 @@ class ExamRun {
     const ExamPart& part = part_named(repair.part);
     repair.attempt = read_attempt(part.whole_stage, [&](const fs::path&) { return folder; });
     if (!repair.attempt.problem.empty()) {
-      repair.verdict = {repair.attempt.is_readable ? Verdict::Kind::fail : Verdict::Kind::no_result,
-                        repair.attempt.problem};
+      repair.verdict.reason = repair.attempt.problem;
       return;
     }
 
@@ -212,7 +246,10 @@ class ExamRun {
     if (error && !lab::DelayedInterrupt::is_pending()) verdict.reason = *error;
 
     const std::lock_guard lock(mutex_);
-    for (Repair* const repair : repairs) repair->verdict = verdict;
+    for (Repair* const repair : repairs) {
+      repair->verdict = verdict;
+      repair->has_run = true;
+    }
     return describe(first);
   }
 
@@ -228,10 +265,11 @@ class ExamRun {
     const std::lock_guard lock(mutex_);
     Marks marks;
     for (const Repair& repair : repairs_) {
-      if (!has_handed_in(repair.student)) continue;
+      // If we have graded her before, this folder is probably from another room or day.
+      if (!collected_.contains(repair.student) && earlier_.contains(repair.student)) continue;
 
       Mark& mark = marks[repair.student];
-      mark.time = collected_;
+      mark.time = now_;
       mark.comment += (mark.comment.empty() ? "" : ", ") + describe(repair);
       if (repair.verdict.kind == Verdict::Kind::pass) ++mark.points;
       if (repair.verdict.kind == Verdict::Kind::no_result) mark.problem = describe(repair);
@@ -242,7 +280,9 @@ class ExamRun {
   const lab::Project& project_;
   const Job& job_;
   const fs::path folder_;
-  const plan::Timestamp collected_ = job_.clock();
+  const plan::Timestamp now_ = job_.clock();
+  const Marks earlier_ = saved_marks(job_);
+  plan::Names collected_;  // students who have edited at least one folder
   GradingOptions options_ = job_.grading;
   std::map<std::string, ExamPart> parts_;  // by id
   std::vector<Repair> repairs_;

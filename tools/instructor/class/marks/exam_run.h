@@ -6,10 +6,11 @@ namespace octet::classroom {
 
 /// Grades each NAME/bug-N in the job's one source folder, in parallel and skipping whatever has a
 /// saved grade. A bug earns a point if all of its part's tests pass. Writes exam.csv, the gradebook
-/// and the reports, in which a student without a folder keeps her earlier result or is pending.
+/// and the reports, in which a student whose folders are missing or unchanged keeps her earlier
+/// result or is pending.
 ///
 /// Throws lab::Failure before changing anything if a name is unknown, and lab::NoResult afterward
-/// if a machine fault left any folder ungraded.
+/// if we could grade only some of a student's folders.
 void grade_exam(const lab::Project& project, const Job& job);
 
 }  // namespace octet::classroom

@@ -203,22 +203,35 @@ void keep_earlier_feedback(const Class& all, const ResultsFolder& results) {
 
 }  // namespace
 
+std::string write_student_pages(const Class& some, const ResultsFolder& results) {
+  if (some.withholds_tests) keep_earlier_feedback(some, results);
+
+  std::string problems;
+  for (const GradedStudent& student : some.students) {
+    const std::string& name = student.student.name;
+    const std::string file = "students/" + name + ".html";
+    if (const auto error =
+            run_contained([&] { results.write(file, student_page(some, student)); })) {
+      std::error_code missing;
+      fs::remove(results.path() / file, missing);
+      problems += fmt::format("\n{}: {}", name, *error);
+    }
+  }
+  return problems;
+}
+
 void write_pages(const Class& all, const ResultsFolder& results) {
   for (const std::string& change : changed_scores(all, results.read("results.csv"))) {
     fmt::print("{}\n", change);
   }
   results.write("results.csv", results_table(all));
 
-  if (all.withholds_tests) keep_earlier_feedback(all, results);
-  for (const fs::directory_entry& old : fs::directory_iterator(results.path() / "students")) {
-    if (old.path().extension() == ".html") fs::remove(old);  // so stale reports can't be sent out
-  }
-  std::string problems;
-  for (const GradedStudent& student : all.students) {
-    const std::string& name = student.student.name;
-    const auto error = run_contained(
-        [&] { results.write("students/" + name + ".html", student_page(all, student)); });
-    if (error) problems += fmt::format("\n{}: {}", name, *error);
+  // Remove the reports of anyone who has left or was renamed, so that they can't be sent out.
+  const std::string problems = write_student_pages(all, results);
+  std::set<std::string> names;
+  for (const GradedStudent& student : all.students) names.insert(student.student.name);
+  for (const fs::path& old : fs::directory_iterator(results.path() / "students")) {
+    if (old.extension() == ".html" && !names.contains(old.stem())) fs::remove(old);
   }
 
   write_oral_sheets(all, results);
@@ -232,7 +245,6 @@ void write_mark_pages(const Gradebook& book, const Job& job) {
   fs::create_directories(folder);
   for (const auto& [student, row] : book.rows)
     replace_file(folder / (student + ".html"), mark_page(book, job.assignment, student));
-  fmt::print("{}/\n", fs::proximate(folder).string());
 }
 
 Gradebook write_gradebook(const lab::Project& project, const Job& job) {
@@ -245,8 +257,8 @@ Gradebook write_gradebook(const lab::Project& project, const Job& job) {
   return books.gradebook;
 }
 
-void refresh_gradebook(const lab::Project& project, const Job& job) {
-  update_books(project, job);
+Gradebook refresh_gradebook(const lab::Project& project, const Job& job) {
+  return update_books(project, job).gradebook;
 }
 
 }  // namespace octet::classroom

@@ -6,6 +6,9 @@
 
 namespace octet::classroom {
 
+/// Writes the report of each student in `some`, and returns a line for each one that failed.
+std::string write_student_pages(const Class& some, const ResultsFolder& results);
+
 /// Writes results.csv and the HTML reports for a class.
 void write_pages(const Class& all, const ResultsFolder& results);
 
@@ -18,6 +21,6 @@ void write_mark_pages(const Gradebook& book, const Job& job);
 Gradebook write_gradebook(const lab::Project& project, const Job& job);
 
 /// Like write_gradebook(), but prints nothing.
-void refresh_gradebook(const lab::Project& project, const Job& job);
+Gradebook refresh_gradebook(const lab::Project& project, const Job& job);
 
 }  // namespace octet::classroom

@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 
-#include "tools/shared/jail/jail.h"
 #include "tools/shared/system/files.h"
 
 namespace octet::classroom {
@@ -46,6 +45,15 @@ void count_failure(const GradedStudent& student, const TestResult& test, HardTes
 }
 
 }  // namespace
+
+void apply_entry(const GradebookEntry& entry, GradedStudent& graded) {
+  graded.entry = entry;
+  while (entry.score && graded.grades.size() > 1 && graded.grade().file != entry.score->file)
+    graded.grades.pop_back();
+  if (graded.grades.empty())
+    graded.grades.push_back(without_tests("we have no gradable submission"));
+  graded.student.attempts.resize(graded.grades.size());
+}
 
 std::vector<HardTest> hard_tests(const Class& all) {
   std::map<std::string, HardTest> tests;
@@ -93,16 +101,10 @@ std::string reason_for_help(const Class& all, const GradedStudent& student) {
 std::string signs_of_attack(const GradedStudent& student) {
   std::string all = student.student.attempts.back().signs;
   std::set<std::string> signs;
-  std::string reports;
   for (const TestResult& test : student.grade().tests) {
-    for (const std::string& message : test.messages) reports += message + '\n';
-    reports += test.printed + '\n';
-    signs.insert(test.exhausted);
+    for (const std::string& line : lab::lines_of(test.exhausted)) signs.insert(line);
   }
 
-  for (const std::string& line : lab::lines_of(reports)) {
-    if (line.starts_with(jail::incident_prefix)) signs.insert(line);
-  }
   signs.erase("");
   for (const std::string& sign : signs) all += sign + '\n';
   return all;

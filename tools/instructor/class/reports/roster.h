@@ -25,6 +25,10 @@ struct GradedStudent {
   bool is_pending() const { return !entry.points; }
 };
 
+/// Stores the gradebook entry in `graded` and drops any attempts after the one that determines the
+/// grade.
+void apply_entry(const GradebookEntry& entry, GradedStudent& graded);
+
 struct Class {
   lab::StageFolder stage;
   std::vector<GradedStudent> students = {};

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <regex>
 
-#include "runtime/contains.h"
 #include "runtime/version.h"
 #include "tools/shared/system/csv_cell.h"
 #include "tools/shared/system/files.h"
@@ -129,9 +128,10 @@ Sheet sheet_of(const Gradebook& book) {
   }
 
   for (const auto& [student, row] : book.rows) {
-    if (!contains(row.entries, Status::final, &GradebookEntry::status)) continue;
+    const auto has_points = [](const GradebookEntry& entry) { return entry.points.has_value(); };
+    if (std::ranges::none_of(row.entries, has_points)) continue;
     for (const GradebookEntry& entry : row.entries)
-      sheet.rows[student].push_back(entry.status == Status::final ? cell_of(entry.points) : "");
+      sheet.rows[student].push_back(cell_of(entry.points));
   }
   return sheet;
 }

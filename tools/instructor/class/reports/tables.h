@@ -22,7 +22,7 @@ std::string gradebook_table(const Gradebook& book);
 /// Returns reasons.csv, which justifies each gradebook entry with the commit, result and rule used.
 std::string reasons_table(const Gradebook& book);
 
-/// Final grades to export to a learning platform, omitting students who have none. We leave out the
+/// Current grades for a learning platform, omitting students who have none. We leave out the
 /// total because platforms compute their own and would mistake ours for another assignment.
 struct Sheet {
   std::vector<std::pair<std::string, int>> columns = {};      // title and maximum points

@@ -309,6 +309,7 @@ Attempt read_attempt(const lab::StageFolder& stage,
     const fs::path folder = unpack(scratch.path());
     const lab::Submission submission = lab::read_submission(folder, stage);
     if (!submission.ambiguity.empty()) {
+      attempt.is_ambiguous = true;
       throw ReadError(submission.ambiguity +
                       "; keep one, or give each student a folder in the class's folder");
     }

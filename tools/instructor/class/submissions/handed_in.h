@@ -25,7 +25,7 @@ struct Attempt {
   std::string commit = {};                   // empty for uploads
   std::optional<plan::Timestamp> time = {};  // upload time, if the platform provides it
   bool is_marked_late = false;               // whether Canvas flagged the upload as late
-  std::string warning = {};                  // set if the commit might be backdated
+  bool is_ambiguous = false;                 // unreadable because it has several solutions
 };
 
 struct Student {

@@ -5,10 +5,7 @@
 
 #include <algorithm>
 #include <csignal>
-#include <cstdlib>
-#include <iterator>
-#include <optional>
-#include <set>
+#include <map>
 #include <sstream>
 
 #include "runtime/parse.h"
@@ -19,167 +16,96 @@
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/subprocess.h"
+#include "tools/shared/system/time_limit.h"
 
 namespace octet::classroom {
 namespace {
 
 namespace fs = std::filesystem;
 
-/// Builds a git command that never prompts for a password, with limits that protect against stalled
-/// servers and repositories crafted to exhaust memory or disk.
+/// Builds a git command that never prompts for a password, with limits that protect against
+/// repositories crafted to exhaust memory or disk.
 lab::Command git(lab::Command arguments) {
-  arguments.insert(arguments.begin(),
-                   {"timeout", "--foreground", "3600", "prlimit", "--cpu=120", "--as=4294967296",
-                    "--fsize=1073741824", "env", "GIT_TERMINAL_PROMPT=0", "SSH_ASKPASS=false",
-                    "SSH_ASKPASS_REQUIRE=force", "git", "-c", "http.lowSpeedLimit=1", "-c",
-                    "http.lowSpeedTime=60"});
+  arguments.insert(arguments.begin(), {"prlimit", "--as=4294967296", "--fsize=1073741824", "env",
+                                       "GIT_TERMINAL_PROMPT=0", "SSH_ASKPASS=false",
+                                       "SSH_ASKPASS_REQUIRE=force", "git"});
   return arguments;
 }
 
 /// Returns git's output lines, or throws ReadError on failure.
 std::vector<std::string> run_git(const lab::Command& arguments) {
-  constexpr int timeout_status = 124;  // exit status of timeout(1)
   lab::Captured ran = lab::capture(git(arguments));
   while (ran.output.ends_with('\n')) ran.output.pop_back();
   if (ran.status == 0) return lab::lines_of(ran.output);
 
-  if (ran.status == timeout_status) throw ReadError("not fetched: timed out after an hour");
   std::string reason = ran.output.substr(0, ran.output.find("\n\n"));  // drop git's advice
   std::ranges::replace(reason, '\n', ' ');
   throw ReadError("not fetched: " + printable(reason));
 }
 
-constexpr std::size_t max_states = 50;
-
-struct Commit {
-  std::string hash;
-  long authored = 0;  // in seconds since 1970
-  long committed = 0;
-  std::vector<std::string> parents;
-};
-
-struct GradedCommit {
-  std::string hash;
-  std::string remarks;  // lines identifying the commit and any later work
-};
-
-/// Returns the history of `branch`, starting with the tip.
-std::vector<Commit> read_log(const fs::path& clone, const std::string& branch) {
-  std::vector<Commit> log;
-  for (const std::string& line : run_git({"-C", clone, "rev-list", "--no-commit-header",
-                                          "--format=%H %at %ct %P", branch, "--"})) {
-    std::istringstream words(line);
-    Commit commit;
-    if (!(words >> commit.hash >> commit.authored >> commit.committed)) continue;
-    commit.parents.assign(std::istream_iterator<std::string>(words), {});
-    log.push_back(commit);
-  }
-
-  if (log.empty()) throw ReadError("git cannot read the dates of the commits");
-  return log;
+/// Returns patterns for the folders of a student's tree in which we never look for this stage's
+/// solution. Skipping them makes a commit hundreds of times smaller.
+std::vector<std::string> irrelevant_folders(const lab::StageFolder& stage) {
+  std::vector<std::string> patterns = {fmt::format("**/stage[!{}]-*", stage.number)};
+  for (const char* given : {"bench", "checker", "docs", "graders", "runtime", "tools"})
+    patterns.emplace_back(given);
+  for (const char* given : {"api", "apps", "lessons", "my-tests"})
+    patterns.push_back(stage.folder.filename() / given);
+  return patterns;
 }
 
-/// Walks back through late commits, first parents first, and returns the on-time commits that they
-/// build on.
-std::vector<Commit> states_at(long deadline, const std::set<std::string>& seen,
-                              const std::vector<Commit>& log) {
-  std::map<std::string, Commit> unvisited;
-  for (const Commit& commit : log) unvisited[commit.hash] = commit;
+/// Returns the lines of `git rev-list` for all snapshots, with the newest commit first.
+std::vector<std::string> list_commits(const fs::path& mirror, const lab::Command& options) {
+  constexpr std::size_t max_commits = 100'000;
+  lab::Command command = {"-C",       mirror,
+                          "rev-list", "--author-date-order",
+                          "--all",    fmt::format("--max-count={}", max_commits + 1)};
+  lab::add_words(command, options);
 
-  std::vector<Commit> states;
-  std::vector<std::string> next = {log.front().hash};
-  while (!next.empty() && states.size() < max_states) {
-    const auto found = unvisited.extract(next.back());
-    next.pop_back();
-    if (!found) continue;
-    const Commit& commit = found.mapped();
-    if (commit.authored <= deadline || seen.contains(commit.hash)) {
-      states.push_back(commit);
-    } else {
-      next.insert(next.end(), commit.parents.rbegin(), commit.parents.rend());
-    }
-  }
-  return states;
-}
-
-/// Returns the number of solution lines that `commit` has changed since diverging from `other`.
-long lines_changed_since_fork(const Commit& commit, const Commit& other, const fs::path& clone,
-                              const lab::StageFolder& stage) {
-  lab::Command diff = git({"-C", clone, "diff", "--shortstat", other.hash + "..." + commit.hash,
-                           "--", "*" + stage.folder.filename().string() + "/starter/*", "starter",
-                           ":(glob)*.cc", ":(glob)*.h"});
-  for (const lab::Part& part : stage.parts) diff.push_back(part.folder);
-  // Add up the insertions and deletions in output such as "2 files changed, 5 insertions(+), 1
-  // deletion(-)". If the histories are unrelated, git prints no counts and the sum is 0.
-  const std::string counts = lab::capture(diff).output;
-  long lines = 0;
-  for (auto at = counts.find(','); at != std::string::npos; at = counts.find(',', at + 1)) {
-    lines += std::strtol(&counts[at + 1], nullptr, 10);
-  }
+  std::vector<std::string> lines = run_git(command);
+  if (lines.size() > max_commits)
+    throw ReadError(fmt::format("the repository has more than {} commits", max_commits));
   return lines;
 }
 
-/// Returns the last on-time commit of `branch`, or nullopt if all are late. `seen` contains the
-/// commits that we observed before the deadline. Throws ReadError if git fails.
-///
-/// We use author dates because they survive a rebase. If a late merge joins several on-time
-/// commits, one of which might be the instructor's, we choose the one with the most work on this
-/// stage.
-std::optional<GradedCommit> commit_at_deadline(const fs::path& clone, const std::string& branch,
-                                               plan::Timestamp deadline,
-                                               const std::set<std::string>& seen,
-                                               const lab::StageFolder& stage) {
-  const long limit = deadline.time_since_epoch().count();
-  const std::vector<Commit> log = read_log(clone, branch);
-  const std::vector<Commit> states = states_at(limit, seen, log);
-  if (states.empty()) return std::nullopt;
-
-  const auto work = [&](const Commit& commit, const Commit& other) {
-    return commit.hash == other.hash ? 0 : lines_changed_since_fork(commit, other, clone, stage);
-  };
-  Commit best = states.front();
-  for (const Commit& state : states) {
-    if (work(state, best) > work(best, state)) best = state;
+/// Maps each commit to the first snapshot that contains it.
+std::map<std::string, std::size_t> first_snapshots(const fs::path& mirror,
+                                                   const std::vector<Snapshot>& snapshots) {
+  std::map<std::string, std::vector<std::string>> parents;
+  for (const std::string& line : list_commits(mirror, {"--parents"})) {
+    const std::vector<std::string> hashes = split_at_spaces(line);
+    if (!hashes.empty()) parents[hashes.front()].assign(hashes.begin() + 1, hashes.end());
   }
 
-  std::string remarks = fmt::format("commit {:.10} was graded\n", best.hash);
-  if (best.committed > limit && !seen.contains(best.hash))
-    remarks += "it was rebased or amended after the deadline\n";
-  if (work(log.front(), best) > 0) {
-    remarks += fmt::format("commit {:.10} has later work on this stage\n", log.front().hash);
+  std::map<std::string, std::size_t> first;
+  for (std::size_t i = 0; i < snapshots.size(); ++i) {
+    std::vector<std::string> next;
+    for (const Branch& branch : snapshots[i].branches) next.push_back(branch.commit);
+
+    while (!next.empty()) {
+      const std::string hash = std::move(next.back());
+      next.pop_back();
+      if (!parents.contains(hash)) throw ReadError("our copy of the repository lacks " + hash);
+      if (first.emplace(hash, i).second) lab::add_words(next, parents.at(hash));
+    }
   }
-  return GradedCommit{best.hash, remarks};
+  return first;
 }
 
 // The size limit is generous, because some students commit their build output.
 constexpr Quota repository_quota{.bytes = 1'000'000'000};
 
-/// Returns up to ten branches: the default, then "main", then the rest by recency. We favor "main"
-/// because a new repository can default to "master" although the student pushes to "main".
-std::vector<Branch> branches_of(const fs::path& clone, const std::string& prefix,
-                                const std::string& head) {
-  constexpr std::size_t max_branches = 10;
+/// Returns the branches under `prefix`, starting with the most recently changed.
+std::vector<Branch> branches_of(const fs::path& clone, const std::string& prefix) {
+  constexpr int max_branches = 100;  // stated in docs/GRADING.md
   std::vector<Branch> branches;
   for (const std::string& line : run_git({"-C", clone, "for-each-ref", "--sort=-committerdate",
+                                          fmt::format("--count={}", max_branches),
                                           "--format=%(refname:lstrip=3) %(objectname)", prefix})) {
     const std::size_t space = line.find(' ');
     branches.push_back({printable_line(line.substr(0, space)), line.substr(space + 1)});
   }
-
-  for (const std::string& first : {std::string("main"), head}) {
-    std::ranges::stable_partition(branches, [&](const Branch& each) { return each.name == first; });
-  }
-  branches.resize(std::min(branches.size(), max_branches));
   return branches;
-}
-
-/// Returns "" if the remote has no default branch.
-std::string default_branch(const std::string& remote) {
-  constexpr std::string_view mark = "ref: refs/heads/";
-  for (const std::string& line : run_git({"ls-remote", "--symref", "--", remote, "HEAD"})) {
-    if (line.starts_with(mark)) return line.substr(mark.size(), line.find('\t') - mark.size());
-  }
-  return {};
 }
 
 std::string repository_name(const std::string& remote) {
@@ -187,14 +113,25 @@ std::string repository_name(const std::string& remote) {
   return name.ends_with(".git") ? name.substr(0, name.size() - 4) : name;
 }
 
-fs::path unpack_commit(const fs::path& clone, const std::string& hash, const fs::path& folder) {
+fs::path unpack_commit(const fs::path& clone, const std::string& hash,
+                       const lab::StageFolder& stage, const fs::path& scratch) {
+  const fs::path attributes = scratch / "attributes";
+  const fs::path folder = scratch / "files";
+  std::string ignored;
+  for (const std::string& pattern : irrelevant_folders(stage))
+    ignored += fmt::format("/{} export-ignore\n", pattern);
+  lab::write_file(attributes, ignored);
+  fs::create_directory(folder);
+
   // We avoid `git checkout`, which has no size limit, because a few small trees can expand to
   // billions of files. Archiving the bare tree streams the files and bypasses any committed
   // attributes that would omit some.
-  ChildProcess git_archive({.command = git({"-C", clone, "archive", "--worktree-attributes",
-                                            "--format=tar", hash + "^{tree}"}),
-                            .output = Launch::Output::pipe,
-                            .errors = Launch::Output::discard});
+  ChildProcess git_archive(
+      {.command = git({"-C", clone, "-c", "core.attributesFile=" + attributes.string(), "archive",
+                       "--worktree-attributes", "--format=tar", hash + "^{tree}"}),
+       .output = Launch::Output::pipe,
+       .errors = Launch::Output::discard});
+  const std::jthread watchdog = lab::TimeLimit::watch(git_archive.pid());
 
   Quota left = repository_quota;
   std::string problem;
@@ -205,41 +142,25 @@ fs::path unpack_commit(const fs::path& clone, const std::string& hash, const fs:
   }
 
   const ExitStatus status = git_archive.wait();
+  lab::TimeLimit::check();
   if (status != ExitStatus{} && status.signal != SIGPIPE) {
-    throw ReadError("git cannot read the last commit");
+    throw ReadError("git cannot read commit " + hash);
   }
   if (!problem.empty()) throw lab::Failure(problem);
   return folder;
 }
 
-/// Returns a remark about the commit's first submodule or symlink, since we follow neither.
-std::string unfollowed_link(const fs::path& clone, const std::string& hash) {
-  for (const std::string& line : run_git({"-C", clone, "ls-tree", "-r", hash})) {
-    if (line.starts_with("100")) continue;  // the mode of a regular file
+/// Returns a remark about a submodule or symlink where the solution could be, since we follow
+/// neither.
+std::string unfollowed_link(const fs::path& clone, const std::string& hash,
+                            const lab::StageFolder& stage) {
+  const fs::path folder = stage.folder.filename();
+  for (const std::string& line :
+       run_git({"-C", clone, "ls-tree", hash, "--", ".", folder / "", folder / "starter/"})) {
+    if (line.starts_with("100") || line.starts_with("040")) continue;  // a file or a folder
     return line.substr(line.find('\t') + 1) + " is a submodule or a link, which we don't follow\n";
   }
   return {};
-}
-
-/// Returns a remark for each branch with work on this stage that isn't in `graded`.
-std::string other_work(const fs::path& clone, const std::vector<Branch>& branches,
-                       const std::string& graded, const lab::StageFolder& stage) {
-  const std::string starter = "*" + stage.folder.filename().string() + "/starter/*";
-  std::string remarks;
-  for (const Branch& branch : branches) {
-    const std::string range = graded + ".." + branch.commit;
-    if (run_git({"-C", clone, "rev-list", "-1", range, "--", starter}).empty()) continue;
-    remarks += fmt::format("the branch {} has other work on this stage\n", branch.name);
-  }
-  return remarks;
-}
-
-/// How far a commit departs from the starter. We grade the first branch that ranks highest.
-enum class Edits { none, comments, code };
-
-Edits edits_in(const Attempt& attempt, const lab::StageFolder& stage) {
-  if (!attempt.problem.empty()) return Edits::none;
-  return lab::folders_with_own_code(attempt.files, stage).empty() ? Edits::comments : Edits::code;
 }
 
 }  // namespace
@@ -265,15 +186,15 @@ std::vector<Repository> read_repositories(const fs::path& list) {
 
 Snapshot take_snapshot(const std::string& remote, const fs::path& mirror,
                        const std::vector<Snapshot>& earlier, plan::Timestamp now) {
-  const std::string head = default_branch(remote);
   const std::string prefix = fmt::format("refs/snapshots/{}", earlier.size());
 
   fs::remove_all(earlier.empty() ? mirror : mirror / prefix);  // clear stale locks
   if (!fs::exists(mirror)) run_git({"init", "--quiet", "--bare", "--template=", mirror});
   run_git({"--git-dir", mirror, "-c", "fetch.unpackLimit=1", "fetch", "--quiet", "--no-tags",
-           "--no-auto-gc", "--update-shallow", "--", remote, "+refs/heads/*:" + prefix + "/*"});
+           "--no-auto-gc", "--prune", "--update-shallow", "--", remote,
+           "+refs/heads/*:" + prefix + "/*"});
 
-  Snapshot snapshot{now, branches_of(mirror, prefix, head)};
+  Snapshot snapshot{now, branches_of(mirror, prefix)};
   if (earlier.empty()) return snapshot;
   snapshot.time = std::max(now, earlier.back().time);  // tolerate clock skew between machines
   snapshot.is_rewritten = std::ranges::any_of(earlier.back().branches, [&](const Branch& old) {
@@ -285,46 +206,42 @@ Snapshot take_snapshot(const std::string& remote, const fs::path& mirror,
   return snapshot;
 }
 
-Attempt CommitReader::last_before(plan::Timestamp cutoff, const fs::path& mirror,
-                                  std::span<const Snapshot> snapshots) try {
-  std::set<std::string> seen;
-  for (const Snapshot& snapshot : snapshots) {
-    if (snapshot.time >= cutoff) break;
-    for (const Branch& branch : snapshot.branches) seen.insert(branch.commit);
+History read_history(const fs::path& mirror, const std::vector<Snapshot>& snapshots,
+                     const lab::StageFolder& stage) {
+  History history{.snapshots = snapshots.size()};
+  if (snapshots.empty()) return history;
+  const std::map<std::string, std::size_t> first = first_snapshots(mirror, snapshots);
+
+  lab::Command options = {"--full-history", "--no-commit-header", "--format=%H %at", "--"};
+  for (const std::string& pattern : irrelevant_folders(stage))
+    options.push_back(fmt::format(":(exclude,glob){}/**", pattern));
+
+  // We use author dates because they survive a rebase. If one is unreadable, only the snapshots
+  // date the commit.
+  for (const std::string& line : list_commits(mirror, options)) {
+    std::istringstream words(line);
+    std::string hash;
+    std::int64_t seconds = 0;
+    words >> hash >> seconds;
+    if (!first.contains(hash)) continue;  // it is from an interrupted fetch
+    history.commits.push_back(
+        {hash, plan::Timestamp(std::chrono::seconds(seconds)), first.at(hash)});
   }
 
-  const std::vector<Branch>& branches = snapshots.back().branches;
-  Attempt graded{.problem =
-                     branches.empty() ? "has no commit" : "has no commit before the deadline"};
-  for (const Branch& branch : branches) {
-    const auto commit = commit_at_deadline(mirror, branch.commit, cutoff, seen, stage_);
-    if (!commit) continue;
+  std::ranges::reverse(history.commits);
+  return history;
+}
 
-    if (!commits_.contains(commit->hash)) {
-      commits_[commit->hash] =
-          read_attempt(stage_, std::bind_front(unpack_commit, mirror, commit->hash));
-    }
-    const Attempt& attempt = commits_.at(commit->hash);
-    if (attempt.files.empty()) return attempt;  // it could not be unpacked
+Attempt read_commit(const fs::path& mirror, const std::string& hash,
+                    const lab::StageFolder& stage) {
+  Attempt attempt = read_attempt(
+      stage, [&](const fs::path& scratch) { return unpack_commit(mirror, hash, stage, scratch); });
+  attempt.commit = hash;
+  attempt.remarks.insert(0, fmt::format("commit {:.10} was graded\n", hash));
 
-    // Keep the first branch whose edits rank highest.
-    const Edits edits = edits_in(attempt, stage_);
-    if (!graded.commit.empty() && edits <= edits_in(graded, stage_)) continue;
-    graded = attempt;
-    graded.commit = commit->hash;
-    graded.remarks = commit->remarks + other_work(mirror, branches, branch.commit, stage_);
-    if (branch != branches.front()) {
-      graded.remarks +=
-          fmt::format("the branch {} was graded, because {} has no work on this stage\n",
-                      branch.name, branches.front().name);
-    }
-    graded.remarks += attempt.remarks;
-    if (edits == Edits::code) break;
-    graded.remarks += printable(unfollowed_link(mirror, graded.commit));
-  }
-  return graded;
-} catch (const ReadError& error) {
-  return {.problem = error.what(), .is_readable = false};
+  const bool has_no_work = !attempt.problem.empty() && !attempt.files.empty();
+  if (has_no_work) attempt.remarks += printable(unfollowed_link(mirror, hash, stage));
+  return attempt;
 }
 
 }  // namespace octet::classroom

@@ -1,8 +1,6 @@
 #pragma once
 
 #include <filesystem>
-#include <map>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -32,21 +30,14 @@ std::vector<Repository> read_repositories(const std::filesystem::path& list);
 Snapshot take_snapshot(const std::string& remote, const std::filesystem::path& mirror,
                        const std::vector<Snapshot>& earlier, plan::Timestamp now);
 
-/// Reads a stage's files from snapshots, caching each unpacked commit.
-class CommitReader {
- public:
-  explicit CommitReader(const lab::StageFolder& stage) : stage_(stage) {}
+/// Lists the commits on any branch of any snapshot, including those that a force push has since
+/// discarded. We omit only commits whose changes lie in other stages or in the code that we give.
+/// Throws ReadError if git fails.
+History read_history(const std::filesystem::path& mirror, const std::vector<Snapshot>& snapshots,
+                     const lab::StageFolder& stage);
 
-  /// Returns the student's latest work before `cutoff` according to the last of `snapshots`,
-  /// falling back to another branch if the default one has no work on this stage. Commits that we
-  /// saw before the cutoff are on time regardless of their dates. If git fails, the attempt is
-  /// marked unreadable.
-  Attempt last_before(plan::Timestamp cutoff, const std::filesystem::path& mirror,
-                      std::span<const Snapshot> snapshots);
-
- private:
-  const lab::StageFolder& stage_;
-  std::map<std::string, Attempt> commits_;
-};
+/// Reads a stage's files from a commit. If git fails, the attempt is marked unreadable.
+Attempt read_commit(const std::filesystem::path& mirror, const std::string& hash,
+                    const lab::StageFolder& stage);
 
 }  // namespace octet::classroom

@@ -117,7 +117,7 @@ TEST(ReadClass, DetectsSubmissionsForAnotherStage) {
 TEST(ReadClass, SkipsTheResultsFolder) {
   const Fixture fixture;
   fixture.hand_in("ann/codec.cc");
-  const ResultsFolder results(fixture.path("class/results"), 1, /*is_sealed=*/true);
+  const ResultsFolder results(fixture.path("class/results"), fixture.stage(), /*is_sealed=*/true);
   EXPECT_EQ(fixture.read().size(), 1u);
   EXPECT_THROW(read_class(fixture.stage(), {results.path()}), lab::Failure);
 }

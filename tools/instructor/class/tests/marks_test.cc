@@ -5,9 +5,15 @@
 #include "tools/instructor/class/marks/by_hand.h"
 #include "tools/instructor/class/marks/exam_run.h"
 #include "tools/instructor/class/tests/term.h"
+#include "tools/instructor/exam/dealt.h"
 
 namespace octet::classroom {
 namespace {
+
+struct Entering {
+  const char* assignment = "report";
+  bool regrade = false;
+};
 
 /// A term in which Ann, Bob and Cem have full marks in the only lab.
 class MarkedTerm : public testing::Test, public Term {
@@ -19,7 +25,8 @@ teams: [[ann, bob]]
 assignments:
   - {name: echo, parts: [1a], due: 2027-02-07, weight: 1}
   - {name: midterm, exam: key.yaml, due: 2027-02-10, weight: 1, extensions: {cem: 2027-02-25}}
-  - {name: report, points: 12, due: 2027-02-14, weight: 1})");
+  - {name: report, points: 12, due: 2027-02-14, weight: 1, teams: [[ann, bob]]}
+  - {name: oral, points: 12, due: 2027-02-14, weight: 1})");
     for (const char* student : {"ann", "cem"}) {
       solve(student, "1a", 40);
       commit(student, noon(6));
@@ -35,16 +42,19 @@ assignments:
     return marking;
   }
 
-  /// Enters the report's scores, and returns the error message if there is one.
-  std::string enter(const std::string& table) const {
+  /// Enters scores, and returns the error message if there is one.
+  std::string enter(const std::string& table, const Entering& how = {}) const {
     write_with_folders(path("scores.csv"), table);
-    return error_of<lab::Failure>(
-        [&] { grade_by_hand(project(), job_with("report", "scores.csv")); });
+    Job marking = job_with(how.assignment, "scores.csv");
+    marking.regrade = how.regrade;
+    return error_of<lab::Failure>([&] { grade_by_hand(project(), marking); });
   }
 
   /// Adds a student to the exam's key, and hands in her three folders.
   void take_exam(const std::string& student, const std::vector<std::string>& repairs) {
-    key_ += student + ": {bug-1: {part: 1a}, bug-2: {part: 1a}, bug-3: {part: 1a}}\n";
+    write_with_folders(path("dealt/1a/1a.cc"), "dealt");
+    const std::string bug = "{part: 1a, dealt: " + exam::digest_of_bug(path("dealt")) + "}";
+    key_ += fmt::format("{0}: {{bug-1: {1}, bug-2: {1}, bug-3: {1}}}\n", student, bug);
     write_with_folders(path("key.yaml"), key_);
     for (std::size_t i = 0; i < repairs.size(); ++i)
       write_with_folders(path("exam") / student / fmt::format("bug-{}/1a/1a.cc", i + 1),
@@ -78,7 +88,8 @@ TEST_F(MarkedTerm, ScoresByHandFollowTheRulesOfLabs) {
             "");
 
   EXPECT_HAS(read("gradebook.csv"),
-             "\nann,40,8,83.33,0,final\nbob,40,8,83.33,0,final\ncem,40,,,1,report is pending\n");
+             "\nann,40,8,83.33,0,report is provisional\nbob,40,8,83.33,0,report is provisional\n"
+             "cem,40,,,1,report is pending\n");
   EXPECT_HAS(read("reasons.csv"), "3 days late (1 free): 20% penalty; team of ann and bob");
   EXPECT_HAS(read("report/students/bob.html"), "Clear, but");
   EXPECT_HAS(read("canvas.csv"), "Points Possible,,,,,40,12\n");
@@ -86,8 +97,14 @@ TEST_F(MarkedTerm, ScoresByHandFollowTheRulesOfLabs) {
 
 TEST_F(MarkedTerm, ALaterFileReplacesOnlyItsOwnScores) {
   enter("student,points\nann,10\ncem,7\n");
-  enter("student,points\ncem,9\nann,\n");
+  EXPECT_HAS(enter("student,points\ncem,9\nann,\n"), "cem already has 7 points");
+  EXPECT_EQ(enter("student,points\ncem,9\nann,\n", {.regrade = true}), "");
   EXPECT_HAS(read("gradebook.csv"), "\nbob,40,10,91.67,1,final\ncem,40,9,87.5,1,final\n");
+}
+
+TEST_F(MarkedTerm, TheTermsTeamsDoNotShareAnOralCheck) {
+  enter("student,points\nann,11\n", {.assignment = "oral"});
+  EXPECT_HAS(read("gradebook.csv"), "\nbob,40,,,1,oral is pending\n");
 }
 
 TEST_F(MarkedTerm, AWrongLineChangesNothing) {
@@ -95,35 +112,53 @@ TEST_F(MarkedTerm, AWrongLineChangesNothing) {
   const std::string before = read("reasons.csv") + read("_records/marks/report.json");
 
   const std::pair<std::string, std::string> cases[] = {
-      {"cen,5", "scores.csv:3: gradebook.csv has no student named \"cen\""},
-      {"cem,12.5", "from 0 to 12"},
-      {"cem,-1", "from 0 to 12"},
-      {"cem,nan", "from 0 to 12"},
-      {"cem,5 or 6", "from 0 to 12"},
+      {"cen,5,", "scores.csv:3: gradebook.csv has no student named \"cen\""},
+      {"cem,12.5,", "from 0 to 12"},
+      {"cem,-1,", "from 0 to 12"},
+      {"cem,nan,", "from 0 to 12"},
+      {"cem,5 or 6,", "from 0 to 12"},
       {"cem,5,0.5", "late_days must be a whole number"},
-      {"cem,5,0,x", "more cells than columns"},
+      {"cem,5,0,x", "4 cells for 3 columns"},
+      {"cem,5", "2 cells for 3 columns"},
       {"cem,\"5", "never closed"},
-      {"Ann,3", "Ann already has a score"}};
+      {"Ann,3,", "Ann already has a score"}};
   for (const auto& [line, message] : cases) {
-    EXPECT_HAS(enter("student,points,late_days\nann,2\n" + line), message);
+    EXPECT_HAS(enter("student,points,late_days\nann,10,\n" + line), message);
     EXPECT_EQ(read("reasons.csv") + read("_records/marks/report.json"), before) << line;
   }
+  EXPECT_HAS(enter("student,points,comment\ncem,10,5\n"), "rather than 9,5");
   EXPECT_HAS(enter("student;points\nann;2\n"), "the first line must name the columns");
 }
 
 TEST_F(MarkedTerm, EachFixedBugEarnsAPointForItsStudentAlone) {
   take_exam("ann", {"fixed", "broken", "fixed"});
-  take_exam("bob", {"fixed"});
+  take_exam("bob", {"fixed", "broken", "broken"});
   take_exam("cem", {});
 
   EXPECT_EQ(grade_midterm(), 2);  // identical folders are graded once
   EXPECT_HAS(read("gradebook.csv"),
              "\nann,40,2,83.33,1,final\nbob,40,1,66.67,1,final\ncem,40,,,1,midterm is pending\n");
   EXPECT_HAS(read("midterm/students/ann.html"), "bug-2 in 1a is not fixed (A.One fails)");
-  EXPECT_HAS(read("midterm/exam.csv"), "\nbob,bug-2,1a,fail,not handed in\n");
+  EXPECT_HAS(read("midterm/exam.csv"), "\ncem,bug-2,1a,no result,");
 }
 
-TEST_F(MarkedTerm, AnUntouchedExamIsPendingUntilTheMakeupDate) {
+TEST_F(MarkedTerm, AnExamThatWasOnlyPartlyCollectedIsPending) {
+  take_exam("ann", {"fixed"});
+  EXPECT_THROW(grade_midterm(), lab::NoResult);
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,,,1,midterm is pending\n");
+}
+
+TEST_F(MarkedTerm, FoldersThatAreAsDealtNeitherScoreZeroNorReplaceAResult) {
+  take_exam("ann", {"fixed", "dealt", "dealt"});
+  take_exam("bob", {"dealt", "dealt", "dealt"});
+  grade_midterm();
+
+  write_with_folders(path("exam/ann/bug-1/1a/1a.cc"), "dealt");
+  grade_midterm();
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\nbob,40,,,1,midterm is pending\n");
+}
+
+TEST_F(MarkedTerm, AZeroIsPendingUntilTheMakeupDate) {
   take_exam("cem", {"broken", "broken", "broken"});
   grade_midterm();
   EXPECT_HAS(read("reasons.csv"), "extension until 2027-02-25");

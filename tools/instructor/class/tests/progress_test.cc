@@ -32,7 +32,8 @@ class Progress : public testing::Test, public Term {
   std::vector<int> run(const std::function<void(int points)>& while_grading = [](int) {}) {
     write_with_folders(path("course.yaml"),
                        "start: 2027-02-01\nlate: {max_days: 5, free_days: 0, penalty: "
-                       "10}\nassignments: [{name: echo, parts: [1a], weight: 1, due: 2027-02-07}]");
+                       "10}\nassignments: [{name: echo, parts: [1a], weight: 1, due: " +
+                           due + "}]");
     Job echo = job(plan::read_course(path("course.yaml"), project().stages()), "echo", students_,
                    noon(20));
     echo.delegate = nullptr;
@@ -51,6 +52,8 @@ class Progress : public testing::Test, public Term {
     return runs;
   }
 
+  std::string due = "2027-02-07";
+
  private:
   plan::Team students_;
 };
@@ -65,8 +68,9 @@ TEST_F(Progress, GradesAppearWhileOneSubmissionIsBlocked) {
 
   const auto has_the_others = [&] {
     return try_read_file(path("results/gradebook.csv"))
-        .value_or("")
-        .ends_with("\neve,,,0,echo is pending\nfay,30,75,0,final\ngus,40,100,0,final\n");
+               .value_or("")
+               .ends_with("\neve,,,0,echo is pending\nfay,30,75,0,final\ngus,40,100,0,final\n") &&
+           fs::exists(path("results/echo/students/gus.html"));
   };
   const std::vector<int> runs = run([&](int points) {
     if (points == blocked_version) EXPECT_TRUE(eventually(has_the_others));
@@ -82,6 +86,56 @@ TEST_F(Progress, NothingIsGradedAfterFullMarks) {
   EXPECT_EQ(run(), (std::vector{30, 40}));
   EXPECT_HAS(read("gradebook.csv"), "\nann,36,90,0,final\n");
   EXPECT_EQ(run(), std::vector<int>());
+}
+
+TEST_F(Progress, CommitsAreGradedNewestFirstUntilOneHasFullMarks) {
+  push("ann", 3, "1a", 10);
+  push("ann", 4, "1a", 40);
+  push("ann", 5, "1a", 20);
+  push("ann", 6, "1a", 1);
+
+  EXPECT_EQ(run(), (std::vector{1, 20, 40}));
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,100,0,final\n");
+}
+
+TEST_F(Progress, ALaterDeadlineKeepsFullMarksWithoutAnyGrading) {
+  push("ann", 6, "1a", 40);
+  push("ann", 9, "1a", 1);
+  run();
+
+  due = "2027-02-10";
+  EXPECT_EQ(run(), std::vector<int>());
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,100,0,final\n");
+}
+
+TEST_F(Progress, WhoeverRunsOutOfTimeIsPendingUntilALaterRunFinishes) {
+  constexpr int slow_version = 1;
+  push("eve", 5, "1a", 30);
+  push("eve", 6, "1a", slow_version);
+  push("fay", 6, "1a", 40);
+
+  int turns = 0;
+  const auto stall = [&](int points) {
+    if (points != slow_version) return;
+    if (++turns == 2) EXPECT_HAS(read("echo/class.html"), "fay");
+    throw lab::OutOfTime();
+  };
+  EXPECT_THROW(run(stall), lab::Failure);
+  EXPECT_EQ(turns, 2);
+  EXPECT_HAS(read("gradebook.csv"), "\neve,,,0,echo is pending\nfay,40,100,0,final\n");
+  EXPECT_HAS(read("reasons.csv"), "needs more than 15 min");
+
+  EXPECT_EQ(run(), (std::vector{slow_version, 30}));
+  EXPECT_HAS(read("gradebook.csv"), "\neve,30,75,0,final\n");
+}
+
+TEST(Budgets, StopACommandAndItsDescendantsAndThenStaySpent) {
+  Budgets budgets(std::chrono::milliseconds(50));
+  const auto sleep = [] { lab::capture({"sh", "-c", "sleep 3600 | cat"}); };
+
+  EXPECT_FALSE(budgets.spend({"eve"}, std::chrono::hours(1), sleep));
+  EXPECT_FALSE(budgets.spend({"eve"}, std::chrono::hours(1), lab::TimeLimit::check));
+  EXPECT_EQ(lab::capture({"true"}).status, 0);
 }
 
 TEST_F(Progress, WorkOnTheNextAssignmentIsNotGraded) {
@@ -126,7 +180,8 @@ TEST(Tasks, InRandomQueuesAStudentDelaysOnlyHerself) {
     }
 
     testing::internal::CaptureStdout();
-    run_tasks(tasks);
+    Budgets budgets(std::chrono::hours(1));
+    run_tasks(tasks, budgets, budgets.whole());
     const std::string printed = testing::internal::GetCapturedStdout();
     EXPECT_HAS(printed, "[12/12]");
   }

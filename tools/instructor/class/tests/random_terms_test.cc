@@ -1,187 +1,14 @@
 #include <gtest/gtest.h>
 
-#include <climits>
-#include <cmath>
-
 #include "runtime/contains.h"
 #include "runtime/random.h"
 #include "tools/instructor/class/gradebook/gradebook.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/tests/term.h"
+#include "tools/instructor/class/tests/term_model.h"
 
 namespace octet::classroom {
 namespace {
-
-const std::string everybody[] = {"ann", "bob", "cem"};
-
-/// Converts model time, in New York wall-clock hours since October 25, 2026, to a timestamp.
-plan::Timestamp time_of(int hour) {
-  const bool is_winter = hour > 7 * 24;
-  return plan::Date(std::chrono::October / 25 / 2026) +
-         std::chrono::hours(hour + (is_winter ? 5 : 4));
-}
-
-struct ModelCommit {
-  int id = 0, claimed_hour = 0, points = 0;
-  std::string hash = {};
-};
-using History = std::vector<ModelCommit>;
-
-/// Independent model of the grading policy, based on the instructors' guide rather than the
-/// gradebook's code.
-struct Model {
-  struct Homework {
-    int full = 0, due_day = 0, weight = 0;
-    std::map<std::string, int> extra_days = {};
-    plan::Team team = {};
-    std::string mailed_by = {};
-    int mailed_points = 0, mailed_days = 0;
-  };
-  struct Result {
-    Status status = Status::pending;
-    std::optional<double> points = {};
-    std::string lateness = {};  // what the student is told about being late, if anything
-    int free = 0;               // free days used
-  };
-
-  int hour = 0, max_days = 3, free_days = 2, penalty = 10;
-  std::map<std::string, Homework> homework = {{"a", {.full = 40, .due_day = 5, .weight = 2}},
-                                              {"b", {.full = 60, .due_day = 7, .weight = 5}}};
-  std::map<std::string, History> repositories;
-  std::map<std::string, std::vector<std::pair<int, History>>> fetches;  // (hour, history)
-  std::set<int> runs;
-  std::set<std::string> unreachable, accepted;
-
-  /// Returns the student's best verified score at the end of `day`, and any unverified claim.
-  std::pair<int, int> points_on(int day, const std::string& student, int due_day) const {
-    std::set<int> seen;
-    ModelCommit last;
-    int proven = 0;
-    for (const auto& [fetched, history] : fetches.at(student)) {
-      const bool is_after = fetched / 24 > day;
-      const bool is_doubted =
-          fetched > 24 * (day + 1) &&
-          time_of(fetched) > time_of(*runs.lower_bound(24 * (due_day + 1))) + std::chrono::hours(1);
-      if (is_doubted || !contains(history, last.id, &ModelCommit::id))
-        proven = std::max(proven, last.points);
-
-      last = {};
-      if (!is_after) seen.insert(history.back().id);
-      for (const ModelCommit& commit : history) {
-        if (commit.claimed_hour / 24 <= day || seen.contains(commit.id)) last = commit;
-      }
-
-      if (is_doubted && !accepted.contains(last.hash)) return {proven, last.points};
-      if (is_after) break;
-    }
-    return {std::max(last.points, proven), 0};
-  }
-
-  Result entry(const std::string& student, const Homework& work, int free) const {
-    const plan::Team team = work.team.contains(student) ? work.team : plan::Team{student};
-    int due = work.due_day, fetched = INT_MAX, best = 0, used = 0;
-    for (const auto& [name, days] : work.extra_days) {
-      if (team.contains(name)) due = std::max(due, work.due_day + days);
-    }
-
-    bool is_perfect = false;
-    std::optional<int> days_late;        // of the version that counts, unless all score 0
-    std::map<int, int> proven, claimed;  // best score by number of late days
-    const bool has_mail = team.contains(work.mailed_by);
-
-    for (int day = 0; day <= max_days; ++day) {
-      const int late = has_mail ? std::min(day, work.mailed_days) : day;
-      int points = has_mail && day == work.mailed_days ? work.mailed_points : 0;
-      for (const std::string& name : team) {
-        const auto [sure, claim] = points_on(due + day, name, work.due_day);
-        points = std::max(points, sure);
-        claimed[late] = std::max(claimed[late], claim);
-        fetched = std::min(fetched, fetches.at(name).back().first / 24);
-      }
-      proven[late] = std::max({proven[late - 1], proven[late], points});
-      is_perfect |= day == 0 && points == work.full;
-      const int hundredths = points * (100 - penalty * std::max(0, late - free));
-      if (hundredths > best) used = std::min(late, free);
-      if (hundredths > best || (points > 0 && !days_late)) days_late = late;
-      best = std::max(best, hundredths);
-    }
-
-    const auto is_open = [&](const auto& claim) { return claim.second > proven[claim.first]; };
-    const bool is_final =
-        is_perfect || (fetched > due + max_days && std::ranges::none_of(claimed, is_open));
-    if (fetched <= due || (!is_final && best == 0)) return {Status::pending, {}};
-
-    return {is_final ? Status::final : Status::provisional, best / 100.0,
-            lateness(days_late.value_or(has_mail ? work.mailed_days : 0), used), used};
-  }
-
-  std::string lateness(int days, int free) const {
-    if (days == 0) return "";
-    if (days > max_days) return "too late to count";
-    return fmt::format("{} day{} late ({} free): {}% penalty", days, days == 1 ? "" : "s", free,
-                       std::min(100, penalty * (days - free)));
-  }
-
-  /// Tries every way of dividing the free days. In a tie, the first assignment gets more of them.
-  std::vector<Result> row(const std::string& student) const {
-    const std::vector<Result> a = useful_entries(student, homework.at("a"));
-    const std::vector<Result> b = useful_entries(student, homework.at("b"));
-    std::vector<Result> best;
-    for (const Result& in_a : a) {
-      for (const Result& in_b : b) {
-        const bool is_affordable = in_a.free + in_b.free <= free_days;
-        if (is_affordable && (best.empty() || worth({in_a, in_b}) >= worth(best)))
-          best = {in_a, in_b};
-      }
-    }
-
-    // Days can still move between the two while either is open.
-    if (best[0].status == Status::final && best[1].status == Status::final) return best;
-    if (a.size() > 1 && best[0].status == Status::final) best[0].status = Status::provisional;
-    if (b.size() > 1 && best[1].status == Status::final) best[1].status = Status::provisional;
-    return best;
-  }
-
-  /// Returns the entry without free days, and each one in which a further day gains points.
-  std::vector<Result> useful_entries(const std::string& student, const Homework& work) const {
-    std::vector<Result> entries = {entry(student, work, 0)};
-    for (int free = 1; free <= std::min(free_days, max_days); ++free) {
-      const Result next = entry(student, work, free);
-      if (next.points.value_or(0) > entries.back().points.value_or(0)) entries.push_back(next);
-    }
-    return entries;
-  }
-
-  /// A whole number that is proportional to the weighted total.
-  long worth(const std::vector<Result>& row) const {
-    const Homework& a = homework.at("a");
-    const Homework& b = homework.at("b");
-    return std::lround(100 * row[0].points.value_or(0)) * a.weight * b.full +
-           std::lround(100 * row[1].points.value_or(0)) * b.weight * a.full;
-  }
-};
-
-plan::Course course_of(const Model& model, const lab::StageFolder& stage) {
-  static const plan::TimeZone zone = plan::TimeZone::named("America/New_York").value();
-  const auto end_of = [](int day) { return time_of(24 * (day + 1)) - std::chrono::seconds(1); };
-  plan::Course course{.file = "course.yaml",
-                      .free_late_days = model.free_days,
-                      .late_penalty = 1.0 * model.penalty};
-
-  for (const auto& [name, work] : model.homework) {
-    plan::Assignment assignment{name, stage, end_of(work.due_day), zone, model.max_days};
-    assignment.stage.parts = {stage.parts.at(course.assignments.size())};
-    assignment.weight = work.weight;
-    assignment.teams = {work.team};
-    assignment.accepted = model.accepted;
-    for (const auto& [student, days] : work.extra_days)
-      assignment.extensions[student].due = end_of(work.due_day + days);
-    if (!work.mailed_by.empty())
-      assignment.corrections[work.mailed_by].late_days = work.mailed_days;
-    course.assignments.push_back(assignment);
-  }
-  return course;
-}
 
 enum class Run { complete, interrupted, machine_fault, from_scratch };
 enum class Decision { deadline, extension, team, late_policy, mail, accept };
@@ -191,14 +18,15 @@ class StubbedTerm {
  public:
   explicit StubbedTerm(const Term& /*term*/) {}
 
-  std::string push(const std::string& student, const History& history, bool /*amends*/) {
+  std::string push(const std::string& student, const ModelHistory& history, bool /*amends*/) {
     histories_[tips_[student] = std::to_string(history.back().id)] = history;
     return tips_[student];
   }
 
   void mail(const std::string& student, const std::string& name, int points) {
-    records_.assignments[name][student].uploads = {{std::to_string(points)}};
-    records_.assignments[name][student].first_seen[std::to_string(points)] = {};
+    const std::string digest = fmt::format("{}.0", points);  // unlike any commit's hash
+    records_.assignments[name][student].uploads = {{digest}};
+    records_.assignments[name][student].first_seen[digest] = {};
   }
 
   void run(const plan::Course& course, const std::string& name, const plan::Team& listed,
@@ -216,13 +44,10 @@ class StubbedTerm {
 
     if (how == Run::interrupted) return;
     if (how == Run::from_scratch) scores_.erase(name);
-    for (const std::string& student : everybody) {
-      for (const Version& version : work_of(student, course.assignment(name), records_).versions) {
-        RawScore& score =
-            scores_[name].versions.emplace(version.id, RawScore{.has_result = false}).first->second;
-        if (!score.has_result && how != Run::machine_fault) score = score_of(version);
-      }
-    }
+    for (const std::string& student : everybody)
+      scores_[name].histories[student] = history_of(student);
+    if (how == Run::machine_fault) return;
+    for (const std::string& student : everybody) grade(student, course.assignment(name));
   }
 
   Gradebook gradebook(const plan::Course& course) {
@@ -230,22 +55,41 @@ class StubbedTerm {
   }
 
  private:
-  RawScore score_of(const Version& version) {
-    if (version.remote.empty()) return {std::stod(version.upload.digest)};
-    const std::vector<Snapshot>& all = records_.repositories[version.remote].snapshots;
-    RawScore score;
-    for (const ModelCommit& commit : histories_[all[version.snapshot].branches[0].commit]) {
-      const auto has_seen = [&](const Snapshot& each) {
-        return each.time < version.cutoff && std::stoi(each.branches[0].commit) == commit.id;
-      };
-      if (time_of(commit.claimed_hour) <= version.cutoff || std::ranges::any_of(all, has_seen))
-        score = {.points = 1.0 * commit.points, .commit = std::to_string(commit.id)};
+  History history_of(const std::string& student) {
+    const std::vector<Snapshot>& snapshots = records_.repositories[student].snapshots;
+    History history{.snapshots = snapshots.size()};
+    std::set<int> known;
+    for (std::size_t i = 0; i < snapshots.size(); ++i) {
+      for (const ModelCommit& commit : histories_[snapshots[i].branches[0].commit]) {
+        if (!known.insert(commit.id).second) continue;
+        history.commits.push_back({std::to_string(commit.id), time_of(commit.claimed_hour), i});
+      }
     }
-    return score;
+    return history;
+  }
+
+  /// Learns as little as possible: of a commit that doesn't beat its rival, only that it doesn't.
+  void grade(const std::string& student, const plan::Assignment& assignment) {
+    RawScores& scores = scores_[assignment.name];
+    const TeamWork work = work_of(student, assignment, records_, scores);
+    while (true) {
+      const Standings standings(assignment, student, work, scores.versions);
+      const std::vector<const Version*> ungraded = standings.ungraded();
+      if (ungraded.empty()) return;
+
+      const Version& next = *ungraded.front();
+      const double points = next.remote.empty() ? std::stod(next.upload.digest)
+                                                : histories_[next.commit].back().points;
+      const Version* const rival = standings.rival_of(next);
+      const double to_beat = rival ? standings.score_of(*rival)->points : -1;
+      const bool is_beaten = !next.remote.empty() && points <= to_beat;
+      scores.versions[next.id] = {.points = is_beaten ? to_beat : points,
+                                  .is_upper_bound = is_beaten};
+    }
   }
 
   std::map<std::string, std::string> tips_;
-  std::map<std::string, History> histories_;  // by tip commit
+  std::map<std::string, ModelHistory> histories_;  // by tip commit
   Records records_;
   std::map<std::string, RawScores> scores_;
 };
@@ -255,8 +99,9 @@ class RealTerm {
  public:
   explicit RealTerm(Term& term) : term_(term) {}
 
-  std::string push(const std::string& student, const History& history, bool amends) {
+  std::string push(const std::string& student, const ModelHistory& history, bool amends) {
     for (const char* part : {"1a", "1b"}) term_.solve(student, part, history.back().points);
+    write_with_folders(term_.path(student) / "notes.txt", std::to_string(history.back().id));
     return term_.commit(student, time_of(history.back().claimed_hour), amends);
   }
 
@@ -347,12 +192,15 @@ class RandomTerm {
 
   void decide(Decision decision, const std::string& student, const std::string& name) {
     Model::Homework& work = model_.homework.at(name);
+    const bool is_about_dates = decision == Decision::deadline || decision == Decision::extension;
+    if (!is_about_dates && decision != Decision::accept) highest_totals_.clear();
+
     switch (decision) {
       case Decision::deadline:
-        work.due_day = 3 + below(6);
+        change_day(work.due_day, 3 + below(6));
         break;
       case Decision::extension:
-        work.extra_days[student] = below(7);
+        change_day(work.extra_days[student], below(7));
         break;
       case Decision::team:
         work.team = {student, everybody[below(3)]};
@@ -372,6 +220,11 @@ class RandomTerm {
     }
   }
 
+  void change_day(int& day, int changed) {
+    if (changed < day) highest_totals_.clear();
+    day = changed;
+  }
+
   /// Records an upload, together with a correction that says how late it was.
   void mail(const std::string& student, const std::string& name) {
     Model::Homework& work = model_.homework.at(name);
@@ -385,7 +238,7 @@ class RandomTerm {
 
   /// Pushes a commit, with a falsified date one time in four.
   void push(const std::string& student, bool amends) {
-    History& history = model_.repositories[student];
+    ModelHistory& history = model_.repositories[student];
     if (amends) history.pop_back();
     const int claimed = below(4) == 0 ? below(16 * 24) : model_.hour;
     history.push_back({++commits_, claimed, below(3) == 0 ? 0 : 4 * (1 + below(10))});
@@ -413,6 +266,11 @@ class RandomTerm {
     const plan::Course course = course_of(model_, stage_);
     const Gradebook book = backend_.gradebook(course);
     for (const std::string& student : everybody) {
+      if (const std::optional<double> total = book.rows.at(student).total) {
+        ASSERT_GE(*total, highest_totals_[student]) << student << " at hour " << model_.hour;
+        highest_totals_[student] = *total;
+      }
+
       const std::vector<Model::Result> expected = model_.row(student);
       for (std::size_t i = 0; i < expected.size(); ++i) {
         const GradebookEntry& entry = book.rows.at(student).entries.at(i);
@@ -443,6 +301,9 @@ class RandomTerm {
   Model model_;
   int commits_ = 0;
   std::map<std::string, double> promised_;  // final grades, which only the staff may change
+
+  /// Neither another commit, nor a force push, nor a later deadline may lower these.
+  std::map<std::string, double> highest_totals_;
 };
 
 TEST(RandomTerms, AThousandAgreeWithTheModel) {

@@ -12,22 +12,36 @@ namespace {
 
 TEST(ResultsFolder, GradesAreKeyedByFilesAndGraderVersion) {
   const Fixture fixture;
-  const ResultsFolder results(fixture.path("results"), 1, /*is_sealed=*/true);
+  const ResultsFolder results(fixture.path("results"), fixture.stage(), /*is_sealed=*/true);
   const Attempt attempt{.files = {{source, "// 1"}}};
   results.save(attempt, {}, scoring(7));
   EXPECT_EQ(results.find(attempt, {}).value().score(), 7);
   EXPECT_FALSE(results.find({.files = {{source, "// 2"}}}, {}));
   EXPECT_FALSE(results.find(attempt, {.fresh = 3}));
-  EXPECT_FALSE(ResultsFolder(fixture.path("results"), 1, /*is_sealed=*/true, "new grader")
-                   .find(attempt, {}));
+  EXPECT_FALSE(
+      ResultsFolder(fixture.path("results"), fixture.stage(), /*is_sealed=*/true, "new grader")
+          .find(attempt, {}));
+}
+
+TEST(ResultsFolder, AnUpperBoundServesOnlyToRuleAVersionOut) {
+  const Fixture fixture;
+  const ResultsFolder results(fixture.path("results"), fixture.stage(), /*is_sealed=*/true);
+  const lab::Grade one_failure{.parts = {{"1a", 100, {{"A.One", 1}, {"A.Two", 3}}}},
+                               .tests = {{"A.One", "1a", false}}};
+  results.save({}, {}, upper_bound_of(one_failure, fixture.stage()));
+
+  EXPECT_EQ(results.find({}, {.rival = Rival{75}}).value().total(), 75);
+  EXPECT_FALSE(results.find({}, {.rival = Rival{74}}));
+  EXPECT_FALSE(results.find({}, {}));
 }
 
 TEST(ResultsFolder, FeedbackOutlivesAnUpdate) {
   const Fixture fixture;
   Attempt attempt{.files = {{source, "// 1"}, {"given.h", "// old"}}, .own = {source}};
-  ResultsFolder(fixture.path("results"), 1, /*is_sealed=*/true)
+  ResultsFolder(fixture.path("results"), fixture.stage(), /*is_sealed=*/true)
       .save(attempt, {.tests = {"A.One"}}, scoring(7));
-  const ResultsFolder updated(fixture.path("results"), 1, /*is_sealed=*/true, "new grader");
+  const ResultsFolder updated(fixture.path("results"), fixture.stage(), /*is_sealed=*/true,
+                              "new grader");
   attempt.files["given.h"] = "// new";
   EXPECT_TRUE(updated.find(attempt, {.tests = {"A.One", "A.New"}}));
   attempt.files[source] = "// 2";
@@ -36,15 +50,19 @@ TEST(ResultsFolder, FeedbackOutlivesAnUpdate) {
 
 TEST(ResultsFolder, OtherFilesAreNotReplaced) {
   const Fixture fixture;
-  ResultsFolder(fixture.path("results"), 1, /*is_sealed=*/true).save({}, {}, scoring(7));
-  EXPECT_THROW(ResultsFolder(fixture.path("results"), 2, /*is_sealed=*/true), lab::Failure);
+  ResultsFolder(fixture.path("results"), fixture.stage(), /*is_sealed=*/true)
+      .save({}, {}, scoring(7));
+  EXPECT_THROW(ResultsFolder(fixture.path("results"), {.number = 2, .name = "", .folder = ""},
+                             /*is_sealed=*/true),
+               lab::Failure);
   write_with_folders(fixture.path("thesis/chapter1.txt"), "x");
-  EXPECT_THROW(ResultsFolder(fixture.path("thesis"), 1, /*is_sealed=*/true), lab::Failure);
+  EXPECT_THROW(ResultsFolder(fixture.path("thesis"), fixture.stage(), /*is_sealed=*/true),
+               lab::Failure);
 }
 
 TEST(Reports, OnlyTheStaffsSheetHasTheAnswers) {
   const Fixture fixture;
-  const ResultsFolder results(fixture.path("results"), 1, /*is_sealed=*/true);
+  const ResultsFolder results(fixture.path("results"), fixture.stage(), /*is_sealed=*/true);
   Class all{.stage = fixture.stage(), .students = {graded("ann", ""), graded("bob", "")}};
   all.students[0].grades[0].questions = {{"1a", "Why?", "Because.", ""}};
   write_pages(all, results);

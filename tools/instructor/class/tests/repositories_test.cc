@@ -21,72 +21,66 @@ TEST(ReadRepositories, AListMayComeFromWindows) {
   }
 }
 
-Attempt fetch(const Fixture& fixture, const char* remote, const std::string& day = "2999-01-01") {
-  const plan::Timestamp due = plan::TimeZone::named("UTC")->read(day).value();
-  const lab::StageFolder stage = fixture.stage();
+/// Reads every commit that can count, starting with the oldest.
+std::vector<Attempt> fetch(const Fixture& fixture, const char* remote) {
   const fs::path mirror = fixture.path("mirror");
-  const Snapshot snapshots[] = {take_snapshot(fixture.path(remote), mirror, {}, due)};
-  return CommitReader(stage).last_before(due, mirror, snapshots);
+  const Snapshot snapshot = take_snapshot(fixture.path(remote), mirror, {}, {});
+
+  std::vector<Attempt> attempts;
+  for (const Commit& commit : read_history(mirror, {snapshot}, fixture.stage()).commits)
+    attempts.push_back(read_commit(mirror, commit.hash, fixture.stage()));
+  return attempts;
 }
 
-TEST(ReadClass, ARepositoryIsTakenAsItWasAtTheDeadline) {
+/// Runs `commands` in a repository that has the starter, and returns the distinct solutions.
+std::set<std::string> solutions_after(const std::string& commands) {
   const Fixture fixture;
-  fixture.run("ann.git", R"(
-    git init -q "$0" && cd "$0" && mkdir echo && git config user.name ann && git config user.email a@b
-    for day in 1 2; do
-      echo "// day $day" >echo/codec.cc && git add . &&
-        GIT_AUTHOR_DATE="2026-10-0$day 12:00 +0000" git commit -q -m "day $day"
+  const std::string script = R"(
+    set -e; git init -q -b main "$0"; cd "$0"; git config user.name ann; git config user.email a@b
+    save() { mkdir -p "${2%/*}"; echo -n "$1" >"$2"; git add .; git commit -q -m work; }
+    code=stage1-x/starter/echo/codec.cc; save starter $code; )";
+  fixture.run("ann", script + commands);
+
+  std::set<std::string> solutions;
+  for (const Attempt& attempt : fetch(fixture, "ann"))
+    solutions.insert(attempt.files.empty() ? attempt.problem : attempt.files.at(source));
+  return solutions;
+}
+
+TEST(History, HasTheCommitsOfEveryBranch) {
+  EXPECT_EQ(solutions_after("save one $code; git checkout -q -b idea; save two $code"),
+            (std::set<std::string>{"starter", "one", "two"}));
+}
+
+TEST(History, HasWorkThatAMergeHasDiscarded) {
+  EXPECT_EQ(solutions_after("git checkout -q -b idea; save one $code; git checkout -q main; "
+                            "git merge -q -s ours -m merge idea; git branch -D idea"),
+            (std::set<std::string>{"starter", "one"}));
+}
+
+TEST(History, CopesWithACommitThatDeletesEverything) {
+  EXPECT_TRUE(
+      solutions_after("save one $code; git rm -q -r .; git commit -q -m x").contains("one"));
+}
+
+TEST(History, OmitsCommitsThatChangeOnlyOtherStagesOrGivenCode) {
+  const Fixture fixture;
+  fixture.run("ann", R"(
+    set -e; git init -q -b main "$0"; cd "$0"; git config user.name ann; git config user.email a@b
+    for folder in stage2-y/starter/echo runtime/echo stage1-x/api/echo echo; do
+      mkdir -p $folder; echo "int ${folder%%[-/]*};" >$folder/codec.cc; git add .; git commit -q -m x
     done)");
-  EXPECT_EQ(fetch(fixture, "ann.git", "2026-10-01 23:59:59").files.at(source), "// day 1\n");
-  EXPECT_EQ(fetch(fixture, "ann.git", "2026-10-02").files.at(source), "// day 2\n");
-  EXPECT_EQ(fetch(fixture, "ann.git", "2026-09-30 23:59:59").problem,
-            "has no commit before the deadline");
-}
 
-TEST(ReadClass, WorkBesideTheDefaultBranchIsFound) {
-  const Fixture fixture;
-  fixture.run("ann.git", R"(
-    git init -q -b master "$0" && cd "$0" && git config user.name ann && git config user.email a@b
-    echo Ann >README.md && git add . && git commit -q -m first && git checkout -q --orphan work
-    mkdir echo && echo "// mine" >echo/codec.cc && git add . && git commit -q -m work
-    git checkout -q master)");
-  const Attempt attempt = fetch(fixture, "ann.git");
-  EXPECT_EQ(attempt.files.at(source), "// mine\n");
-  EXPECT_HAS(attempt.remarks, "the branch work was graded");
-}
-
-TEST(ReadClass, AnOlderStarterDoesNotHideWorkOnAnotherBranch) {
-  const Fixture fixture;
-  fixture.run("ann.git", R"(
-    git init -q -b master "$0" && cd "$0" && git config user.name ann && git config user.email a@b
-    mkdir echo && echo "// older starter" >echo/codec.cc && git add . && git commit -q -m first
-    git checkout -q -b work && echo "int mine;" >echo/codec.cc && git commit -q -am work
-    git checkout -q master)");
-  EXPECT_EQ(fetch(fixture, "ann.git").files.at(source), "int mine;\n");
-}
-
-TEST(ReadClass, AnOlderStarterDoesNotHideAReadErrorOnAnotherBranch) {
-  const Fixture fixture;
-  fixture.run("ann.git", R"(
-    git init -q -b master "$0" && cd "$0" && git config user.name ann && git config user.email a@b
-    mkdir echo && echo "// older starter" >echo/codec.cc && git add . && git commit -q -m first
-    git checkout -q -b work && echo "int mine;" >echo/codec.cc && mkdir one two
-    cp -r echo one && mv echo two && echo "int other;" >two/echo/codec.cc
-    git add . && git commit -q -m work && git checkout -q master)");
-  const Attempt attempt = fetch(fixture, "ann.git");
-  EXPECT_FALSE(attempt.is_readable);
-  EXPECT_HAS(attempt.problem, "contains several solutions");
+  const std::vector<Attempt> attempts = fetch(fixture, "ann");
+  ASSERT_EQ(attempts.size(), 1U);
+  EXPECT_EQ(attempts[0].files.at(source), "int echo;\n");
 }
 
 TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {
   const Fixture fixture;
-  fixture.run("all", R"(
-    mkdir "$0" && cd "$0" && git init -q --bare -b master new.git && git init -q --bare bob.git &&
-    git init -q -b main ann && mkdir ann/echo && echo "// mine" >ann/echo/codec.cc && cd ann &&
-    git add . && git -c user.name=ann -c user.email=a@b commit -q -m work && git push -q ../bob.git main)");
-  EXPECT_EQ(fetch(fixture, "all/bob.git").files.at(source), "// mine\n");
-  EXPECT_EQ(fetch(fixture, "all/new.git").problem, "has no commit");
-  EXPECT_THROW(fetch(fixture, "all/typo.git"), ReadError);
+  fixture.run("new.git", R"(git init -q --bare "$0")");
+  EXPECT_TRUE(fetch(fixture, "new.git").empty());
+  EXPECT_THROW(fetch(fixture, "typo.git"), ReadError);
 }
 
 TEST(ReadClass, ARepositoryWithBillionsOfFilesIsRefused) {
@@ -98,40 +92,7 @@ TEST(ReadClass, ARepositoryWithBillionsOfFilesIsRefused) {
       object=$(printf "040000 tree $object\t%s\n" {0..9} | git mktree)
     done
     git update-ref HEAD $(git -c user.name=eve -c user.email=a@b commit-tree -m bomb $object))");
-  EXPECT_EQ(fetch(fixture, "eve.git").problem, "unpacks to too many files or too much data");
-}
-
-/// Runs `commands` in a repository where Ann finished on day 2 and the instructor fixed the starter
-/// on day 3, then fetches the work due on day 4.
-Attempt after_the_deadline(const std::string& commands) {
-  const Fixture fixture;
-  const std::string script = R"(
-    set -e; git init -q -b main "$0"; cd "$0"; mkdir echo
-    git config user.name ann; git config user.email a@b
-    on() { d="2026-10-0$1 12:00 +0000"; GIT_AUTHOR_DATE=$d GIT_COMMITTER_DATE=$d git "${@:2}"; }
-    echo "// starter" >echo/codec.cc; git add .; on 1 commit -m release; git branch course
-    echo "// mine" >echo/codec.cc; on 2 commit -a -m work
-    git checkout course; echo "// hint" >echo/codec.h; git add .; on 3 commit -m hint
-    git checkout main; )";
-  fixture.run("ann", script + commands);
-  return fetch(fixture, "ann", "2026-10-04");
-}
-
-TEST(Deadline, ALatePullChangesNothing) {
-  for (const char* const pull : {"on 5 merge --no-edit course", "on 5 rebase course",
-                                 "git checkout course; on 5 merge --no-edit main"}) {
-    EXPECT_EQ(after_the_deadline(pull).files.at(source), "// mine\n") << pull;
-  }
-}
-
-TEST(Deadline, TheRemarksNameLateWork) {
-  const Attempt late =
-      after_the_deadline("echo >>echo/codec.cc; on 5 commit -a -m late; on 6 rebase course");
-  EXPECT_EQ(late.files.at(source), "// mine\n");
-  for (const char* const remark : {"was graded", "rebased or amended", "has later work"}) {
-    EXPECT_HAS(late.remarks, remark);
-  }
-  EXPECT_LACKS(after_the_deadline("true").remarks, "later");
+  EXPECT_EQ(fetch(fixture, "eve.git").at(0).problem, "unpacks to too many files or too much data");
 }
 
 }  // namespace

@@ -4,11 +4,14 @@
 
 #include "runtime/read_file.h"
 #include "tools/instructor/class/class_run.h"
-#include "tools/instructor/class/grading/grader_version.h"
-#include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/tests/fixture.h"
 
 namespace octet::classroom {
+
+/// Stands in for the tests of `part`, by reading the score from the solution.
+inline AttemptResults fake_grade(const Attempt& attempt, const std::string& part) {
+  return scoring(std::stoi(attempt.files.at(fmt::format("{0}/{0}.cc", part))), part);
+}
 
 /// Fake course with parts 1a (40 points), 1b (60) and 2a (100), and one git repository per student.
 /// Each part's "solution" is a file containing the score that it should receive.
@@ -38,10 +41,8 @@ class Term {
   lab::Project project() const { return lab::Project(path("tree")); }
   std::string read(const char* file) const { return read_file(path("results") / file); }
 
-  void solve(const fs::path& folder, const std::string& part, int points) {
+  void solve(const fs::path& folder, const std::string& part, int points) const {
     write_with_folders(path(folder) / file_of(part), std::to_string(points));
-    solutions_.push_back(read_attempt(project().stage(part.substr(0, 1)),
-                                      [&](const fs::path&) { return path(folder); }));
   }
 
   /// Commits the student's files, amending the last commit if `amends` is set, and returns the
@@ -59,8 +60,8 @@ class Term {
     return lab::last_line(lab::capture({"git", "-C", path(student), "rev-parse", "HEAD"}).output);
   }
 
-  /// Returns a job that reads these students' repositories and the "mail" folder without compiling
-  /// anything.
+  /// Returns a job that reads these students' repositories and the "mail" folder but grades
+  /// nothing, as on a broken machine.
   Job job(const plan::Course& course, const std::string& name, const plan::Team& students,
           plan::Timestamp now) const {
     std::string list;
@@ -80,21 +81,15 @@ class Term {
             .clock = [now] { return now; }};
   }
 
-  /// Runs the job after saving fake grader results, in which A.Hidden always fails.
-  void grade(const Job& job) const {
-    const lab::StageFolder& stage = job.assignment.stage;
-    const ResultsFolder results(job.out(), stage.number, /*is_sealed=*/false,
-                                grader_version(project(), stage));
-    const std::string id = stage.parts.front().id;
-
-    for (const Attempt& attempt : solutions_) {
-      const auto file = attempt.files.find(fmt::format("{0}/{0}.cc", id));
-      if (file == attempt.files.end()) continue;
-      AttemptResults grade = scoring(std::stoi(file->second), id);
+  /// Runs the job with a fake grader, in which A.Hidden always fails.
+  void grade(Job job) const {
+    job.delegate = nullptr;
+    job.grader = [id = job.assignment.stage.parts.front().id](const Attempt& attempt,
+                                                              const GradingOptions&) {
+      AttemptResults grade = fake_grade(attempt, id);
       grade.tests.push_back({"A.Hidden", id});
-      results.save(attempt, {}, grade);
-    }
-
+      return grade;
+    };
     grade_class(project(), job);
   }
 
@@ -104,13 +99,7 @@ class Term {
   }
 
   TemporaryFolder folder_;
-  std::vector<Attempt> solutions_;
 };
-
-/// Stands in for the tests of `part`, by reading the score from the solution.
-inline AttemptResults fake_grade(const Attempt& attempt, const std::string& part) {
-  return scoring(std::stoi(attempt.files.at(fmt::format("{0}/{0}.cc", part))), part);
-}
 
 inline plan::Timestamp noon(int day_of_february) {
   return plan::Date(std::chrono::February / day_of_february / 2027) + std::chrono::hours(12);

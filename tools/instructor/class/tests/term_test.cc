@@ -1,6 +1,9 @@
-#include "tools/instructor/class/tests/term.h"
+#include "tools/instructor/class/tests/term_test.h"
 
 #include <gtest/gtest.h>
+
+#include "tools/instructor/class/grading/grader_version.h"
+#include "tools/instructor/class/grading/results_folder.h"
 
 namespace octet::classroom {
 namespace {
@@ -22,45 +25,6 @@ assignments:
     corrections:
       eva: {points: 95, reason: One semicolon was missing.}
 )";
-
-class TermTest : public testing::Test, public Term {
- protected:
-  TermTest() { set_course("due: 2027-02-07"); }
-
-  /// Writes course.yaml, adding `keys` to the echo assignment and `top` at the top level.
-  void set_course(const std::string& keys, const std::string& top = "") const {
-    write_with_folders(path("course.yaml"),
-                       "start: 2027-02-01\nlate: {max_days: 3, free_days: 0, penalty: 10}\n"
-                       "assignments: [{name: echo, parts: [1a], weight: 1, " +
-                           keys + "}, {name: store, parts: [1b], weight: 1, due: 2027-02-14}]\n" +
-                           top);
-  }
-
-  std::string push(const char* student, int day, const char* part, int points,
-                   bool amends = false) {
-    solve(student, part, points);
-    listed.insert(student);
-    return commit(student, noon(day), amends);
-  }
-
-  Job job_on(int day, const char* name = "echo") const {
-    return job(plan::read_course(path("course.yaml"), project().stages()), name, listed, noon(day));
-  }
-
-  /// Grades an assignment on the given day and returns the warnings.
-  std::string grade_on(int day, const char* name = "echo") const {
-    testing::internal::CaptureStderr();
-    EXPECT_NO_THROW(grade(job_on(day, name)));
-    return testing::internal::GetCapturedStderr();
-  }
-
-  void export_on(int day) const {
-    fs::last_write_time(path("mail/submission_metadata.yml"),
-                        std::chrono::file_clock::from_sys(noon(day)));
-  }
-
-  plan::Team listed;
-};
 
 TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
   write_with_folders(path("course.yaml"), course_file);
@@ -111,13 +75,15 @@ TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
   EXPECT_THROW(grade(job_on(28, "clocks")), lab::Failure);
 }
 
-TEST_F(TermTest, OnlyFinalGradesAreExported) {
+TEST_F(TermTest, EveryGradeWithPointsIsExported) {
   set_course("due: 2027-02-07, teams: [[Cem, dan]], extensions: {DAN: 2027-02-20}");
   push("ann", 6, "1a", 40);
-  for (const char* name : {"bob", "cem"}) push(name, 6, "1a", 10);
+  push("bob", 6, "1a", 10);
+  push("cem", 6, "1a", 0);
   EXPECT_HAS(grade_on(8), "echo is pending (extension until 2027-02-20");
   EXPECT_HAS(read("gradebook.csv"), "\nbob,10,25,0,echo is provisional\ncem,,,0,echo is pending\n");
-  EXPECT_TRUE(read("canvas.csv").ends_with(",40\nann,,,ann,,40\n")) << read("canvas.csv");
+  EXPECT_TRUE(read("canvas.csv").ends_with(",40\nann,,,ann,,40\nbob,,,bob,,10\n"))
+      << read("canvas.csv");
   EXPECT_HAS(read("echo/results.csv"), "\ncem,,,,");
   EXPECT_LACKS(read("echo/students/cem.html"), "points");
   EXPECT_LACKS(read("echo/class.html"), "Who needs help");
@@ -282,7 +248,7 @@ TEST_F(TermTest, AReportThatLosesItsFeedbackIsKept) {
   hiding.tests.visible = {"A.Visible"};
   hiding.tests.hidden = {"A.Hidden"};
 
-  const ResultsFolder results(hiding.out(), 1, /*is_sealed=*/false);
+  const ResultsFolder results(hiding.out(), hiding.assignment.stage, /*is_sealed=*/false);
   const Attempt attempt =
       read_attempt(project().stage("1"), [&](const fs::path&) { return path("ann"); });
   const GradingOptions visible{.tests = hiding.tests.visible};
@@ -295,45 +261,6 @@ TEST_F(TermTest, AReportThatLosesItsFeedbackIsKept) {
   grade(hiding);
   grade(hiding);  // must not overwrite the copy
   EXPECT_EQ(read("echo/earlier-reports/ann.html"), report);
-}
-
-TEST_F(TermTest, ChangedTestsAreReported) {
-  push("ann", 6, "1a", 30);
-  grade_on(20);
-  write_with_folders(path("tree/graders/stage1-x/new_test.cc"), "");
-  EXPECT_HAS(grade_on(20, "store"), "the tests of echo have changed");
-}
-
-TEST_F(TermTest, ChangedSafetyTestsAreReported) {
-  push("ann", 6, "1a", 30);
-  grade_on(20);
-  write_with_folders(path("tree/stage1-x/CMakeLists.txt"), "add_part(1a \"(x)\"\n  SAFETY A.*)");
-  EXPECT_HAS(grade_on(20, "store"), "the tests of echo have changed");
-}
-
-TEST_F(TermTest, AnotherPartsTestsMatterOnlyIfTheyAreIncluded) {
-  push("ann", 6, "1a", 30);
-  write_with_folders(path("tree/graders/stage1-x/1a/a_test.cc"),
-                     "#include \"graders/stage1-x/x.h\"");
-  grade_on(20);
-  write_with_folders(path("tree/graders/stage1-x/1b/helper.h"), "int x;");
-  EXPECT_LACKS(grade_on(20, "store"), "the tests of echo have changed");
-
-  write_with_folders(path("tree/graders/stage1-x/x.h"),
-                     "#include \"graders/stage1-x/1b/helper.h\"");
-  grade_on(20);
-  write_with_folders(path("tree/graders/stage1-x/1b/helper.h"), "int y;");
-  EXPECT_HAS(grade_on(20, "store"), "the tests of echo have changed");
-}
-
-TEST_F(TermTest, AnUpdateThatChangesNoCodeKeepsTheGrades) {
-  push("ann", 6, "1a", 30);
-  write_with_folders(path("tree/runtime/node.h"), "int x;\n");
-  grade_on(20);
-  write_with_folders(path("tree/runtime/node.h"), "  // A new comment.\nint x;\n");
-  write_with_folders(path("tree/runtime/version.h"), "5.0.99");
-  write_with_folders(path("tree/runtime/tests/new_test.cc"), "int y;");
-  EXPECT_LACKS(grade_on(20, "store"), "have changed");
 }
 
 TEST_F(TermTest, HandingInAClassmatesRepositoryMakesNoTeam) {
@@ -352,13 +279,14 @@ TEST_F(TermTest, HandingInAClassmatesRepositoryMakesNoTeam) {
 TEST_F(TermTest, ACompileErrorInAnUnassignedPartIsNoFinalZero) {
   const Job echo = job(job_on(20).course, "echo", {"ann", "bob"}, noon(20));
   const lab::StageFolder& stage = echo.assignment.stage;
-  const ResultsFolder results(echo.out(), 1, /*is_sealed=*/false, grader_version(project(), stage));
+  const ResultsFolder results(echo.out(), stage, /*is_sealed=*/false,
+                              grader_version(project(), stage));
 
   for (const std::string name : {"ann", "bob"}) {
     const std::string part = name == "ann" ? "1a" : "1b";
     push(name.c_str(), 6, part.c_str(), 1);
     results.save(read_attempt(project().stage("1"), [&](const fs::path&) { return path(name); }),
-                 {}, without_tests("does not compile: " + part + "/x.cc:1"));
+                 {}, {{}, {.problem = "x", .has_compile_error = true, .broken_folder = part}});
   }
 
   grade_class(project(), echo);

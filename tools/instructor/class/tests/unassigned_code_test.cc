@@ -25,43 +25,38 @@ lab::SolutionFiles code_in(const std::vector<std::string>& folders) {
   return files;
 }
 
-std::string suspect(const std::string& error, const std::vector<std::string>& folders) {
+std::string suspect(const std::string& broken_folder, const std::vector<std::string>& folders) {
   const Fixture fixture;
-  return suspected_draft(error, code_in(folders), assignment(fixture));
+  return suspected_draft(broken_folder, code_in(folders), assignment(fixture));
 }
 
-bool is_unclear(const std::string& error, const std::vector<std::string>& folders) {
+bool is_unclear(const std::string& broken_folder, const std::vector<std::string>& folders) {
   const Fixture fixture;
-  return has_unclear_origin(error, code_in(folders), assignment(fixture));
+  return has_unclear_origin(broken_folder, code_in(folders), assignment(fixture));
 }
 
 TEST(SuspectedDraft, IsTheOneThatTheErrorNames) {
-  EXPECT_EQ(suspect("does not compile: next/own.cc:1: expected ')'", {"next", "last"}), "next");
+  EXPECT_EQ(suspect("next", {"next", "last"}), "next");
 }
 
 TEST(SuspectedDraft, IsTheLatestLinkedOneAfterALinkerError) {
-  EXPECT_EQ(suspect("does not compile: undefined symbol: f()", {"next", "last", "unlinked"}),
-            "last");
+  EXPECT_EQ(suspect("", {"next", "last", "unlinked"}), "last");
 }
 
 TEST(SuspectedDraft, IsNeverAssignedOrAPrerequisite) {
-  EXPECT_EQ(suspect("does not compile: base/own.cc:1: expected ')'", {"echo", "base"}), "");
-}
-
-TEST(SuspectedDraft, RequiresACompileError) {
-  EXPECT_EQ(suspect("", {"next"}), "");
+  EXPECT_EQ(suspect("base", {"echo", "base"}), "");
 }
 
 TEST(OriginOfError, IsUnclearAfterALinkerErrorWithADraft) {
-  EXPECT_TRUE(is_unclear("does not compile: undefined symbol: f()", {"echo", "next"}));
+  EXPECT_TRUE(is_unclear("", {"echo", "next"}));
 }
 
 TEST(OriginOfError, IsClearWithoutADraft) {
-  EXPECT_FALSE(is_unclear("does not compile: undefined symbol: f()", {"echo"}));
+  EXPECT_FALSE(is_unclear("", {"echo"}));
 }
 
 TEST(OriginOfError, IsClearIfTheErrorNamesAFolder) {
-  EXPECT_FALSE(is_unclear("does not compile: echo/own.cc:1: expected ')'", {"echo", "next"}));
+  EXPECT_FALSE(is_unclear("echo", {"echo", "next"}));
 }
 
 }  // namespace

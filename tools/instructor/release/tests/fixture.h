@@ -10,6 +10,7 @@
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/history.h"
+#include "tools/instructor/release/starters.h"
 #include "tools/instructor/release/students_tree.h"
 #include "tools/shared/system/files.h"
 
@@ -59,7 +60,7 @@ class ReleaseFixture {
     write("graders/stage1-first/sums/hard_test.cc", "GRADED_TEST(\n    Sums, Hard, 40, \"\") {}\n");
 
     Git{project_}({"init", "--quiet"});
-    commit(project_);
+    commit();
   }
 
   fs::path course() const { return folder_.path() / "course"; }
@@ -83,7 +84,7 @@ class ReleaseFixture {
     write("stage1-first/starter/products/times.h", "");
     write("graders/stage1-first/products/products_test.cc",
           "GRADED_TEST(Products, Easy, 5, \"\") {}\n");
-    commit(project_);
+    commit();
   }
   static void commit(const fs::path& tree) {
     const Git git(tree);
@@ -91,8 +92,11 @@ class ReleaseFixture {
     git({"commit", "--quiet", "--message", "work"});
   }
 
-  /// Commits the project's changes.
-  void commit() const { commit(project_); }
+  /// Commits the project's changes, and vouches for its starters.
+  void commit() const {
+    rewrite_digests(project().stages(), project_);
+    commit(project_);
+  }
 
   /// Makes the first release and returns the unlisted files.
   Words release(const Contents& contents) const {

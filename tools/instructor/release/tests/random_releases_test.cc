@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "tools/instructor/release/leaks.h"
 #include "tools/instructor/release/next_release.h"
@@ -35,6 +36,7 @@ struct Model {
   int today = 0;
   int through = 0;
   Visible visible;
+  Ids hidden;  // as of the last release, including later stages
 
   Ids with_included(Ids ids) const {
     for (std::size_t round = 0; round < parts.size(); ++round) {
@@ -44,7 +46,7 @@ struct Model {
   }
 
   /// Returns false, and changes nothing, if the release must be refused.
-  bool release(int last_stage, const Words& solutions) {
+  bool release(int last_stage, const Words& solutions, const Words& unhide) {
     Visible next;
     Ids named;
     for (const auto& [id, part] : parts) {
@@ -67,6 +69,18 @@ struct Model {
       if (is_open && !visible.solutions.contains(id)) return false;
     }
 
+    Ids next_hidden;
+    for (const auto& [id, part] : parts) {
+      const bool is_named = contains(unhide, id);
+      if (part.is_assigned && part.is_hidden) {
+        if (is_named) return false;
+        next_hidden.insert(id);
+      } else if (hidden.contains(id)) {
+        if (!is_named || (next.lessons.contains(id) && today <= part.last_day)) return false;
+      }
+    }
+
+    hidden = next_hidden;
     through = last_stage;
     visible = next;
     return true;
@@ -267,8 +281,13 @@ class RandomCourse {
                     .course = course_of(model_)};
     if (below(3) == 0) request.solutions.push_back(std::to_string(1 + below(2)));
     if (below(4) == 0) request.solutions.push_back(any_part());
+    for (const std::string& id : model_.hidden) {
+      const Model::Part& part = model_.parts.at(id);
+      const bool is_still_hidden = part.is_assigned && part.is_hidden;
+      if (below(8) < (is_still_hidden ? 1 : 6)) request.unhide.push_back(id);
+    }
 
-    const bool is_allowed = model_.release(request.through, request.solutions);
+    const bool is_allowed = model_.release(request.through, request.solutions, request.unhide);
     try {
       const Visible visible = backend_.release(model_, request);
       ASSERT_TRUE(is_allowed) << "on day " << model_.today;

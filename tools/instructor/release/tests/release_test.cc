@@ -207,7 +207,7 @@ TEST(Release, StudentsKeepTheirStarterUnlessItIsCorrected) {
 
   const Draft draft = fixture.draft({.through = 1});
   EXPECT_EQ(draft.kept, Words{starter});
-  EXPECT_EQ(draft.changes, (Words{"M\tREADME.md", "M\tstage1-first/api/starter.digests"}));
+  EXPECT_EQ(draft.changes, Words{"M\tREADME.md"});
   merge(fixture.course(), draft);
   EXPECT_EQ(fixture.text(starter), "int answer() { YOUR_CODE_HERE; }\n");
 

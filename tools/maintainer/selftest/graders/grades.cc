@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "runtime/read_file.h"
 #include "tools/maintainer/selftest/graders/grader.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/project/build.h"
@@ -7,6 +8,7 @@
 #include "tools/shared/project/grader_run.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/project/plain.h"
+#include "tools/shared/system/files.h"
 
 namespace octet::selftest {
 namespace {
@@ -85,6 +87,29 @@ void check_plain_reference(const Request& request, lab::StageFolder stage, Check
   checks.push_back(check_scores(graded));
 }
 
+/// Returns `current` with the lines of all unselected folders as they are in `file`. A digest lets
+/// ./lab release hand out a starter, so recording one must not vouch for any other.
+std::string selected_digests(const Request& request, const lab::StageFolder& stage,
+                             const std::filesystem::path& file, const std::string& current) {
+  const auto folder_of = [](const std::string& line) { return line.substr(line.find(' ') + 1); };
+  const std::vector<std::string> recorded = lab::lines_of(try_read_file(file).value_or(""));
+
+  std::string text;
+  for (const std::string& line : lab::lines_of(current)) {
+    const std::string folder = folder_of(line);
+    const auto part = std::ranges::find(stage.parts, folder, &lab::Part::folder);
+    const bool has_part = request.has_part(part == stage.parts.end() ? "" : part->id);
+
+    if (has_part && request.has_name(folder)) {
+      text += line + '\n';
+    } else if (const auto old = std::ranges::find(recorded, folder, folder_of);
+               old != recorded.end()) {
+      text += *old + '\n';
+    }
+  }
+  return text;
+}
+
 }  // namespace
 
 Checks check_grades(const Request& request) {
@@ -109,7 +134,7 @@ Checks check_digests(const Request& request) {
     for (const auto& [file, digests] : lab::starter_digests(stage)) {
       checks.push_back(
           {file.lexically_relative(request.project.root()).string() + " matches the starter",
-           request.update(file, digests, "digests")});
+           request.update(file, selected_digests(request, stage, file, digests), "digests")});
     }
   }
   return checks;

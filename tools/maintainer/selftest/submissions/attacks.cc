@@ -57,7 +57,8 @@ std::string try_attack(const lab::SubmissionCompiler& compiler, const lab::Stage
 
   try {
     lab::Command command =
-        compiler.compile(lab::with_starter_files(submission, stage), {}, folder.path() / "build");
+        compiler.compile(lab::with_starter_files(submission, stage), {}, folder.path() / "build")
+            .grader;
     command.insert(command.end(), {"--jobs", "1"});
     lab::add_each(command, "--test", attack.variant.must_fail);
     const lab::GraderRun ran = lab::run_grader(command);

@@ -1,0 +1,93 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "tools/instructor/class/class_run.h"
+#include "tools/instructor/class/gradebook/records_folder.h"
+#include "tools/instructor/class/grading/results_folder.h"
+#include "tools/instructor/class/reports/roster.h"
+
+namespace octet::classroom {
+
+/// What all teams share during one run.
+struct GradingContext {
+  const Job& job;
+  const lab::StageFolder& whole_stage;
+  const RecordsFolder& folder;
+  const ResultsFolder& results;
+  const Records& records;
+  const RawScores& previous;  // from the last run
+  GradingOptions feedback;    // selects the visible tests
+};
+
+/// Searches one team's versions for the best one. Any method that reads or grades can be stopped by
+/// a lab::TimeLimit, in which case the next call continues where it left off.
+class TeamGrading {
+ public:
+  /// If `regrades` is set, we ignore the results of earlier runs.
+  TeamGrading(const GradingContext& context, plan::Names members, bool regrades);
+
+  /// Goes as far as the saved results allow.
+  void look_up();
+
+  /// Runs the visible tests on the newest version of each day that compiles.
+  void give_feedback(const Grader& grader);
+
+  /// Grades every version that could still be the best, and returns a summary. If one can't be
+  /// read or graded, we continue with the others.
+  std::string grade(const Grader& grader);
+
+  const plan::Names& members() const { return members_; }
+  bool is_finished() const { return is_finished_; }
+
+  /// Copies the results so far. If the search isn't finished, the reason is either the last error
+  /// or `otherwise`.
+  void add_to(RawScores& scores, const std::string& otherwise) const;
+
+  /// Returns a member's complete results in chronological order.
+  GradedStudent results_of(const std::string& member) const;
+
+  /// Returns the saved feedback, without any tests that have since been hidden or removed.
+  std::optional<AttemptResults> feedback_on(const Attempt& attempt) const;
+
+  /// Returns the first version that we have read, if any.
+  const std::optional<Attempt>& first_attempt() const { return first_attempt_; }
+
+ private:
+  struct Graded {
+    Attempt attempt;
+    AttemptResults results;
+  };
+
+  struct Candidate {
+    Version version;
+    std::optional<Rival> rival = {};
+  };
+
+  void read_histories();
+  void search(const Grader* grader);
+  std::optional<Candidate> next_candidate(const std::set<std::string>& skipped) const;
+  double previous_points(const Version& version) const;
+  Attempt open(const Version& version);
+  std::optional<AttemptResults> saved(const Attempt& attempt, const GradingOptions& options) const;
+  bool score(const Candidate& candidate, const Grader* grader, lab::ObjectCache* objects);
+  void record(const Version& version, const Attempt& attempt, AttemptResults results);
+
+  const GradingContext& context_;
+  const plan::Assignment& assignment_ = context_.job.assignment;
+  const plan::Names members_;
+  const bool regrades_;
+
+  TeamWork work_;
+  RawScores scores_;
+  std::map<std::string, Graded> graded_;  // by Version::id, without the upper bounds
+  std::set<std::string> fresh_;           // the files of the results from this run
+  std::optional<Attempt> first_attempt_;
+  std::string error_;
+  bool is_finished_ = false;
+};
+
+}  // namespace octet::classroom

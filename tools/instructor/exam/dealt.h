@@ -1,0 +1,23 @@
+#pragma once
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <string>
+
+#include "runtime/random.h"
+#include "tools/shared/project/sources.h"
+
+namespace octet::exam {
+
+/// Hashes the code in a bug's folder. An exam's key records the result, so that grading can
+/// recognize a folder that is still as we dealt it.
+inline std::string digest_of_bug(const std::filesystem::path& folder) {
+  std::string all;
+  for (const auto& [name, text] : lab::read_sources(folder)) {
+    if (name.ends_with(".cc") || name.ends_with(".h")) all += name + '\0' + text + '\0';
+  }
+  return fmt::format("{:016x}", hash_of(all));
+}
+
+}  // namespace octet::exam
