@@ -137,7 +137,7 @@ TEST(Release, HintsHaveNoCodeAndNothingOfHiddenTests) {
 
   fixture.release({.through = 1, .hidden_tests = {"Sums.Hard"}});
   EXPECT_EQ(fixture.text("stage1-first/hints.json"), R"([
-{"must_fail":["Sums.Easy"],"sentence":"Adds one.","symptoms":{"Sums.Easy":"aa"}}
+{"must_fail":["Sums.Easy"],"rules":[],"sentence":"Adds one.","symptoms":{"Sums.Easy":"aa"}}
 ]
 )");
   EXPECT_TRUE(fixture.given().has_hints);
