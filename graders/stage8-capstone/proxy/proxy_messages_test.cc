@@ -172,6 +172,7 @@ GRADED_TEST(Proxy, InterimResponsesPassThrough, 1,
 
   request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
   client.receive_until("\r\n\r\n");
+  proxy.requests();  // lets a proxy that took this for the final response finish reacting
   expect_reply(request, client, "thanks");
 }
 
