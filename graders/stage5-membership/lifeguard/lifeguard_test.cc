@@ -20,19 +20,19 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 3,
 
     world.delay([=](const sim::Envelope& message) { return message.to == slow; }, 3s);
     world.run_for(group.periods(30));
-    const std::size_t before = group.reports().size();
+    const std::size_t before = group.changes().size();
     constexpr int measured_periods = 90;
     world.run_for(group.periods(measured_periods));
 
-    const auto is_accusation = [=](const Group::Report& report) {
-      return report.by == slow && report.change.status == Status::suspect;
+    const auto is_accusation = [=](const Group::Change& seen) {
+      return seen.by == slow && seen.change.status == Status::suspect;
     };
     const auto accusations =
-        std::ranges::count_if(group.reports() | std::views::drop(before), is_accusation);
+        std::ranges::count_if(group.changes() | std::views::drop(before), is_accusation);
     constexpr int max_accusations = measured_periods / 3;  // in a third of the periods (5g.1)
     EXPECT_LE(accusations, max_accusations)
         << name(slow)
-        << " gets all messages late, so it must report at most 30 suspicions in 90 periods"
+        << " gets all messages late, so it must raise at most 30 suspicions in 90 periods"
         << cite("5g.1");
 
     world.heal();
@@ -65,8 +65,8 @@ void check_suspicion_timeout(const ExpectedSuspicion& expected) {
     group.expect_failed(first, group.periods(800));
 
     world.run_for(10ms);  // allow time for outputs that are waiting for a disk write
-    for (const Group::Report& report : std::views::reverse(group.reports())) {
-      if (report.change.status == Status::failed) first = report.change.node;
+    for (const Group::Change& seen : std::views::reverse(group.changes())) {
+      if (seen.change.status == Status::failed) first = seen.change.node;
     }
     group.expect_suspicion_timeout(first, crash, expected.min_periods,
                                    expected.max_periods + longest_period);

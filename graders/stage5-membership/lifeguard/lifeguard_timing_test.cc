@@ -168,7 +168,7 @@ GRADED_TEST(Lifeguard, ASlowMemberSpreadsUpdates, 1,
           << name(slow) << " receives no acks, but still sends in every protocol_period"
           << cite("5g.1");
       group.leave(slow);
-      const auto is_known = [&] { return group.first_report({slow, Status::left}).has_value(); };
+      const auto is_known = [&] { return group.first_change({slow, Status::left}).has_value(); };
       EXPECT_TRUE(world.run_until(is_known, group.periods(60)))
           << name(slow)
           << " must tell its peer that it has left, but it does not; do its updates expire before "

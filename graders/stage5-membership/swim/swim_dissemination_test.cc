@@ -18,20 +18,22 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
 
       world.isolate(member);
       const auto violation = [&] {
-        return group.first_report({member, Status::suspect}) ? "" : "nobody does";
+        return group.first_change({member, Status::suspect}) ? "" : "nobody does";
       };
       group.wait_until(violation, group.periods(2 * size + 2),
                        "some member must suspect " + name(member) + ", because it is isolated" +
                            cite("5b.1", "5b.2"));
 
       world.heal();
-      group.expect_convergence(group.periods(20), cite("5b.3"));
+      group.expect_convergence(group.periods(20), ", since the suspected " + name(member) +
+                                                      " is reachable again and can refute" +
+                                                      cite("5b.3"));
       EXPECT_GT(group.own_incarnation(member), number)
           << name(member) << " must refute with a higher incarnation number" << cite("5b.4");
 
       world.run_for(group.periods(30));
-      if (const auto failed = group.first_report({member, Status::failed})) {
-        grading::fail(describe("{} reports that {} has failed, although that member was reachable "
+      if (const auto failed = group.first_change({member, Status::failed})) {
+        grading::fail(describe("{} declares {} failed, although that member was reachable "
                                "for most of the 20 periods that it had to refute",
                                name(failed->by), name(member)) +
                       cite("5b.3").as(FailureKind::safety));
@@ -47,7 +49,7 @@ void expect_no_resurrection(World& world, const Group& group, NodeId victim, con
   const Duration known = world.now();
   world.run_for(65s);
   for (const Status status : {Status::alive, Status::suspect}) {
-    if (const auto revived = group.first_report({victim, status}, known)) {
+    if (const auto revived = group.first_change({victim, status}, known)) {
       grading::fail(describe("{} has {}, and all members knew it; but after a stale message, {} "
                              "considers it a member again",
                              name(victim), how, name(revived->by)) +
@@ -70,9 +72,10 @@ void repeat_old_messages(World& world, std::size_t size, Duration end, bool leav
   }
 
   world.crash(victim);
+  world.note("copies of old messages keep arriving, each 60 s after the original");
   group.expect_failed(victim, group.detection_time());
   expect_no_resurrection(world, group, victim, leaves ? "left" : "failed");
-  group.expect_convergence(1ms, cite("5b.10"));  // 1 ms for outputs that wait for the disk
+  group.expect_convergence(1ms, ", however many old messages arrive" + cite("5b.2", "5b.4"));
 }
 
 GRADED_TEST(Swim, OldMessagesChangeNothing, 3,

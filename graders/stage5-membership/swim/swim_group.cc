@@ -14,37 +14,20 @@
 #include "runtime/text/count_of.h"
 
 namespace octet::membership::grader {
-namespace {
 
 using grading::fail;
 
-/// Returns a phrase such as "believes that member 9 has failed".
-Description describe_status(std::optional<Status> status, NodeId about) {
-  if (!status) return "does not know " + name(about);
-  if (status == Status::suspect) return "suspects " + name(about);
-  return describe("believes that {} {}", name(about),
-                  status == Status::alive    ? "is alive"
-                  : status == Status::failed ? "has failed"
-                                             : "has left");
-}
-
-bool is_present(std::optional<Status> status) {
-  return status == Status::alive || status == Status::suspect;
-}
-
-}  // namespace
-
-Description name(NodeId id) {
-  return describe("member {}", id);
-}
-
 Group::Group(sim::World& world, std::size_t size, SwimConfig config, NodeId first)
     : world_(world), config_(std::move(config)), first_(first) {
-  for (std::size_t i = 0; i < size; ++i) add();
   world.always("views follow the order of updates", [this] { return check_incarnations(); });
-  world.always("a member reports changes", [this] { return missing_report(); });
+  if (grading::is_claimed("5b.10")) {
+    report_checker_.emplace(world);
+    world.always("a member reports changes", [this] { return report_checker_->missing_report(); });
+  }
   world.allow_playback<SwimInput>(
       {"5b.4"}, [&world](NodeId id, const SwimInput& input) { world.input(id, input); });
+
+  for (std::size_t i = 0; i < size; ++i) add();
 }
 
 NodeId Group::add(std::vector<NodeId> seeds) {
@@ -54,8 +37,12 @@ NodeId Group::add(std::vector<NodeId> seeds) {
   SwimConfig config = config_;
   config.seeds = seeds.empty() ? std::vector<NodeId>{ids_.front()} : std::move(seeds);
   world_.add(id, [config] { return grading::audited<make_member, SwimView>(config); });
-  world_.listen<SwimOutput>(
-      id, [this, id](const SwimOutput& output) { on_output(id, std::get<Changed>(output)); });
+
+  const auto pass_on = [this, id](const SwimOutput& output) {
+    on_output(id, std::get<Changed>(output));
+  };
+  world_.listen<SwimOutput>(id, pass_on);
+  std::ranges::for_each(world_.outputs<SwimOutput>(id), pass_on);  // emitted during start()
   return id;
 }
 
@@ -85,33 +72,34 @@ void Group::restart(NodeId id) {
 }
 
 void Group::on_output(NodeId by, const Changed& change) {
-  reports_.push_back({world_.now(), by, change});
-  if (listener_) listener_(by, change);
+  if (report_checker_) report_checker_->on_output(by, change);
 
-  auto& reported = reported_[{by, world_.incarnation(by)}];
-  // We allow repeated reports of departed members, which can be forgotten and rediscovered.
-  if (is_present(change.status) && reported.contains(change.node) &&
-      reported.at(change.node) == change.status) {
-    world_.fail("a member reports changes",
-                describe("{} must report only changes, but it reports twice in a row that it {}",
-                         name(by), describe_status(change.status, change.node)) +
-                    cite("5b.10"));
+  // A view may omit a departed member, in which case only the output tells us how it departed.
+  if (!is_present(change.status) && world_.is_up(by) && !status(by, change.node)) {
+    record(by, change);
   }
-
-  if (is_present(change.status) && reported.contains(change.node)) {
-    if (reported.at(change.node) == Status::failed) grading::mark("a failed member returns");
-    if (reported.at(change.node) == Status::left) grading::mark("a member that has left returns");
-  }
-
-  reported[change.node] = change.status;
-  unreported_.erase({by, world_.incarnation(by), change.node});
 }
 
-std::optional<Group::Report> Group::first_report(const Changed& change, Duration since) const {
-  const auto found = std::ranges::find_if(reports_, [&](const Report& report) {
-    return report.at >= since && report.change == change;
-  });
-  return found == reports_.end() ? std::nullopt : std::optional(*found);
+void Group::record(NodeId by, const Changed& change) {
+  auto& statuses = statuses_[{by, world_.incarnation(by)}];
+  if (statuses.contains(change.node)) {
+    const Status before = statuses.at(change.node);
+    if (before == change.status) return;
+    if (is_present(change.status) && !is_present(before)) {
+      grading::mark(before == Status::failed ? "a failed member returns"
+                                             : "a member that has left returns");
+    }
+  }
+
+  statuses[change.node] = change.status;
+  changes_.push_back({world_.now(), by, change, world_.latest_step()});
+  if (listener_) listener_(by, change);
+}
+
+std::optional<Group::Change> Group::first_change(const Changed& change, Duration since) const {
+  const auto found = std::ranges::find_if(
+      changes_, [&](const Change& seen) { return seen.at >= since && seen.change == change; });
+  return found == changes_.end() ? std::nullopt : std::optional(*found);
 }
 
 std::optional<Status> Group::status(NodeId at, NodeId about) const {
@@ -136,6 +124,7 @@ void Group::wait_until(const std::function<Violation()>& violation, Duration wit
 /// many, since that points to a problem with dissemination.
 Description Group::wrong_belief(NodeId at, NodeId about) const {
   Description belief = name(at) + " " + describe_status(status(at, about), about);
+  if (is_active(about) && status(at, about)) belief += ", although that member is up";
   const auto informed = std::ranges::count_if(ids_, [&](NodeId id) {
     if (id == about || !is_active(id)) return false;
     const std::optional<Status> shown = status(id, about);
@@ -146,10 +135,9 @@ Description Group::wrong_belief(NodeId at, NodeId about) const {
                   count_of(static_cast<std::size_t>(informed), "other member"));
 }
 
-/// Compares one member's view and reports with the actual membership.
+/// Compares one member's view with the actual membership.
 Violation Group::check_view(NodeId at) const {
   const SwimView view = world_.view<SwimView>(at);
-  const auto reports = reported_.find({at, world_.incarnation(at)});
   for (const NodeId id : ids_) {
     if (id == at) continue;
 
@@ -158,19 +146,15 @@ Violation Group::check_view(NodeId at) const {
     if (known != view.members.end()) shown = known->second.status;
     if (is_active(id) ? shown != Status::alive : is_present(shown)) return wrong_belief(at, id);
 
-    std::optional<Status> reported;
-    if (reports != reported_.end() && reports->second.contains(id)) {
-      reported = reports->second.at(id);
-    }
-    if (is_active(id) ? reported != Status::alive : is_present(reported)) {
-      return describe("according to its outputs, {} {}", name(at), describe_status(reported, id)) +
-             cite("5b.10");
+    if (!report_checker_) continue;
+    if (Violation what = report_checker_->wrong_report(at, id, is_active(id)); !what.empty()) {
+      return what;
     }
   }
   return "";
 }
 
-void Group::expect_convergence(Duration within, const Citation& rule) {
+void Group::expect_convergence(Duration within, const Violation& why) {
   const auto violation = [this]() -> Violation {
     for (const NodeId id : ids_) {
       if (!is_active(id)) continue;
@@ -178,7 +162,7 @@ void Group::expect_convergence(Duration within, const Citation& rule) {
     }
     return Violation();
   };
-  wait_until(violation, within, "all members must agree on the membership" + rule);
+  wait_until(violation, within, "all members must agree on the membership" + why);
 }
 
 void Group::expect_failed(NodeId id, Duration within) {
@@ -196,48 +180,54 @@ void Group::expect_failed(NodeId id, Duration within) {
 
 void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_periods,
                                      std::size_t max_periods) const {
-  const auto suspected = first_report({id, Status::suspect}, crash);
-  const auto failed = first_report({id, Status::failed}, crash);
-  if (!suspected || !failed) {
-    fail(describe("some member must report that {} is suspected, and later that it has failed",
-                  name(id)) +
-         cite("5b.10"));
-  }
+  const auto suspected = first_change({id, Status::suspect}, crash);
+  const auto failed = first_change({id, Status::failed}, crash);
+  if (!failed)
+    fail(describe("some member must report that {} has failed", name(id)) + cite("5b.10"));
 
-  const Duration time = failed->at - suspected->at;
   // Allow one period of slack for members that count whole periods, plus 10 ms for the disk.
+  const Duration time = suspected ? failed->at - suspected->at : Duration();
   const bool is_early = time <= periods(min_periods - 1);
   if (!is_early && time <= periods(max_periods + 1) + 10ms) return;
 
+  const std::string when =
+      suspected
+          ? fmt::format("{} after the first suspicion since its crash",
+                        codec::duration_text(std::chrono::round<std::chrono::milliseconds>(time)))
+          : "although no view has shown it as suspected since its crash";
   const Citation swim_rule = is_early ? cite("5b.3").as(FailureKind::safety) : cite("5b.3");
-  fail(describe(
-           "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion",
-           name(id), is_early ? "" : "at most ",
-           codec::duration_text(periods(is_early ? min_periods : max_periods)), name(failed->by),
-           codec::duration_text(time)) +
-       (config_.lifeguard ? cite("5g.2") : swim_rule));
+  Violation violation =
+      describe("{} must have {}{} to refute a suspicion, but {} declares it failed {}", name(id),
+               is_early ? "" : "at most ",
+               codec::duration_text(periods(is_early ? min_periods : max_periods)),
+               name(failed->by), when) +
+      (config_.lifeguard ? cite("5g.2") : swim_rule);
+  violation.witnesses = {failed->step};
+  fail(violation);
 }
 
 void Group::expect_no_change(Duration time, const Violation& because) {
-  const std::size_t before = reports_.size();
-  if (!world_.run_until([&] { return reports_.size() > before; }, time)) return;
-  const Report& report = reports_[before];
-  fail("no member may report a change, because " + because +
-       describe("; but {} {}", name(report.by),
-                describe_status(report.change.status, report.change.node)));
+  const std::size_t before = changes_.size();
+  if (!world_.run_until([&] { return changes_.size() > before; }, time)) return;
+
+  const Change& seen = changes_[before];
+  Violation violation =
+      "no status may change, because " + because +
+      describe("; but {} {}", name(seen.by), describe_status(seen.change.status, seen.change.node));
+  violation.witnesses = {seen.step};
+  fail(violation);
 }
 
 /// Checks how a member's view has changed since the previous check.
 Violation Group::check_transition(NodeId at, const SwimView& view) {
   const auto before = std::exchange(last_views_[{at, world_.incarnation(at)}], view.members);
-  const auto& reported = reported_[{at, world_.incarnation(at)}];
   for (const auto& [id, current] : view.members) {
     const auto [status, number] = current;
     if (id == at || (before.contains(id) && before.at(id) == current)) continue;
 
-    if (!reported.contains(id) || reported.at(id) != status) {
-      unreported_.try_emplace({at, world_.incarnation(at), id}, world_.now());
-    }
+    record(at, {id, status});
+    if (report_checker_) report_checker_->on_change(at, {id, status});
+
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
       return describe(
                  "{} left with incarnation number {}, but later {} {}, with incarnation number {}",
@@ -252,7 +242,7 @@ Violation Group::check_transition(NodeId at, const SwimView& view) {
       continue;
 
     const auto gone =
-        is_present(previous.status) ? std::nullopt : first_report({id, previous.status});
+        is_present(previous.status) ? std::nullopt : first_change({id, previous.status});
     // A member may forget one that has been gone for 100 periods, or 99 if it counts whole ones.
     constexpr std::size_t periods_to_remember = 99;
     if (gone && world_.now() > gone->at + periods(periods_to_remember)) continue;
@@ -266,22 +256,6 @@ Violation Group::check_transition(NodeId at, const SwimView& view) {
   return "";
 }
 
-Violation Group::missing_report() const {
-  for (const auto& [what, since] : unreported_) {
-    const auto [at, incarnation, about] = what;
-    if (!world_.is_up(at) || world_.incarnation(at) != incarnation) continue;
-    // Give the member time to report, since an output can be held up by the disk and then by a
-    // pause.
-    constexpr Duration time_to_report = 50ms;
-    const Duration last_active = last_active_.at(at);
-    if (last_active < since + time_to_report || last_active == world_.now()) continue;
-    return describe("{} must report each change of its view, but it has not reported that it {}",
-                    name(at), describe_status(status(at, about), about)) +
-           cite("5b.10");
-  }
-  return "";
-}
-
 Violation Group::check_incarnations() {
   std::vector<std::pair<NodeId, SwimView>> changed;
   for (const NodeId id : ids_) {
@@ -290,7 +264,7 @@ Violation Group::check_incarnations() {
       continue;
     }
 
-    last_active_[id] = world_.now();
+    if (report_checker_) report_checker_->on_handler(id);
     SwimView view = world_.view<SwimView>(id);
     if (!view.members.contains(id))
       return name(id) + " must show itself in its view" + cite("5b.10");
@@ -330,11 +304,13 @@ void expect_probing() {
     });
     world.run_for(group.periods(periods));
 
-    // Each member should get one ack per period (5b.1), of which we must recognize half.
+    // Each member should get one ack per period (5b.1), of which we must recognize half. The limit
+    // is too low for a heartbeat to every peer, but leaves the exact cost to the tests of 5b.6.
+    constexpr std::size_t max_messages_per_probe = 10;
     const std::size_t probes = size * periods;
-    if (messages <= max_messages_per_period * probes && 2 * acks >= probes) return;
+    if (messages <= max_messages_per_probe * probes && 2 * acks >= probes) return;
     fail(
-        "this test counts only if each member probes one peer per period and sends at most 6 "
+        "this test counts only if each member probes one peer per period and sends at most 10 "
         "messages" +
         cite("5b.1", "5b.6") +
         fmt::format("; in {} quiet periods, {} members sent {} messages, of which {} could be acks",

@@ -5,13 +5,14 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
+#include "graders/stage5-membership/swim/beliefs.h"
+#include "graders/stage5-membership/swim/report_checker.h"
 #include "runtime/violation.h"
 #include "stage5-membership/api/solution.h"
 
@@ -32,11 +33,12 @@ inline sim::WorldOptions with_latency(Duration latency) {
           .max_events = limited.max_events};
 }
 
-/// Simulates a SWIM group and records the members' reports. The run fails if:
+/// Simulates a SWIM group and records how the members' views change. The run fails if:
 /// - a view has a higher incarnation number for a member than that member has ever shown (5b.4),
-/// - an older update replaces a newer one,
-/// - a report is redundant or a change goes unreported, or
+/// - an older update replaces a newer one, or
 /// - a member claims to be alive after leaving.
+///
+/// If the test's claim cites 5b.10, it also fails if a report is redundant or missing.
 ///
 /// Tests must not crash a member inside a handler, where it could increment its number unobserved.
 class Group {
@@ -66,30 +68,33 @@ class Group {
   /// Restarts a member and expects it to rejoin, even after leaving.
   void restart(NodeId id);
 
-  /// Runs until all views and reports match the actual membership, citing `rule` on a timeout.
-  void expect_convergence(Duration within, const Citation& rule);
+  /// Runs until all views match the actual membership. On a timeout, `why` continues the sentence
+  /// "all members must agree on the membership", and cites the rule.
+  void expect_convergence(Duration within, const Violation& why);
   /// Runs until no active member considers `id` alive or suspect.
   void expect_failed(NodeId id, Duration within);
   /// Checks that a member that crashed at `crash` was suspected for about `min_periods` to
   /// `max_periods` before being declared failed.
   void expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_periods,
                                 std::size_t max_periods) const;
-  /// Runs for this time and fails if any member reports a change.
+  /// Runs for this time and fails if any member changes its view.
   void expect_no_change(Duration time, const Violation& because);
 
   /// Returns the status of `about` in the view of `at`, or nullopt if unknown.
   std::optional<Status> status(NodeId at, NodeId about) const;
   std::uint64_t own_incarnation(NodeId id) const;
 
-  struct Report {
+  /// A new status in a member's view.
+  struct Change {
     Duration at;
     NodeId by;
     Changed change;
+    std::uint64_t step = 0;  // the trace's number for the event
   };
-  /// Returns the first report of this change at or after `since`.
-  std::optional<Report> first_report(const Changed& change, Duration since = {}) const;
-  const std::vector<Report>& reports() const { return reports_; }
-  /// Passes every future report to `listener`.
+  /// Returns the first time that any member has made this change, at or after `since`.
+  std::optional<Change> first_change(const Changed& change, Duration since = {}) const;
+  const std::vector<Change>& changes() const { return changes_; }
+  /// Passes every future change to `listener`.
   void listen(std::function<void(NodeId by, const Changed&)> listener) {
     listener_ = std::move(listener);
   }
@@ -103,26 +108,24 @@ class Group {
   Violation check_view(NodeId at) const;
   Violation check_transition(NodeId at, const SwimView& view);
   Violation check_incarnations();
-  Violation missing_report() const;
   void on_output(NodeId by, const Changed& change);
+  void record(NodeId by, const Changed& change);
 
   sim::World& world_;
   SwimConfig config_;
   NodeId first_;
   std::vector<NodeId> ids_;
   std::map<NodeId, std::uint64_t> left_;  // highest incarnation number at the time of leaving
-  std::vector<Report> reports_;
+  std::optional<ReportChecker> report_checker_;
+  std::vector<Change> changes_;
   std::function<void(NodeId, const Changed&)> listener_;
-  /// Last status reported for each peer, by member and process incarnation.
-  std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Status>> reported_;
+  /// Last recorded status of each peer, by member and process incarnation.
+  std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Status>> statuses_;
   /// View at the previous check, by member and process incarnation.
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, MemberState>> last_views_;
-  /// Time of each view change that is still unreported, by member, process incarnation and peer.
-  std::map<std::tuple<NodeId, std::uint64_t, NodeId>, Duration> unreported_;
   /// The highest incarnation number that each member has shown for itself.
   std::map<NodeId, std::uint64_t> max_incarnations_;
   std::map<NodeId, std::uint64_t> handled_;  // handler count at the previous check
-  std::map<NodeId, Duration> last_active_;   // time of the latest handler
 };
 
 /// Group whose constructor runs until all members know each other (5b.5).
@@ -133,13 +136,11 @@ struct ConvergedGroup : Group {
   }
 };
 
-/// Expects the members of a quiet group to exchange a few pings and acks per period, and no more.
-/// Tests end with this check because all-to-all heartbeats would pass their scenarios, too.
+/// Expects the members of a quiet group to exchange pings and acks, and not with all of their
+/// peers. Tests end with this check because all-to-all heartbeats would pass their scenarios, too.
 void expect_probing();
 
 /// Runs the nemesis on groups whose members also leave and rejoin, and then requires convergence.
 void simulate_with_nemesis(std::uint64_t runs, bool lifeguard);
-
-Description name(NodeId id);
 
 }  // namespace octet::membership::grader

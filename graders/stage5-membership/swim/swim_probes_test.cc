@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <chrono>
 #include <functional>
 #include <map>
 #include <utility>
@@ -138,7 +139,7 @@ GRADED_TEST(
     const NodeId victim = disconnected.back();
     world.crash(victim);
     const auto violation = [&] {
-      return group.first_report({victim, Status::suspect}) ? "" : "nobody does";
+      return group.first_change({victim, Status::suspect}) ? "" : "nobody does";
     };
     group.wait_until(violation, group.periods(2 * group.ids().size() + 1),
                      "some member must suspect " + name(victim) + ", because no relay reaches it" +
@@ -161,9 +162,10 @@ void watch_probes(World& world, const Group& group, std::size_t n,
     const Duration pause = world.now() - std::exchange(probed.at({prober, target}), world.now());
     if (pause <= group.periods(2 * n - 1)) return;
     world.fail("every member is probed",
-               describe("{} must probe each of its {} peers at least once every 2 * {} - 1 "
-                        "periods, but it has not probed {} for {}",
-                        name(prober), n - 1, n, name(target), codec::duration_text(pause)) +
+               describe("in a group of {}, {} must probe each peer at least once every {} periods, "
+                        "but it has not probed {} for {}",
+                        n, name(prober), 2 * n - 1, name(target),
+                        codec::duration_text(std::chrono::ceil<std::chrono::milliseconds>(pause))) +
                    cite("5b.1"));
   };
   const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {

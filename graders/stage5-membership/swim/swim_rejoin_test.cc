@@ -18,7 +18,8 @@ GRADED_TEST(Swim, ARestartedMemberReturns, 3,
           world.crash(member);
           group.expect_failed(member, group.detection_time());
           group.restart(member);
-          group.expect_convergence(group.rejoin_time(), cite("5b.8"));
+          group.expect_convergence(group.rejoin_time(),
+                                   " after the restart of " + name(member) + cite("5b.8"));
         }
       });
     }
@@ -39,7 +40,8 @@ GRADED_TEST(Swim, AMemberRestartsManyTimes, 1,
       world.crash(member);
       group.expect_failed(member, group.detection_time());
       group.restart(member);
-      group.expect_convergence(group.rejoin_time(), cite("5b.8"));
+      group.expect_convergence(group.rejoin_time(),
+                               " after the restart of " + name(member) + cite("5b.8"));
     }
   });
   expect_probing();
@@ -57,7 +59,7 @@ GRADED_TEST(Swim, TheSeedStartsLate, 1,
     world.run_for(group.periods(10));
 
     group.restart(seed);
-    group.expect_convergence(group.rejoin_time(), cite("5b.8"));
+    group.expect_convergence(group.rejoin_time(), " once their seed is back" + cite("5b.8"));
   });
   expect_probing();
 }
@@ -88,7 +90,7 @@ GRADED_TEST(Swim, APartitionHeals, 2,
     ConvergedGroup group(world, /*size=*/6);
     const auto& ids = group.ids();
     split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]}, /*periods=*/60);
-    group.expect_convergence(group.rejoin_time(), cite("5b.8"));
+    group.expect_convergence(group.rejoin_time(), " after the partition has healed" + cite("5b.8"));
   });
   expect_probing();
 }
@@ -102,7 +104,7 @@ void split_without_the_seed(World& world, std::size_t size, std::size_t periods)
   world.crash(seed);
   split(world, group, one_side, grading::without(rest, one_side), periods);
   group.restart(seed);
-  group.expect_convergence(group.rejoin_time(), cite("5b.8"));
+  group.expect_convergence(group.rejoin_time(), " once their seed is back" + cite("5b.8"));
 }
 
 GRADED_TEST(
@@ -132,14 +134,16 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
         << cite("5b.7");
 
     group.add({absent_seed, group.ids()[0], second});
-    group.expect_convergence(group.rejoin_time(), cite("5b.7"));
+    group.expect_convergence(
+        group.rejoin_time(),
+        " after a newcomer with seeds in both groups has joined" + cite("5b.7"));
   });
   expect_probing();
 }
 
 GRADED_TEST(Swim, RandomFaults, 2,
             "all members find each other again after crashes, pauses, partitions and message loss" +
-                cite("5b.8")) {
+                cite("5b.8", "5b.10")) {
   simulate_with_nemesis(/*runs=*/60, /*lifeguard=*/false);
   expect_probing();
 }

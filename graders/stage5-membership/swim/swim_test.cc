@@ -11,8 +11,9 @@ namespace {
 using grading::simulate_untraced;
 
 GRADED_TEST(Swim, JoinThroughASeed, 4,
-            "members that know only one seed discover all the others, and the group stays stable" +
-                cite("5b.5", "5b.7")) {
+            "members that know only one seed discover and report all the others, and the group "
+            "stays stable" +
+                cite("5b.5", "5b.7", "5b.10")) {
   for (const std::size_t size : {1U, 2U, 3U, 5U, 10U, 20U}) {
     simulate({.options = limited}, [=](World& world) {
       ConvergedGroup group(world, size);
@@ -21,14 +22,54 @@ GRADED_TEST(Swim, JoinThroughASeed, 4,
 
       group.add();
       group.expect_convergence(group.dissemination_time(), cite("5b.5"));
-
-      for (const NodeId id : group.ids()) {
-        for (const SwimOutput& output : world.outputs<SwimOutput>(id)) {
-          EXPECT_FALSE(std::get<Changed>(output).node == id)
-              << name(id) << " must not emit Changed about itself" << cite("5b.10");
-        }
-      }
     });
+  }
+  expect_probing();
+}
+
+GRADED_TEST(Swim, ThePeerCrashes, 1,
+            "a member whose only peer has crashed declares it failed, and reports that" +
+                cite("5b.3", "5b.10")) {
+  simulate({.options = limited}, [](World& world) {
+    ConvergedGroup group(world, /*size=*/2);
+    const NodeId victim = group.ids().back();
+
+    world.crash(victim);
+    group.expect_failed(victim, group.detection_time());
+    group.expect_convergence(group.periods(2), cite("5b.10"));
+  });
+  expect_probing();
+}
+
+void spread_a_failure(World& world, std::size_t size) {
+  ConvergedGroup group(world, size);
+  const NodeId victim = group.ids().back();
+
+  std::set<NodeId> convinced;
+  group.listen([&](NodeId by, const Changed& change) {
+    if (change.node != victim) return;
+    if (change.status == Status::failed) convinced.insert(by);
+    if (!is_present(change.status) || !convinced.contains(by)) return;
+    world.fail("a failed member stays failed",
+               describe("{} had declared {} failed, and that member is still down, but now it {}",
+                        name(by), name(victim), describe_status(change.status, victim)) +
+                   cite("5b.4"));
+  });
+
+  world.crash(victim);
+  group.expect_failed(victim, group.detection_time());
+
+  group.add();
+  group.expect_convergence(group.dissemination_time(), cite("5b.5"));
+  world.run_for(group.periods(5));
+}
+
+GRADED_TEST(
+    Swim, AFailedMemberStaysFailed, 1,
+    "all members, even a new one, learn of a crash, and no outdated update changes their minds" +
+        cite("5b.4", "5b.5", "5b.10")) {
+  for (const std::size_t size : {3U, 5U, 10U}) {
+    simulate({.options = limited, .runs = 3}, spread_a_failure, size);
   }
   expect_probing();
 }
@@ -41,7 +82,6 @@ void crash_one(World& world, std::size_t size, const SwimConfig& config) {
   world.crash(victim);
   group.expect_failed(victim, group.detection_time());
   group.expect_suspicion_timeout(victim, crash, config.suspicion_periods, config.suspicion_periods);
-  group.expect_convergence(1ms, cite("5b.10"));  // 1 ms for outputs that wait for the disk
 }
 
 GRADED_TEST(
@@ -62,7 +102,7 @@ GRADED_TEST(
 /// the suspicion.
 GRADED_TEST(Swim, TheAccuserCrashes, 1,
             "a suspect is declared failed even if the member that first suspected it has crashed" +
-                cite("5b.3")) {
+                cite("5b.3", "5b.10")) {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     ConvergedGroup group(world, /*size=*/3, {.relays = 0});
     const NodeId witness = group.ids()[0];
@@ -84,7 +124,7 @@ GRADED_TEST(Swim, TheAccuserCrashes, 1,
 /// The victim refutes a suspicion and then crashes before that suspicion would have timed out.
 GRADED_TEST(Swim, ACrashAfterARefutation, 1,
             "a new suspicion lasts its full time, even if it follows soon after a refuted one" +
-                cite("5b.3")) {
+                cite("5b.3", "5b.10")) {
   simulate({.options = limited}, [](World& world) {
     ConvergedGroup group(world, /*size=*/2, {.suspicion_periods = 40});
     const NodeId victim = group.ids().back();
@@ -93,7 +133,9 @@ GRADED_TEST(Swim, ACrashAfterARefutation, 1,
     world.run_for(group.periods(6));
     world.heal();
     world.run_for(group.periods(10));
-    group.expect_convergence(group.dissemination_time(), cite("5b.5"));
+    group.expect_convergence(
+        group.dissemination_time(),
+        ", since both have had time to refute the other's suspicion" + cite("5b.3"));
 
     const Duration crash = world.now();
     world.crash(victim);
@@ -123,7 +165,8 @@ GRADED_TEST(Swim, Dissemination, 4,
 }
 
 GRADED_TEST(Swim, GracefulLeave, 2,
-            "the others learn that a member has left, and never declare it failed" + cite("5b.9")) {
+            "the others learn that a member has left, and never declare it failed" +
+                cite("5b.9", "5b.10")) {
   for (const std::size_t size : {2U, 5U, 10U}) {
     for (const std::size_t index : {1U, 0U}) {  // the first member is the only seed
       simulate({.options = limited}, [=](World& world) {
@@ -132,17 +175,19 @@ GRADED_TEST(Swim, GracefulLeave, 2,
 
         // 1. A member that has left may shut down without being declared failed.
         group.leave(leaver);
-        group.expect_convergence(group.dissemination_time(), cite("5b.9"));
+        group.expect_convergence(group.dissemination_time(),
+                                 " after " + name(leaver) + " has got Leave" + cite("5b.9"));
         world.crash(leaver);
         world.run_for(group.detection_time());
-        if (const auto failed = group.first_report({leaver, Status::failed})) {
+        if (const auto failed = group.first_change({leaver, Status::failed})) {
           grading::fail(name(leaver) + " has left, but " + name(failed->by) +
-                        " reports that it has failed" + cite("5b.9").as(FailureKind::safety));
+                        " declares it failed" + cite("5b.9").as(FailureKind::safety));
         }
 
         // 2. It can rejoin.
         group.restart(leaver);
-        group.expect_convergence(group.rejoin_time(), cite("5b.8"));
+        group.expect_convergence(group.rejoin_time(), " after " + name(leaver) +
+                                                          " has left and restarted" + cite("5b.8"));
 
         // 3. It can leave again right after a restart. Group checks that it doesn't come back to
         // life.

@@ -1,3 +1,5 @@
+#include <cmath>
+
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Tests for the message load in a quiet group.
@@ -23,8 +25,10 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
       << "a member must probe another one in each period" << cite("5b.1");
   EXPECT_LE(messages / member_periods, double{max_messages_per_period})
       << "each of " << size << " members may send at most 6 messages in a period" << cite("5b.6");
-  EXPECT_LE(bytes / member_periods, double{max_bytes_per_period})
-      << "each of " << size << " members may send at most 600 bytes in a period" << cite("5b.6");
+  EXPECT_LE(std::ceil(bytes / member_periods), double{max_bytes_per_period})
+      << "in a group of " << size
+      << " where nothing has changed for 40 periods, a member may send at most 600 bytes per period"
+      << cite("5b.6");
 }
 
 GRADED_TEST(

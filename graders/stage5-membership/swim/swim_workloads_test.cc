@@ -98,8 +98,8 @@ class Churn {
     group_.leave(leaver);
     converge(cite("5b.9"));
     world_.crash(leaver);
-    EXPECT_TRUE(group_.first_report({leaver, Status::left}, begin).has_value())
-        << name(leaver) << " has left, but no member reports that" << cite("5b.9");
+    EXPECT_TRUE(group_.first_change({leaver, Status::left}, begin).has_value())
+        << name(leaver) << " has left, but no member learns that" << cite("5b.9");
   }
 
   /// The leaver's messages are so slow that its peers may declare it failed in the meantime.
@@ -196,28 +196,28 @@ class Churn {
   void converge(const Citation& rule) {
     for (int tries = 0; tries < 10; ++tries) {
       group_.expect_convergence(2 * group_.rejoin_time() + group_.detection_time(), rule);
-      const std::size_t reports = group_.reports().size();
+      const std::size_t changes = group_.changes().size();
       world_.run_for(group_.periods(3));
-      if (group_.reports().size() == reports) return;
+      if (group_.changes().size() == changes) return;
     }
   }
 
   void expect_stability(std::size_t periods, const Description& because) {
-    std::size_t seen = group_.reports().size();
-    const auto has_wrong_report = [&] {
-      for (; seen < group_.reports().size(); ++seen) {
-        const Changed& change = group_.reports()[seen].change;
+    std::size_t seen = group_.changes().size();
+    const auto has_wrong_change = [&] {
+      for (; seen < group_.changes().size(); ++seen) {
+        const Changed& change = group_.changes()[seen].change;
         // Members that are gone may be forgotten and rediscovered.
         if (world_.is_up(change.node) || change.status < Status::failed) return true;
       }
       return false;
     };
 
-    if (!world_.run_until(has_wrong_report, group_.periods(periods))) return;
-    const Group::Report& report = group_.reports()[seen];
-    grading::fail(describe("{} reports a change of {}, although ", name(report.by),
-                           name(report.change.node)) +
-                  (world_.is_up(report.change.node)
+    if (!world_.run_until(has_wrong_change, group_.periods(periods))) return;
+    const Group::Change& wrong = group_.changes()[seen];
+    grading::fail(describe("{} changes the status of {}, although ", name(wrong.by),
+                           name(wrong.change.node)) +
+                  (world_.is_up(wrong.change.node)
                        ? because + cite("5b.2")
                        : "all members knew that it is gone" + cite("5b.4")));
   }

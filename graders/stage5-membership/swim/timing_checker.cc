@@ -10,7 +10,7 @@ TimingChecker::TimingChecker(World& world, Group& group)
     : world_(world),
       group_(group),
       observation_(world.observe(std::bind_front(&TimingChecker::on_message, this))) {
-  group.listen(std::bind_front(&TimingChecker::on_report, this));
+  group.listen(std::bind_front(&TimingChecker::on_change, this));
   check_every_period();
 }
 
@@ -20,11 +20,8 @@ Duration TimingChecker::next_probe_deadline(NodeId id) {
 }
 
 /// When a peer joins or returns, all deadlines start over. When one departs, they can only shrink.
-void TimingChecker::on_report(NodeId id, const Changed& change) {
-  last_report_ = world_.now();
-  if (change.node == id)
-    world_.fail("a member reports changes",
-                name(id) + " must not emit Changed about itself" + cite("5b.10"));
+void TimingChecker::on_change(NodeId id, const Changed& change) {
+  last_change_ = world_.now();
 
   auto& deadlines = observed(id).probe_deadlines;
   const bool is_gone = change.status >= Status::failed;
@@ -48,7 +45,7 @@ void TimingChecker::on_message(const sim::Envelope& sent) {
 void TimingChecker::count_relays(const sim::Envelope& sent) {
   Observed& member = observed(sent.from);
   const Duration now = world_.now();
-  if (now < last_report_ + group_.dissemination_time() || !member.suspected_since.empty()) return;
+  if (now < last_change_ + group_.dissemination_time() || !member.suspected_since.empty()) return;
 
   const Duration pinged_at = now - group_.config().ping_timeout;
   Batches& batches = member.batches;

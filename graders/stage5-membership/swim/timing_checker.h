@@ -26,7 +26,7 @@ class TimingChecker {
 
   Observed& observed(NodeId id) { return members_[{id, world_.incarnation(id)}]; }
   Duration next_probe_deadline(NodeId id);
-  void on_report(NodeId id, const Changed& change);
+  void on_change(NodeId id, const Changed& change);
   void on_message(const sim::Envelope& sent);
   void count_relays(const sim::Envelope& sent);
   void check_every_period();
@@ -36,7 +36,7 @@ class TimingChecker {
   World& world_;
   const Group& group_;
   std::map<std::pair<NodeId, std::uint64_t>, Observed> members_;
-  Duration last_report_{};
+  Duration last_change_{};
   std::set<Duration> excess_relays_;  // when some member appeared to ask too many
   sim::Observation observation_;
 };
