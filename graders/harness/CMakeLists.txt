@@ -10,6 +10,7 @@ add_library(octet_grading STATIC
   kernel/process_tree.cc
   kernel/tcp_table.cc
   results/causes.cc
+  results/exit_reason.cc
   results/full_report.cc
   results/outcome.cc
   results/results.cc

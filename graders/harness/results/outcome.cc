@@ -2,12 +2,12 @@
 
 #include <fmt/format.h>
 #include <signal.h>
-#include <sys/wait.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "graders/harness/results/exit_reason.h"
 #include "graders/harness/results/violation_json.h"
 #include "graders/harness/results/work_json.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
@@ -24,119 +24,7 @@
 namespace octet::grading {
 namespace {
 
-constexpr std::string_view sanitizer_found = "a sanitizer found: ";
-constexpr const char* still_running = " still running after the test had ended";
 constexpr std::size_t sanitizer_line_width = 65;
-
-std::string megabytes(std::size_t bytes) {
-  return fmt::format("{} MiB", bytes >> 20);
-}
-
-std::string seconds_of(std::chrono::seconds time) {
-  return count_of(static_cast<std::size_t>(time.count()), "second");
-}
-
-bool is_sanitizer_report(const SandboxResult& result) {
-  return sanitized() && WIFEXITED(result.status) && WEXITSTATUS(result.status) == sanitizer_exit;
-}
-
-/// Returns the offset of a sanitizer report from the test process or a fork, or npos.
-std::size_t begin_of_sanitizer_report(const std::string& text) {
-  if (!sanitized()) return std::string::npos;
-  std::size_t headline = std::string::npos;
-  for (const char* const sign :
-       {"ERROR: ", "runtime error: ", "WARNING: Thread", "hard rss limit"}) {
-    headline = std::min(headline, text.find(sign));
-  }
-  return headline == std::string::npos ? headline : text.rfind('\n', headline) + 1;
-}
-
-/// Returns the offset in stderr of a sanitizer report or of the last line before an abort, or
-/// text.size() if there is neither.
-std::size_t begin_of_abort_message(const std::string& text, const SandboxResult& result) {
-  const std::size_t report = begin_of_sanitizer_report(text);
-  if (report != std::string::npos) return report;
-  const bool aborted = WIFSIGNALED(result.status) && WTERMSIG(result.status) == SIGABRT;
-  const std::string_view line = last_lines(text, 1);
-  return aborted ? static_cast<std::size_t>(line.data() - text.data()) : text.size();
-}
-
-std::string abort_message(const SandboxResult& result) {
-  constexpr std::size_t max_lines = 25;
-  const std::string text = result.standard_error.text();
-  return printable(
-      first_lines(std::string_view(text).substr(begin_of_abort_message(text, result)), max_lines));
-}
-
-/// Whether the abort message is in the print buffer, as for a failed assertion. The C library's
-/// internal checks write directly to the descriptor instead.
-bool printed_its_abort(const Report& report, const SandboxResult& result) {
-  return WIFSIGNALED(result.status) && WTERMSIG(result.status) == SIGABRT &&
-         report.uncaught.length == 0 && result.standard_error.total() == 0;
-}
-
-std::string aborted(const Report& report, const SandboxResult& result) {
-  if (report.uncaught.length > 0) return printable(report.uncaught.get());
-  const std::string words = printed_its_abort(report, result)
-                                ? printable(last_lines(report.prints.text(), 1))
-                                : abort_message(result);
-  return words.empty() ? "aborted (SIGABRT)" : "aborted (SIGABRT): " + words;
-}
-
-/// Explains why the way the process exited is a failure, or returns "" for a normal exit.
-std::string abnormal_exit(const Report& report, const SandboxResult& result, const Limits& limits) {
-  if (result.hit_handler_limit) {
-    return fmt::format("one call of a handler used {} of CPU time: probably an endless loop",
-                       seconds_of(limits.handler));
-  }
-  if (result.hit_sleep_limit) {
-    return fmt::format(
-        "handlers slept for {}: a handler must not wait, because nothing else happens before it "
-        "returns",
-        seconds_of(limits.sleep));
-  }
-  if (result.was_blocked)
-    return "the solution keeps sleeping without doing any work: it probably waits forever";
-  if (result.hit_output_limit) {
-    return "printed more than " + megabytes(limits.output) + " and was stopped";
-  }
-  if (result.paused_itself) return "the solution stopped itself with SIGSTOP";
-  if (result.hit_wall_limit) {
-    return fmt::format(
-        "not finished after {:.0f} seconds ({:.1f} s of CPU time): it probably waits forever",
-        std::chrono::duration<double>(limits.wall).count(), result.cpu_seconds);
-  }
-  if (is_too_slow(result, limits)) {
-    return fmt::format(
-        "the test used all of its {} of CPU time, although your handlers return: look for too many "
-        "messages or timers, or for a handler or view() that copies or searches much state",
-        seconds_of(limits.cpu));
-  }
-  if (is_out_of_cpu(result, limits)) {
-    return fmt::format("used all of its {} of CPU time: probably an endless loop",
-                       seconds_of(limits.cpu));
-  }
-
-  if (WIFSIGNALED(result.status)) {
-    const int signal = WTERMSIG(result.status);
-    if (signal == SIGKILL) {
-      return "killed by SIGKILL, which usually means that memory ran out: look for an endless loop "
-             "that allocates, or check this machine with ./lab doctor";
-    }
-    return signal == SIGABRT ? aborted(report, result) : "killed by " + signal_name(signal);
-  }
-
-  const int status = WEXITSTATUS(result.status);
-  if (is_sanitizer_report(result)) return std::string(sanitizer_found) + abort_message(result);
-  if (!report.finished || status != finished_exit) {
-    return fmt::format("the solution ended the process: exit({})", status);
-  }
-
-  if (result.leaked_processes > 0) {
-    return count_of(result.leaked_processes, "process was", "processes were") + still_running;
-  }
-  return {};
-}
 
 /// Strips GoogleTest's "Failed" prefix.
 std::string clean_message(std::string message) {
@@ -155,16 +43,17 @@ std::string position_in_run(const Report& report) {
                      codec::id_text(at.node), static_cast<double>(at.now_ns) / 1e9, at.seed);
 }
 
-/// Returns the stack from which the solution threw the exception that `messages` mention, if any.
+/// Returns the stack from which the solution threw the exception that crashed it, if any.
 std::vector<std::string> frames_of_throw(const Report& report, const TestInvocation& invocation,
-                                         const std::vector<std::string>& messages) {
-  const std::string what = ": " + printable(report.last_throw.what.get());
-  const auto is_about_it = [&](const std::string& message) {
-    const bool has_exception =
-        message.find("uncaught ") != message.npos || message.find(" threw in ") != message.npos;
-    return has_exception && message.find(what) != message.npos;
+                                         const Outcome& outcome) {
+  // The solution may have caught its last exception, in which case the crash doesn't quote it.
+  const std::string what = printable(report.last_throw.what.get());
+  const auto quotes_it = [&](const Violation& violation) {
+    return violation.text.find(": " + what) != std::string::npos;
   };
-  if (std::ranges::none_of(messages, is_about_it)) return {};
+  if (what.empty()) return {};
+  if (!quotes_it(outcome.violation) && std::ranges::none_of(outcome.later_violations, quotes_it))
+    return {};
 
   std::vector<std::string> frames =
       symbolize(report.last_throw.stack, report.load_address, {invocation.program});
@@ -178,7 +67,7 @@ std::vector<std::string> frames_of_throw(const Report& report, const TestInvocat
 /// Builds the stack trace of a crash or an exception. When sealed, the test process dies along with
 /// the worker, whose frames we list first.
 std::vector<std::string> trace_of(const Report& report, const TestInvocation& invocation,
-                                  const std::vector<std::string>& messages) {
+                                  const Outcome& outcome) {
   const std::vector<std::string>& worker = invocation.worker;
   constexpr std::size_t longest_part = 1'000;  // template names can be megabytes long
   std::vector<std::string> trace;
@@ -193,7 +82,7 @@ std::vector<std::string> trace_of(const Report& report, const TestInvocation& in
 
   if (!worker.empty()) add(symbolize(report.worker_crash, report.worker_load_address, worker));
   const std::size_t of_worker = trace.size();
-  add(frames_of_throw(report, invocation, messages));
+  add(frames_of_throw(report, invocation, outcome));
   report.crashes.visit([&](const Report::Crash& crash) {
     if (trace.size() > of_worker) return;  // only the first crash matters
     add(symbolize(crash, report.load_address, {invocation.program}));
@@ -220,17 +109,6 @@ std::string jail_incidents(const SandboxResult& result) {
     if (line.starts_with(jail_incident_prefix)) incidents += '\n' + printable(line);
   }
   return incidents;
-}
-
-std::string printed_by(const Report& report, const SandboxResult& result) {
-  std::string text = report.prints.text();
-  if (printed_its_abort(report, result)) {
-    text.resize(static_cast<std::size_t>(last_lines(text, 1).data() - text.data()));
-  }
-  text += result.standard_output.text();
-  if (!text.empty() && text.back() != '\n') text += '\n';
-  const std::string error = result.standard_error.text();
-  return printable(text + error.substr(0, begin_of_abort_message(error, result)));
 }
 
 /// Describes the first value in the messages or steps that has this pattern, or returns "".
@@ -312,18 +190,19 @@ void classify(std::vector<Violation> found, const RuleKinds& rules, Outcome& out
   outcome.later_violations.assign(found.begin() + 1, found.end());
 }
 
-/// Whether the message describes a crash whose cause can lie far from its stack trace.
-bool is_memory_crash(const std::string& message) {
-  constexpr std::string_view signs[] = {"killed by SIGSEGV", "killed by SIGBUS",
-                                        "whose memory was freed", "frees the same memory twice"};
-  return std::ranges::any_of(
-      signs, [&](std::string_view sign) { return message.find(sign) != message.npos; });
+/// Whether a process has crashed in a way whose cause can lie far from its stack trace.
+bool has_memory_crash(const Report& report) {
+  bool has_crashed = report.has_used_freed_memory;
+  report.crashes.visit([&](const Report::Crash& crash) {
+    if (crash.signal == SIGSEGV || crash.signal == SIGBUS) has_crashed = true;
+  });
+  return has_crashed;
 }
 
 void look_for_memory_errors(const Report& report, Outcome& outcome) {
   const std::string freed = find_poison(outcome, poison::freed);
   const std::string unset = find_poison(outcome, poison::uninitialized);
-  const bool has_crashed = std::ranges::any_of(outcome.messages, is_memory_crash);
+  const bool has_crashed = has_memory_crash(report);
   outcome.suspects_memory = !sanitized() && (!freed.empty() || report.runs_differ || has_crashed);
 
   if (!freed.empty()) outcome.messages.push_back(freed + " comes from freed memory");
@@ -383,15 +262,13 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   if (!outcome.passed) classify(violations_of(report, result, limits), invocation.rules, outcome);
 
   // The verdict is settled. Everything below only explains it.
-  const bool in_fork =
-      begin_of_sanitizer_report(result.standard_error.text()) != std::string::npos &&
-      !is_sanitizer_report(result);
-  if (!outcome.passed && in_fork) {
-    outcome.messages.push_back(std::string(sanitizer_found) + abort_message(result));
+  if (const std::string finding = sanitizer_finding_in_fork(result);
+      !outcome.passed && !finding.empty()) {
+    outcome.messages.push_back(finding);
   }
 
   if (!outcome.passed && !is_too_slow(result, limits)) {
-    outcome.trace = trace_of(report, invocation, outcome.messages);
+    outcome.trace = trace_of(report, invocation, outcome);
   }
   outcome.missing_code = printable(report.missing_code.get());
   outcome.exhausted = printable(report.exhausted.get());

@@ -123,6 +123,7 @@ struct Report {
   Line exhausted;                           // describes the allocation that failed
   std::atomic<std::uint32_t> audited_node;  // the node that `audit` is about
   HeadTailBuffer<Crash, 4, 1> crashes;
+  std::atomic<bool> has_used_freed_memory;  // as far as our operator new and delete can tell
   Throw last_throw;
   Message uncaught;                          // exception that led to std::terminate
   sim::Progress progress;                    // position in the simulated run

@@ -13,6 +13,7 @@
 
 #include "graders/harness/sandbox/memory/allocation_watch.h"
 #include "graders/harness/sandbox/memory/poison.h"
+#include "graders/harness/sandbox/report.h"
 
 namespace {
 
@@ -28,6 +29,7 @@ std::array<std::atomic<void*>, 256> quarantine;
 thread_local std::size_t quarantined_count = 0;
 
 [[noreturn]] void stop(const char* what) {
+  if (auto* const report = octet::grading::report()) report->has_used_freed_memory = true;
   std::fprintf(stderr, "undefined behavior: %s\n", what);
   std::abort();
 }
