@@ -52,10 +52,12 @@ TEST(Scorecard, ChallengeFailuresAreShownOnlyOnRequest) {
 /// The scorecard of a failure that the model checker has found.
 std::string scorecard_for(const GradedCode& solution, const std::string& missing_code = "") {
   const Stage stage = small_stage();
-  const TestResult result{
-      .registered = {{"A", "First", 40, {"claim"}}, &stage.parts[0], 1},
-      .seed = 3,
-      .outcome = {.messages = {"wrong"}, .trace_file = "a.trace", .can_be_played = true, .missing_code = missing_code}};
+  const TestResult result{.registered = {{"A", "First", 40, {"claim"}}, &stage.parts[0], 1},
+                          .seed = 3,
+                          .outcome = {.messages = {"wrong"},
+                                      .trace_file = "a.trace",
+                                      .can_be_played = true,
+                                      .missing_code = missing_code}};
   return scorecard({&stage, solution, {result}}, {});
 }
 
