@@ -64,8 +64,8 @@ Violation Figure3Checker::check_node(NodeId id) {
       known.first == now.first ? common_length(known.log, now.log) : std::size_t{0};
 
   Violation violation = check_term(id, known, now);
-  if (violation.empty()) violation = check_commit_index(id, known, now);
   if (violation.empty()) violation = check_truncation(id, known, now, common_prefix);
+  if (violation.empty()) violation = check_commit_index(id, known, now);
   if (violation.empty()) violation = check_leader(id, now);
   if (!violation.empty()) return violation;
 
@@ -169,18 +169,31 @@ Violation Figure3Checker::check_leader(NodeId id, const View& now) {
 
   const auto [leader, is_new] = leaders_.emplace(now.term, id);
   if (leader->second != id) {
-    return describe("{} and {} both lead in term {}", name(leader->second), name(id),
-                    number(now.term)) +
-           cite("4a.1").see("Election Safety, §5.2");
+    return along_with(elections_.at(now.term),
+                      describe("{} and {} both lead in term {}", name(leader->second), name(id),
+                               number(now.term)) +
+                          cite("4a.1").see("Election Safety, §5.2"));
   }
 
   if (!is_new) return "";
+  elections_[now.term] = world_.latest_step();
   const auto missing =
       agreement_.first_missing(now.term, [&](const Committed& each) { return has(now, each); });
   if (!missing) return check_voters(id, now);
-  return describe("{} leads in term {}, but its log lacks {}, which is committed", name(id),
-                  number(now.term), entry_at(*missing)) +
-         cite("4b.3").see("Leader Completeness, §5.4");
+
+  const AgreementChecker::Commit& commit = agreement_.commit_of(*missing);
+  return along_with(
+      commit.step,
+      describe(
+          "{} leads in term {}, but its log lacks {}, which {} reported as committed in term {}",
+          name(id), number(now.term), entry_at(*missing), name(commit.by), number(commit.term)) +
+          cite("4b.3").see("Leader Completeness, §5.4"));
+}
+
+/// Names an earlier event as a witness of the violation, in addition to the current one.
+Violation Figure3Checker::along_with(std::uint64_t earlier_step, Violation violation) const {
+  if (earlier_step > 0) violation.witnesses = {earlier_step, world_.latest_step()};
+  return violation;
 }
 
 /// Since a View can claim anything, we verify that the leader really heard from enough servers.

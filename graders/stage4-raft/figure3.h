@@ -74,6 +74,7 @@ class Figure3Checker {
   Violation check_voters(NodeId id, const View& now) const;
   Violation check_log_matching(NodeId id, const View& now, std::size_t common_prefix);
 
+  Violation along_with(std::uint64_t earlier_step, Violation violation) const;
   std::optional<Term> committed_term_at(Index index) const;
 
   sim::World& world_;
@@ -81,6 +82,7 @@ class Figure3Checker {
   std::size_t min_votes_;
   std::map<NodeId, Observed> servers_;
   std::map<Term, NodeId> leaders_;
+  std::map<Term, std::uint64_t> elections_;  // the trace's event at which each term was won
   std::map<std::pair<Index, Term>, Seen> seen_;
 };
 

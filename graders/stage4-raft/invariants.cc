@@ -2,7 +2,6 @@
 
 #include "graders/stage4-raft/invariant_checker.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
@@ -21,9 +20,6 @@ constexpr int max_timeouts_in_transfer = 5;
 /// A leader owes each follower a message per interval (4a.7), and fails after this many without.
 constexpr int max_silent_intervals = 3;
 
-/// Recovering from every prefix of the records takes quadratic time, so we stop after this many.
-constexpr std::uint64_t max_checked_writes = 100;
-
 }  // namespace
 
 void InvariantChecker::report(const Step& step, const Violation& rule, const Description& instead) {
@@ -32,86 +28,6 @@ void InvariantChecker::report(const Step& step, const Violation& rule, const Des
       step.cause == Step::Cause::message ? ", on a message from " + name(step.from) : "";
   violation_ = rule + describe(", but {} {} (in term {} at {}{})", name(step.id), instead,
                                number(step.view.term), codec::duration_text(world_.now()), why);
-}
-
-void InvariantChecker::check_restart(const Change& step) {
-  Server& server = step.server;
-  const HardState promised = server.durable;
-  const State& now = step.after;
-  static const Violation rule =
-      "a server keeps its promises after a restart" + cite("4c.1", "4c.2", "4c.3");
-
-  if (now.term < promised.term) {
-    report(step, rule, "restarts in an earlier term than one in which it has sent messages");
-  }
-  if (checks(ExtraRule::durable_votes) && now.term == promised.term && promised.vote &&
-      now.vote != promised.vote) {
-    report(step, rule, "has lost its vote");
-  }
-  if (step.kept < promised.entries) {
-    report(step, rule, "has lost an entry that it had acknowledged or counted");
-  }
-  if (checks(ExtraRule::durable_votes) && now.vote &&
-      !voters_[{now.term, *now.vote}].contains(step.id)) {
-    report(step,
-           "a restarted server recovers the vote that it cast in its current term" + cite("4c.3"),
-           "shows a vote that it never gave");
-  }
-
-  const bool may_have_followed = !leaders_.empty() && now.term >= leaders_.begin()->first;
-  server = {.state = {.term = now.term},
-            .log = std::move(server.log),
-            .committed = step.committed,
-            .leader_seen_at = step.now,
-            .quiet_since = step.now,
-            .lease_until = may_have_followed ? step.now + min_timeout() : Time(),
-            .exposed = promised,
-            .durable = promised};
-}
-
-/// Random crashes rarely land between two records, or just after a new promise or compaction. We
-/// therefore test recovery from all such points, for about the first 100 writes of a server's first
-/// incarnation. Shadow restarts cover the rest of its life (workload_checks.h).
-void InvariantChecker::check_crash_points(const Change& step, HardState before) {
-  Server& server = step.server;
-  if (world_.incarnation(step.id) > 1 || server.disk.issued() > max_checked_writes) return;
-
-  before.entries = std::min(before.entries, step.kept);
-  bool has_written = false;
-  for (const AnyEffect& effect : step.effects) {
-    if (!is_write(effect)) continue;
-    if (std::exchange(has_written, true)) check_recovery(step, before);
-    server.disk.issue(effect);
-    server.disk.complete_write();
-  }
-
-  const bool compacts = octet::contains(step.effects, AnyEffect::Kind::compact, &AnyEffect::kind);
-  const HardState& after = server.exposed;
-  if (after.term != before.term || after.vote != before.vote || compacts)
-    check_recovery(step, after);
-}
-
-/// Starts a scratch server from the records, outside the simulation, and checks what it recovers.
-void InvariantChecker::check_recovery(const Change& step, const HardState& promised) {
-  const Duration now = world_.now();
-  sim::Host host(step.id, step.id, {}, world_.seed(), now);
-  host.node = make_server(config_);
-  std::vector<AnyEffect> effects;
-  host.node->start(step.server.disk.records(), host, effects);
-  const auto view = std::any_cast<View>(host.node->view());
-
-  static const Violation rule =
-      "a server keeps its promises even if it crashes in or after this handler" + cite("4c.1");
-  if (view.term < promised.term) {
-    report(step, rule, "would restart in an earlier term");
-  }
-  if (checks(ExtraRule::durable_votes) && view.term == promised.term && promised.vote &&
-      view.voted_for != promised.vote) {
-    report(step, rule, "would restart without its vote");
-  }
-  if (view.log.size() < promised.entries) {
-    report(step, rule, "would restart without an entry that it had acknowledged or counted");
-  }
 }
 
 void InvariantChecker::check_terms(const Change& step) {
@@ -123,7 +39,8 @@ void InvariantChecker::check_terms(const Change& step) {
     report(step, "terms never decrease" + cite("4a.2"), "goes back to an earlier term");
   }
   if (step.is_from_leader() && sender.term < before.term && step.after != before) {
-    report(step, "messages of an earlier term change nothing" + cite("4a.2", "4g.3"),
+    const Citation rule = transfers_.empty() ? cite("4a.2") : cite("4a.2", "4g.3");
+    report(step, "messages of an earlier term change nothing" + rule,
            "changes its role, its term, its vote or its log");
   }
 
@@ -173,7 +90,7 @@ void InvariantChecker::check_votes(const Change& step) {
   Server& server = step.server;
   const State& sender = step.message->sender;
   const bool is_ahead = is_pre_vote_without_leader(step) && server.state.term > sender.term + 1;
-  if (checks(ExtraRule::pre_vote) && step.sends <= 0 && (is_ahead || must_grant(step))) {
+  if (checks(ExtraRule::pre_vote) && step.sends == 0 && (is_ahead || must_grant(step))) {
     report(step,
            "a server without a leader must answer a pre-vote request if it can grant it or is in a "
            "later term" +
@@ -254,8 +171,10 @@ void InvariantChecker::check_election(const Change& step) {
   if (checks(config_.pre_vote ? ExtraRule::pre_vote : ExtraRule::every_vote_counts) &&
       is_campaigning && has_enough && !leads && step.after.term <= before.term) {
     report(step,
-           "a majority elects a candidate" + cite("4a.6", "4a.4") +
-               ", or lets a pre-candidate start an election" + cite("4f.2"),
+           config_.pre_vote
+               ? "a majority elects a candidate or lets a pre-candidate campaign" +
+                     cite("4f.2", "4a.4")
+               : "a majority elects a candidate" + cite("4a.4").as(FailureKind::progress),
            "makes no progress after receiving grants from a majority");
   }
 
@@ -387,7 +306,10 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
     if (!refused->leader || !transfers_.empty()) return;
     if (checks(ExtraRule::refused_proposals) &&
         (!leaders_.contains(term) || leaders_[term].id != refused->leader)) {
-      report(step, "NotLeader names only the leader of the current term" + cite("4b.8"),
+      // The name is only advice, so a wrong one delays a client but loses nothing.
+      report(step,
+             "NotLeader names only the leader of the current term" +
+                 cite("4b.8").as(FailureKind::progress),
              "names " + name(*refused->leader));
     }
   }

@@ -270,6 +270,9 @@ class Story {
     const bool is_relayed = sender > 0 && narrator_.changes_of(culprit_).empty() &&
                             !narrator_.changes_of(sender).empty() && !is_idle(culprit_);
 
+    if (trace_.world != "search") {
+      for (const std::uint64_t witness : trace_.witnesses) nominate(witness, decisive);
+    }
     nominate(witness_, decisive);
     nominate(culprit_, is_relayed ? traffic : decisive);
     nominate(narrator_.original_of(culprit_), fault);
@@ -338,7 +341,10 @@ class Story {
         if (number != culprit_ && concerning[event.node]++ < max_of_a_node)
           nominate(number, named_state);
       } else if (!trace::notable_change(*before, event.state).empty()) {
-        if (notable[event.node]++ < max_of_a_node) nominate(number, clue);
+        // In a short run, the failure usually names another node because of its latest role.
+        const int later = notable[event.node]++;
+        const bool explains = later == 0 && trace_.world == "search" && number != culprit_;
+        if (later < max_of_a_node) nominate(number, explains ? named_state : clue);
       }
     }
   }

@@ -46,7 +46,7 @@ void AgreementChecker::on_output(NodeId id, const Committed& committed, Term ter
 
 void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
   committed_.push_back(committed);
-  committed_in_.push_back(term);
+  commits_.push_back({id, term, world_.latest_step()});
 
   if (!is_on_majority(committed)) {
     world_.fail("committed entries are on a majority",
@@ -68,6 +68,11 @@ void AgreementChecker::check_proposed(NodeId id, const std::string& command) {
                   citations_.agreement + ", not counting rejected proposals" + citations_.refusal);
 }
 
+const AgreementChecker::Commit& AgreementChecker::commit_of(const Committed& committed) const {
+  const auto found = std::ranges::find(committed_, committed);
+  return commits_.at(static_cast<std::size_t>(found - committed_.begin()));
+}
+
 std::size_t AgreementChecker::committed_at(NodeId id) const {
   const auto reported = reported_.find(id);
   return reported != reported_.end() && reported->second.incarnation == world_.incarnation(id)
@@ -84,7 +89,7 @@ bool AgreementChecker::is_on_majority(const Committed& committed) const {
 std::optional<Committed> AgreementChecker::first_missing(
     Term term, const std::function<bool(const Committed&)>& in_its_log) const {
   for (std::size_t position = 0; position < committed_.size(); ++position) {
-    if (committed_in_[position] <= term && !in_its_log(committed_[position]))
+    if (commits_[position].term <= term && !in_its_log(committed_[position]))
       return committed_[position];
   }
   return std::nullopt;

@@ -29,6 +29,15 @@ class AgreementChecker {
   /// Whether a server has this entry, or had it when it was last up.
   using Holds = std::function<bool(NodeId, const Committed&)>;
 
+  /// The first report of a committed command.
+  struct Commit {
+    NodeId by;
+    /// The term that the server was in. Leaders of earlier terms aren't required to have the entry,
+    /// since they could have been elected before the commit.
+    Term term{};
+    std::uint64_t step = 0;  // World::latest_step() at the time
+  };
+
   AgreementChecker(sim::World& world, std::vector<NodeId> servers, Citations citations,
                    Holds holds);
 
@@ -46,6 +55,9 @@ class AgreementChecker {
 
   /// All committed commands, in log order.
   const std::vector<Committed>& committed() const { return committed_; }
+
+  /// Requires an element of committed().
+  const Commit& commit_of(const Committed& committed) const;
 
   /// Returns how many commands this server's current incarnation has reported or skipped.
   std::size_t committed_at(NodeId id) const;
@@ -75,9 +87,7 @@ class AgreementChecker {
   std::map<std::string, std::uint64_t> proposed_;       // proposals minus rejections
   std::map<std::string, std::uint64_t> commit_counts_;  // commits per command
   std::vector<Committed> committed_;
-  /// For each committed command, the term of the first server to report it. Leaders of earlier
-  /// terms aren't required to have the entry, since they could have been elected before the commit.
-  std::vector<Term> committed_in_;
+  std::vector<Commit> commits_;  // one for each element of committed_
 };
 
 }  // namespace octet::raft::grader
