@@ -155,7 +155,8 @@ void expect_followers_to_refuse_proposals() {
       const auto refused = refusals(world, id);
       EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
           << "a proposal at " << name(id)
-          << ", which does not lead, must be either rejected once or committed" << cite("4b.8");
+          << ", which does not lead, must be either rejected once or committed"
+          << cite("4b.8").as(FailureKind::progress);
     }
 
     cluster.expect_agreement();

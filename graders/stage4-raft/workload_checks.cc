@@ -98,7 +98,8 @@ void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
     world.run_for(cluster.heartbeats(1));
   }
   EXPECT_TRUE(is_answered()) << "a proposal at " << name(at)
-                             << " must be either rejected or committed" << cite("4b.8");
+                             << " must be either rejected or committed"
+                             << cite("4b.8").as(FailureKind::progress);
 }
 
 }  // namespace

@@ -26,7 +26,11 @@ GRADED_TEST(Election, ModelCheck, 2,
   next.max_duplicates = 1;
   next.goal("another leads after it", leads_in(second, 2));
   check_model(next, /*max_states=*/40'000, rules::election);
+}
 
+GRADED_TEST(Election, ModelCheckTwoCandidates, 1,
+            "when two candidates of one term ask the same server, at most one of them wins" +
+                cite("4a.1", "4a.3")) {
   check_model(contest(/*term=*/1), /*max_states=*/100'000, rules::election);
 }
 

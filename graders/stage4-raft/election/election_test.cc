@@ -6,14 +6,59 @@
 #include <algorithm>
 
 #include "graders/stage4-raft/cluster.h"
+#include "runtime/codec/json.h"
 
 namespace octet::raft::grader {
 namespace {
 
+GRADED_TEST(Election, AnUnopposedCandidateWins, 1,
+            "a server that hears from no leader requests votes, and a majority elects it" +
+                cite("4a.6", "4a.4")) {
+  for (const std::size_t size : {3U, 2U, 5U}) {
+    simulate({.options = limited}, [&](World& world) {
+      Cluster cluster(world, size);
+
+      // The first server has time to win before any rival's timer fires.
+      for (const NodeId id : cluster.servers()) {
+        world.skew_clock(id, id == cluster.servers().front() ? double_speed : half_speed);
+      }
+      cluster.wait_for_leader();
+    });
+  }
+}
+
+GRADED_TEST(Election, TheFirstElectionWaits, 1,
+            "a new server waits for the configured election_timeout before it starts an election" +
+                cite("4a.6")) {
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, /*size=*/3, with_long_timeouts());
+    const auto campaigns = [&](NodeId id) { return cluster.view(id).role != Role::follower; };
+    const auto has_begun = [&] { return std::ranges::any_of(cluster.servers(), campaigns); };
+    ASSERT_TRUE(world.run_until(has_begun, cluster.election_bound()))
+        << "no server has started an election, although there is no leader" << cite("4a.6");
+
+    // We insist on only half of the timeout, which leaves room for solutions that count ticks.
+    if (world.now() >= cluster.election_timeout() / 2) return;
+    grading::fail(describe("{} starts an election after {} ms, although election_timeout is {}",
+                           name(*std::ranges::find_if(cluster.servers(), campaigns)),
+                           world.now() / 1ms, codec::duration_text(cluster.election_timeout())) +
+                  cite("4a.6"));
+  });
+}
+
+GRADED_TEST(Election, ASingleServerElectsItself, 1,
+            "the only server of a cluster becomes leader with its own vote" +
+                cite("4a.6", "4a.4")) {
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, /*size=*/1);
+    cluster.wait_for_stable_leader();
+  });
+}
+
 GRADED_TEST(Election, InitialElection, 1,
             "connected servers elect one leader, and the others follow it in its term" +
                 cite("4a.1", "4a.6")) {
-  for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
+  for (const std::size_t size : {3U, 2U, 4U, 5U, 7U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
       const NodeId leader = cluster.wait_for_stable_leader();

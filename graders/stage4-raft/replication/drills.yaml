@@ -1,6 +1,6 @@
 drills:
   - mutant: 210_commits_to_the_end_of_its_log
-    test: Replication.RandomFaults
+    test: Replication.AnOldLeaderReturns
     rule: 4b.4
     report: >-
       A failed switch isolated our leader, so the other servers elected a new one. Moments after the network recovered,

@@ -27,17 +27,20 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
     constexpr int intervals = 100;
     const auto traffic = measure(world, cluster.servers());
     const auto requests = measure(world, cluster.others({leader}));
-    world.run_for(cluster.heartbeats(intervals));
+
+    // We allow for one more interval, since some replies answer requests sent before we began
+    // counting. Stopping at the limit keeps the run short if the traffic grows without bound.
+    constexpr std::uint64_t max_messages = allowed_per_exchange * four_followers * (intervals + 1);
+    const auto is_too_much = [&] { return traffic->messages > max_messages; };
+    ASSERT_FALSE(world.run_until(is_too_much, cluster.heartbeats(intervals)))
+        << "an idle leader and its 4 followers exchanged more than " << max_messages
+        << " messages within 100 heartbeat intervals" << cite("4b.7");
 
     // 4a.7 asks for a heartbeat in every interval. We tolerate a timer that is 10% slow.
     constexpr std::uint64_t min_heartbeats = intervals * 9 / 10;
     EXPECT_GE(requests->messages, four_followers * min_heartbeats)
         << "the leader sent its 4 followers too few heartbeats during 100 heartbeat intervals"
         << cite("4a.7");
-    // We allow for one more interval, since some replies answer requests sent before we began
-    // counting.
-    EXPECT_LE(traffic->messages, allowed_per_exchange * four_followers * (intervals + 1))
-        << "too many messages in 100 heartbeat intervals with 4 followers" << cite("4b.7");
     EXPECT_LE(traffic->bytes, overhead * traffic->messages)
         << "too many bytes in " << traffic->messages << " messages, although all logs are equal"
         << cite("4b.7");

@@ -28,6 +28,7 @@ void rejoin_with_uncommitted_entries(World& world, std::size_t new_commands,
   cluster.connect({others});
   const std::string gone = cluster.propose(old);
   cluster.propose_many(old, 30);
+  world.pause(old);  // keeps it from stepping down and then starting elections
 
   const NodeId leader = cluster.wait_for_stable_leader(others);
   cluster.propose_many(leader, new_commands);

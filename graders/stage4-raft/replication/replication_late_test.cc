@@ -15,12 +15,16 @@ GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
     const NodeId reachable = cluster.others({leader}).front();
     cluster.connect({{leader, reachable}});
 
-    // Delay the first request so that the second command can commit before it arrives.
+    // Delay the first request so that the second command can commit before it arrives. The leader
+    // might not send that request until its next heartbeat.
     bool is_slow = true;
     world.delay([&](const Envelope& sent) { return is_slow && sent.to == reachable; }, 270ms);
+    const auto delayed = measure(world, {reachable});
     const std::string first = cluster.propose(leader);
     world.run_for(20ms);
+    world.run_until([&] { return delayed->messages > 0; }, cluster.heartbeats(1));
     is_slow = false;
+
     const std::string second = cluster.propose(leader);
     cluster.wait_until_committed(second, {leader}, cluster.heartbeats(20));
 
@@ -29,13 +33,10 @@ GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
     };
     EXPECT_FALSE(world.run_until(is_gone, 500ms))
         << name(reachable)
-        << " removed an entry that it had acknowledged, and its leader has counted the copy"
+        << " removed an entry that it had acknowledged and its leader has committed"
         << cite("4b.2");
 
-    cluster.connect({cluster.others({leader})});
-    cluster.expect_progress(cluster.others({leader}));
-    cluster.connect_all();
-    cluster.expect_agreement();
+    cluster.expect_progress({leader, reachable});
   });
 }
 

@@ -92,7 +92,7 @@ GRADED_TEST(
       EXPECT_EQ(ends[command] + (cluster.is_committed(command) ? 1 : 0), 1)
           << quote(command)
           << ", which was proposed before any server led, must be either rejected once or committed"
-          << cite("4b.8");
+          << cite("4b.8").as(FailureKind::progress);
     }
   });
 }

@@ -20,7 +20,7 @@ std::ptrdiff_t times_committed(const Cluster& cluster, const std::string& comman
 GRADED_TEST(Replication, AllApplyTheSame, 1,
             "every server applies every command in the same order, within ten heartbeats" +
                 cite("4b.4", "4b.6")) {
-  for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
+  for (const std::size_t size : {3U, 2U, 4U, 5U, 7U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size);
       constexpr std::size_t commands = 10;
@@ -36,6 +36,22 @@ GRADED_TEST(Replication, AllApplyTheSame, 1,
           << "commands are lost, although nothing failed" << cite("4b.6");
     });
   }
+}
+
+GRADED_TEST(Replication, ASingleServerCommits, 1,
+            "the only server of a cluster commits commands without waiting for any reply" +
+                cite("4b.6", "4b.4")) {
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, /*size=*/1, with_max_bytes(200));
+    const NodeId leader = cluster.wait_for_stable_leader();
+    cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.heartbeats(10));
+
+    constexpr std::size_t commands = 60;
+    cluster.propose_many(leader, commands);
+    cluster.expect_agreement();
+    EXPECT_GT(cluster.committed().size(), commands)
+        << "commands are lost, although nothing failed" << cite("4b.6");
+  });
 }
 
 GRADED_TEST(Replication, CommandsAreBytes, 1,
@@ -67,7 +83,7 @@ GRADED_TEST(Replication, CommandsAreBytes, 1,
 GRADED_TEST(Replication, ConcurrentProposals, 1,
             "a leader accepts many proposals at once, and all servers apply all of them" +
                 cite("4b.4", "4b.6")) {
-  for (const std::size_t size : {1U, 3U, 5U}) {
+  for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, with_max_bytes(200));
       constexpr std::size_t commands = 60;

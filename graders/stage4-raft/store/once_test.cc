@@ -67,7 +67,11 @@ GRADED_TEST(Once, ALostReply, 2,
 void run_without_clients(World& world, const KvCluster& cluster, Duration time) {
   for (const NodeId client : cluster.clients()) world.crash(client);
   world.run_for(time);
-  world.restart(cluster.clients().back());
+}
+
+/// Adds a client whose timeouts suit with_long_timeouts().
+NodeId add_patient_client(KvCluster& cluster) {
+  return cluster.add_client({.servers = {}, .retry_interval = 1min, .request_timeout = 1h});
 }
 
 GRADED_TEST(Once, ADelayedDuplicate, 1,
@@ -93,7 +97,7 @@ GRADED_TEST(Once, ADuplicateHoursLater, 1,
             "a duplicate of a request has no effect, even if it arrives hours later" +
                 cite("4d.2")) {
   simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, /*servers=*/3, /*clients=*/2, with_long_timeouts());
+    KvCluster cluster(world, /*servers=*/3, /*clients=*/1, with_long_timeouts());
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
 
@@ -102,7 +106,7 @@ GRADED_TEST(Once, ADuplicateHoursLater, 1,
 
     world.heal();
     run_without_clients(world, cluster, 6h);
-    cluster.expect_value(cluster.clients().back(), "x", "a");
+    cluster.expect_value(add_patient_client(cluster), "x", "a");
   });
 }
 
@@ -120,8 +124,7 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
     world.heal();
 
     for (int i = 0; i < over_a_thousand; ++i) {
-      const NodeId client =
-          cluster.add_client({.servers = {}, .retry_interval = 1min, .request_timeout = 1h});
+      const NodeId client = add_patient_client(cluster);
       cluster.execute(client, Put{std::to_string(i), ""});
       world.crash(client);
     }
@@ -130,7 +133,7 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
     world.pause(server);
     run_without_clients(world, cluster, 20h);
     world.resume(server);
-    cluster.expect_value(cluster.clients().back(), "x", "a");
+    cluster.expect_value(add_patient_client(cluster), "x", "a");
   });
 }
 

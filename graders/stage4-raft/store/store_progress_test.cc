@@ -33,12 +33,16 @@ GRADED_TEST(Store, LeaderFailover, 1,
   simulate({.options = limited, .runs = 2}, [](World& world) {
     KvCluster cluster(world, /*servers=*/5, /*clients=*/1);
     const NodeId client = cluster.clients().front();
-    for (std::size_t i = 0; i < 4; ++i) {
+    const std::vector<NodeId>& servers = cluster.servers();
+    for (std::size_t distance = 1; distance < servers.size(); ++distance) {
       cluster.execute(client, Append{"x", "."});
 
+      // In one of these rounds, the follower is the server that the client tries after the leader.
       const NodeId leader = cluster.wait_for_leader();
-      const NodeId follower = cluster.others(leader)[i];
-      cut(world, {leader, follower}, without(cluster.servers(), {leader, follower}));
+      const auto at =
+          static_cast<std::size_t>(std::ranges::find(servers, leader) - servers.begin());
+      const NodeId follower = servers[(at + distance) % servers.size()];
+      cut(world, {leader, follower}, without(servers, {leader, follower}));
       cluster.execute(client, Append{"x", "."});
       world.heal();
     }
