@@ -290,6 +290,7 @@ class ClassRun {
     for (const TeamGrading& team : teams_) team.add_to(scores_, reason);
     if (job_.shard.count > 1) return;
 
+    unreported_.clear();
     scores_.slow = slow_students();
     folder_.save_scores(job_.assignment.name, scores_);
 

@@ -94,14 +94,6 @@ GradedStudent TeamGrading::results_of(const std::string& member) const {
   for (const Version& version : work_.versions) {
     if (!graded_.contains(version.id)) continue;
     const auto& [attempt, results] = graded_.at(version.id);
-
-    // Commits that differ only in irrelevant files are a single attempt.
-    const bool is_repeated = !version.remote.empty() && !student.grades.empty() &&
-                             student.grades.back().file == results.file;
-    if (is_repeated) {
-      student.student.attempts.pop_back();
-      student.grades.pop_back();
-    }
     student.student.attempts.push_back(attempt);
     student.grades.push_back(results);
   }
@@ -140,8 +132,12 @@ void TeamGrading::search(const Grader* grader) {
   std::optional<lab::ObjectCache> objects;
   std::set<std::string> failed;
   std::string last_error;
+  if (grader != nullptr) slow_ = in_progress_;
+
   while (const std::optional<Candidate> candidate = next_candidate(failed)) {
     lab::TimeLimit::check();
+    if (grader != nullptr) in_progress_ = candidate->version.id;
+
     bool has_score = false;
     const auto error = run_contained([&] {
       if (grader != nullptr && !objects) objects.emplace();
@@ -165,9 +161,11 @@ std::optional<TeamGrading::Candidate> TeamGrading::next_candidate(
     const Standings standings(assignment_, member, work_, scores_.versions);
 
     // We begin with the results that we already have, so that no new commit can stand in their way.
+    // For the same reason, a version that has run out of time goes last.
     std::vector<const Version*> ungraded = standings.ungraded();
     std::ranges::stable_sort(ungraded, std::greater(),
                              [&](const Version* each) { return previous_points(*each); });
+    std::ranges::stable_partition(ungraded, [&](const Version* each) { return each->id != slow_; });
 
     for (const Version* const version : ungraded) {
       if (skipped.contains(version->id)) continue;

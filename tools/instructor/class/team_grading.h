@@ -86,6 +86,8 @@ class TeamGrading {
   std::map<std::string, Graded> graded_;  // by Version::id, without the upper bounds
   std::set<std::string> fresh_;           // the files of the results from this run
   std::optional<Attempt> first_attempt_;
+  std::string in_progress_;  // the ID of the last version that we began to grade
+  std::string slow_;         // likewise, as of the end of the previous turn
   std::string error_;
   bool is_finished_ = false;
 };

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "tools/shared/system/files.h"
 
@@ -48,11 +49,27 @@ void count_failure(const GradedStudent& student, const TestResult& test, HardTes
 
 void apply_entry(const GradebookEntry& entry, GradedStudent& graded) {
   graded.entry = entry;
-  while (entry.score && graded.grades.size() > 1 && graded.grade().file != entry.score->file)
-    graded.grades.pop_back();
-  if (graded.grades.empty())
-    graded.grades.push_back(without_tests("we have no gradable submission"));
-  graded.student.attempts.resize(graded.grades.size());
+  const std::vector<Attempt> attempts = std::exchange(graded.student.attempts, {});
+  const std::vector<AttemptResults> grades = std::exchange(graded.grades, {});
+
+  for (std::size_t i = 0; i < grades.size(); ++i) {
+    // Commits that differ only in irrelevant files are a single attempt.
+    if (i > 0 && !attempts[i].commit.empty() && grades[i].file == grades[i - 1].file) {
+      graded.student.attempts.pop_back();
+      graded.grades.pop_back();
+    }
+    graded.student.attempts.push_back(attempts[i]);
+    graded.grades.push_back(grades[i]);
+
+    const bool counts = entry.score && !entry.score->file.empty() &&
+                        entry.score->file == grades[i].file &&
+                        entry.score->commit == attempts[i].commit;
+    if (counts) return;
+  }
+
+  if (!grades.empty()) return;
+  graded.student.attempts.emplace_back();
+  graded.grades.push_back(without_tests("we have no gradable submission"));
 }
 
 std::vector<HardTest> hard_tests(const Class& all) {

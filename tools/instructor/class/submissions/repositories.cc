@@ -49,7 +49,7 @@ std::vector<std::string> irrelevant_folders(const lab::StageFolder& stage) {
   std::vector<std::string> patterns = {fmt::format("**/stage[!{}]-*", stage.number)};
   for (const char* given : {"bench", "checker", "docs", "graders", "runtime", "tools"})
     patterns.emplace_back(given);
-  for (const char* given : {"api", "apps", "lessons", "my-tests"})
+  for (const char* given : {"api", "apps", "lessons", "my-tests", "reference"})
     patterns.push_back(stage.folder.filename() / given);
   return patterns;
 }

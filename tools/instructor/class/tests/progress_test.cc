@@ -125,8 +125,18 @@ TEST_F(Progress, WhoeverRunsOutOfTimeIsPendingUntilALaterRunFinishes) {
   EXPECT_HAS(read("gradebook.csv"), "\neve,,,0,echo is pending\nfay,40,100,0,final\n");
   EXPECT_HAS(read("reasons.csv"), "needs more than 15 min");
 
-  EXPECT_EQ(run(), (std::vector{slow_version, 30}));
+  EXPECT_EQ(run(), std::vector{slow_version});  // her second turn has graded the older commit
   EXPECT_HAS(read("gradebook.csv"), "\neve,30,75,0,final\n");
+}
+
+TEST_F(Progress, ACommitThatNeverFinishesDoesNotHideFullMarks) {
+  push("eve", 5, "1a", 40);
+  push("eve", 6, "1a", 1);
+
+  run([](int points) {
+    if (points == 1) throw lab::OutOfTime();
+  });
+  EXPECT_HAS(read("gradebook.csv"), "\neve,40,100,0,final\n");
 }
 
 TEST(Budgets, StopACommandAndItsDescendantsAndThenStaySpent) {
