@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "graders/harness/net/server_process.h"
 #include "graders/harness/net/wire.h"
@@ -39,6 +40,9 @@ void expect_lingering_close(grading::ServerProcess& server, const std::string& r
 /// reset or half-close (1a.7).
 void expect_no_connection_leak(const grading::StartServer& start_server, const std::string& request,
                                const std::string& reply);
+
+/// Sends the rest of some frames, and expects all `frames` to come back.
+void expect_echoes(grading::Wire& wire, std::string_view frames, std::size_t already_sent = 0);
 
 /// Sends a frame to the echo server, and fails the test unless it comes back.
 void expect_echo(grading::Wire& wire, const std::string& payload);

@@ -57,6 +57,15 @@ std::uint64_t bytes_received(const nlmsghdr& message, const inet_diag_msg& found
   return 0;
 }
 
+/// Sockets on other addresses can have the same port numbers as ours, so we must not list them.
+bool is_on_loopback(const nlmsghdr& message) {
+  const inet_diag_sockid& id = static_cast<const inet_diag_msg*>(NLMSG_DATA(&message))->id;
+  const auto covers_loopback = [](std::uint32_t address) {
+    return address == htonl(INADDR_LOOPBACK) || address == htonl(INADDR_ANY);
+  };
+  return covers_loopback(id.idiag_src[0]) && covers_loopback(id.idiag_dst[0]);
+}
+
 TcpSocketInfo parse(const nlmsghdr& message) {
   const auto& found = *static_cast<const inet_diag_msg*>(NLMSG_DATA(&message));
   return {.local_port = ntohs(found.id.idiag_sport),
@@ -101,7 +110,7 @@ bool query_kernel(const Request& request, const std::function<void(const TcpSock
          message = NLMSG_NEXT(message, left)) {
       if (message->nlmsg_type == NLMSG_DONE) return true;
       if (message->nlmsg_type == NLMSG_ERROR) return false;
-      use(parse(*message));
+      if (is_on_loopback(*message)) use(parse(*message));
       if (!is_dump) return true;
     }
   }

@@ -19,8 +19,9 @@ struct TcpSocketInfo {
   std::uint32_t inode = 0;     // 0 if no process has the socket open
 };
 
-/// Lists all IPv4 TCP sockets that are neither in TIME_WAIT nor merely bound. Scanning the kernel's
-/// table takes about half a millisecond.
+/// Lists the connections between two ports of 127.0.0.1 and the listeners that can accept them,
+/// except for sockets that are in TIME_WAIT or merely bound. Within this list, a pair of ports
+/// therefore identifies a socket. Scanning the kernel's table takes about half a millisecond.
 std::vector<TcpSocketInfo> tcp_table();
 
 /// Looks up a non-listening socket on 127.0.0.1 by port, which takes just microseconds.

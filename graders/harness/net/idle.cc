@@ -1,5 +1,7 @@
 #include "graders/harness/net/idle.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 
 #include "graders/harness/kernel/tcp_table.h"
@@ -20,8 +22,13 @@ IdleWatch::IdleWatch(pid_t pid, std::uint16_t port, std::chrono::milliseconds wi
 bool IdleWatch::sample() {
   if (!is_still_asleep()) return false;
   if (std::chrono::steady_clock::now() - asleep_since_ < window_) return false;
-  // The order matters: bytes that arrive after the first check wake a thread before the second.
-  return !has_pending_wakeup() && is_still_asleep();
+
+  // Looking for a wakeup is expensive, so we do it at most once per window.
+  if (has_pending_wakeup()) {
+    restart();
+    return false;
+  }
+  return is_still_asleep();  // bytes that have just arrived will have woken a thread
 }
 
 bool IdleWatch::is_still_asleep() {
@@ -46,8 +53,10 @@ bool IdleWatch::has_pending_wakeup() const {
   if (timer_due(pid_, timer_horizon)) return true;
   if (port_ == 0) return false;
   return std::ranges::any_of(tcp_table(), [&](const TcpSocketInfo& end) {
-    const bool ours = end.local_port == port_ || end.remote_port == port_;
-    return ours && has_bytes_in_flight(end);
+    // Another program can have a dead connection to an earlier owner of the port.
+    const bool is_client = end.remote_port == port_;
+    return (end.local_port == port_ || is_client) && has_bytes_in_flight(end) &&
+           (!is_client || has_socket(getpid(), end.inode));
   });
 }
 

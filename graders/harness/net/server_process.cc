@@ -70,7 +70,7 @@ std::string describe(Watchdog::Reason why) {
     case Watchdog::Reason::paused:
       return "has stopped itself with SIGSTOP";
     case Watchdog::Reason::stuck:
-      return "neither ran nor slept for 30 s";
+      return "has made no progress for 30 s";
   }
   return {};
 }

@@ -1,6 +1,9 @@
 #include "graders/harness/net/watchdog.h"
 
 #include <poll.h>
+#include <unistd.h>
+
+#include <algorithm>
 
 #include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/server_process.h"
@@ -11,8 +14,13 @@ namespace {
 using namespace std::chrono_literals;
 
 // Time between samples, unless an event on the socket wakes us earlier.
-constexpr int poll_interval_ms = 4;
-constexpr int max_polls = 7'500;  // 30 s, not counting time that we are suspended
+constexpr auto min_pause = 4ms;
+
+// Samples count toward the test's CPU limit, and get more expensive with the number of threads and
+// sockets. We pause for this many times a sample's cost, so that waiting can't use up the limit.
+constexpr int pause_per_cost = 20;
+
+constexpr auto max_wait = 30s;  // not counting time that we are suspended
 
 // CPU time that the server can use without making progress. No correct response takes this long,
 // even with sanitizers, and CPU time doesn't depend on the machine's load.
@@ -33,20 +41,29 @@ std::uint64_t bytes_read_at(std::uint16_t port) {
 }  // namespace
 
 Watchdog::Watchdog(ServerProcess& server, std::chrono::milliseconds window)
-    : server_(&server), watch_(server.pid(), server.port(), window) {
+    : server_(&server), watch_(server.pid(), server.port(), window), pause_(min_pause) {
   progress();
 }
 
 std::optional<Watchdog::Reason> Watchdog::wait(int socket, short events) {
   pollfd interest{.fd = socket, .events = events, .revents = 0};
-  poll(&interest, 1, poll_interval_ms);
+  poll(&interest, 1, static_cast<int>(pause_.count()));
   if (interest.revents & events) return std::nullopt;
+  waited_ += pause_;
 
+  const auto before = cpu_time_of(getpid());
+  const std::optional<Reason> reason = sample();
+  const auto cost = cpu_time_of(getpid()) - before;
+  pause_ = std::max(min_pause, std::chrono::ceil<std::chrono::milliseconds>(pause_per_cost * cost));
+  return reason;
+}
+
+std::optional<Watchdog::Reason> Watchdog::sample() {
   if (server_->ended()) return Reason::ended;
   if (server_->has_paused_itself()) return Reason::paused;
   if (watch_.sample()) return Reason::idle;
   if (is_busy_without_progress()) return Reason::busy;
-  if (++polls_ <= max_polls) return std::nullopt;
+  if (waited_ <= max_wait) return std::nullopt;
 
   // A server that only wakes up to sleep again isn't waiting for a CPU, however busy the machine
   // is.
@@ -63,7 +80,7 @@ void Watchdog::progress() {
   watch_.restart();
   cpu_ = cpu_time_of(server_->pid());
   bytes_read_.reset();
-  polls_ = 0;
+  waited_ = {};
 }
 
 /// We treat reading as progress, because a slow processor can take a long time to work through the

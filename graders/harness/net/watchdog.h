@@ -43,6 +43,7 @@ class Watchdog {
   void progress();
 
  private:
+  std::optional<Reason> sample();
   bool is_busy_without_progress();
 
   ServerProcess* server_;
@@ -50,8 +51,9 @@ class Watchdog {
   std::chrono::nanoseconds cpu_;
   /// Total bytes that the server had read, sampled soon after progress().
   std::optional<std::uint64_t> bytes_read_;
-  int polls_ = 0;                 // polls since the last progress()
-  std::optional<Reason> reason_;  // found by the last wait_or_fail()
+  std::chrono::milliseconds pause_;        // before the next sample
+  std::chrono::milliseconds waited_ = {};  // sum of the pauses since the last progress()
+  std::optional<Reason> reason_;           // found by the last wait_or_fail()
 };
 
 }  // namespace octet::grading

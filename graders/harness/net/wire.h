@@ -9,6 +9,7 @@
 
 #include "graders/harness/net/server_process.h"
 #include "runtime/descriptor.h"
+#include "runtime/violation.h"
 
 namespace octet::grading {
 
@@ -43,9 +44,10 @@ class Wire {
   /// Like send_cut(), using pieces of at most `size` bytes.
   void send_in_pieces(std::string_view bytes, std::size_t size);
 
-  /// Sends `bytes` while receiving exactly `count` bytes, for transfers too large for the socket
-  /// buffers.
-  std::string send_and_receive(std::string_view bytes, std::size_t count);
+  /// Sends `bytes` while receiving `expected`, for transfers too large for the socket buffers. At
+  /// the first wrong byte, fails with `otherwise` and the difference, even if the rest never comes.
+  void send_and_expect(std::string_view bytes, std::string_view expected,
+                       const Violation& otherwise);
 
   /// Receives exactly `count` bytes.
   std::string receive(std::size_t count);
@@ -55,6 +57,11 @@ class Wire {
 
   /// Fails the test unless exactly these bytes arrive next.
   void expect(std::string_view bytes);
+
+  /// Like send_and_expect(), with nothing to send.
+  void expect(std::string_view bytes, const Violation& otherwise) {
+    send_and_expect({}, bytes, otherwise);
+  }
 
   /// Waits until the server has handled everything. Fails the test if it sends something more or
   /// closes the connection.

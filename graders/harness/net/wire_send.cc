@@ -96,27 +96,39 @@ void Wire::send_in_pieces(std::string_view bytes, std::size_t size) {
   send_cut(bytes, cuts);
 }
 
-std::string Wire::send_and_receive(std::string_view bytes, std::size_t count) {
-  log_step(fmt::format("{} sends {} and receives meanwhile", name_, show(bytes)));
+void Wire::send_and_expect(std::string_view bytes, std::string_view expected,
+                           const Violation& otherwise) {
+  if (!bytes.empty())
+    log_step(fmt::format("{} sends {} and receives meanwhile", name_, show(bytes)));
   Watchdog watchdog(*server_);
   std::size_t sent = 0;
-  while (sent < bytes.size() || buffer_.size() < count) {
+  std::size_t matched = 0;
+  while (sent < bytes.size() || matched < expected.size()) {
     const std::size_t pushed = sent < bytes.size() ? write_some(bytes.substr(sent)) : 0;
     sent += pushed;
-    const ReadResult input =
-        buffer_.size() < count ? read_some(count - buffer_.size()) : ReadResult::nothing;
+    const ReadResult input = buffer_.size() < expected.size()
+                                 ? read_some(expected.size() - buffer_.size())
+                                 : ReadResult::nothing;
 
-    if (pushed > 0 || input == ReadResult::bytes) {
+    const auto received = std::string_view(buffer_).substr(0, expected.size());
+    const std::string_view fresh = received.substr(matched);
+    if (!expected.substr(matched).starts_with(fresh)) {
+      fail(otherwise + ": " + difference(received, expected.substr(0, received.size())));
+    }
+    matched = received.size();
+
+    if (pushed > 0 || !fresh.empty()) {
       watchdog.progress();
       continue;
     }
 
-    const std::string what = fmt::format("{} sent {} of {} bytes and received {} of {}", name_,
-                                         sent, bytes.size(), buffer_.size(), count);
+    std::string what =
+        fmt::format("{} received only {} of {} bytes", name_, matched, expected.size());
+    if (sent < bytes.size()) what += fmt::format(", and has {} left to send", bytes.size() - sent);
     if (input == ReadResult::end || input == ReadResult::reset) fail_disconnected(input, what);
     watchdog.wait_or_fail(socket_.number(), sent < bytes.size() ? POLLIN | POLLOUT : POLLIN, what);
   }
-  return consume(count);
+  consume(expected.size());
 }
 
 void Wire::wait_until_read() {

@@ -139,9 +139,9 @@ GRADED_TEST(Chat, ShortLinesStayWhole, 1,
   while (received.size() < bob.wire().written_by_server() + backlog_bytes && line < 300'000)
     send_batch();
 
-  if (bob.wire().receive(received.size()) == received) return;
-  fail("b expected all " + std::to_string(line) +
-       " short lines whole and in order; some are lost or damaged" + cite("1c.1", "1c.4"));
+  bob.wire().expect(received, "b expected all " + std::to_string(line) +
+                                  " short lines whole and in order; some are lost or damaged" +
+                                  cite("1c.1", "1c.4"));
 }
 
 /// Fails the test unless the user has received all of ann's lines in order, and each LEFT once.

@@ -43,9 +43,9 @@ std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string&
 }
 
 void expect_whole_flood(const Flood& flood, ChatClient& user) {
-  if (user.wire().receive(flood.text().size()) == flood.text()) return;
-  fail(user.name() + " expected all " + std::to_string(flood.lines()) +
-       " lines whole and in order; some are lost or damaged" + cite("1c.3", "1c.8"));
+  user.wire().expect(flood.text(), user.name() + " expected all " + std::to_string(flood.lines()) +
+                                       " lines whole and in order; some are lost or damaged" +
+                                       cite("1c.3", "1c.8"));
 }
 
 /// Checks the lines that a slow member received before being reset, allowing the last to be

@@ -2,7 +2,6 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/net/bytes.h"
 #include "graders/harness/net/wire.h"
 #include "graders/harness/random.h"
 #include "graders/stage1-sockets/frames.h"
@@ -13,7 +12,6 @@
 namespace octet::sockets::grader {
 namespace {
 
-using grading::difference;
 using grading::fail;
 using grading::log_step;
 using grading::ServerProcess;
@@ -32,11 +30,6 @@ void expect_descriptors(ServerProcess& server, std::size_t at_most) {
       << "the server keeps descriptors open, although every connection has ended" << cite("1a.7");
 }
 
-void expect_same(std::string_view received, std::string_view expected) {
-  if (received != expected)
-    fail("the replies differ from the frames: " + difference(received, expected) + cite("1a.3"));
-}
-
 GRADED_TEST(Echo, SlowReaders, 2,
             "large replies reach a slow reader intact and in order" + cite("1a.3")) {
   constexpr std::size_t count = 20;  // enough to overflow the kernel's buffers
@@ -52,8 +45,8 @@ GRADED_TEST(Echo, SlowReaders, 2,
   const std::size_t sent_right = right.send_until_full(to_right);
   server.expect_idle();
 
-  expect_same(left.send_and_receive(to_left.substr(sent_left), to_left.size()), to_left);
-  expect_same(right.send_and_receive(to_right.substr(sent_right), to_right.size()), to_right);
+  expect_echoes(left, to_left, sent_left);
+  expect_echoes(right, to_right, sent_right);
   left.expect_silence();
 }
 
@@ -70,7 +63,7 @@ GRADED_TEST(Echo, ShortRepliesStayWhole, 1,
   for (int i = 100'000; i < 140'000; ++i) frames += frame("#" + std::to_string(i));
 
   const std::size_t sent = slow.send_until_full(frames);
-  expect_same(slow.send_and_receive(frames.substr(sent), frames.size()), frames);
+  expect_echoes(slow, frames, sent);
 }
 
 /// Sends frames until replies fill the kernel's buffers, forcing the server to queue replies or
@@ -218,13 +211,13 @@ GRADED_TEST(Echo, PausesEndNoConnection, 1,
   stalled.send("and six");
   stalled.expect(header(10) + "fourand si");
   expect_echo(silent, "at last");
-  expect_same(non_reader.send_and_receive(frames.substr(sent), frames.size()), frames);
+  expect_echoes(non_reader, frames, sent);
 
   log_step("the idle timeout must restart after each pause");
   const std::size_t sent_again = non_reader.send_until_full(frames);
   server.advance(almost_a_minute);
   expect_echo(silent, "once more");
-  expect_same(non_reader.send_and_receive(frames.substr(sent_again), frames.size()), frames);
+  expect_echoes(non_reader, frames, sent_again);
   expect_pauses_to_be_allowed(server, frame("in pieces"), frame("in pieces"));
 }
 
@@ -247,7 +240,7 @@ void read_late(ServerProcess& server, Wire& wire) {
   const std::string sent = send_until_replies_queue(server, wire);
 
   server.advance(almost_a_minute);
-  expect_same(wire.receive(sent.size()), sent);
+  expect_echoes(wire, sent, sent.size());
 }
 
 GRADED_TEST(Echo, RandomPauses, 1,
@@ -280,7 +273,7 @@ GRADED_TEST(Echo, SpuriousWakeups, 1,
   auto& [server, stalled, silent, non_reader, ended, frames, sent] = clients;
 
   // Spurious wakeups affect only sockets on which the server has had to wait for a write.
-  expect_same(non_reader.send_and_receive(frames.substr(sent), frames.size()), frames);
+  expect_echoes(non_reader, frames, sent);
   server.cause_spurious_wakeups();
   for (Wire* const wire : {&non_reader, &silent, &non_reader}) {
     expect_echo(*wire, "still there");
@@ -304,9 +297,7 @@ void expect_reading_to_stop(std::size_t payload) {
   log_step("the client begins to read");
   const std::size_t frame_size = payload + 4;
   const std::size_t rest = (frame_size - sent % frame_size) % frame_size;
-  const std::string_view more = std::string_view(frames).substr(sent, rest);
-  expect_same(non_reader.send_and_receive(more, sent + rest),
-              std::string_view(frames).substr(0, sent + rest));
+  expect_echoes(non_reader, std::string_view(frames).substr(0, sent + rest), sent);
   non_reader.expect_silence();
 }
 

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/net/bytes.h"
 #include "graders/harness/net/wire.h"
 #include "graders/harness/random.h"
 #include "graders/stage1-sockets/frames.h"
@@ -43,6 +42,9 @@ GRADED_TEST(Echo, EveryFrameComesBack, 2,
   wire.expect(bytes);
   expect_echo(wire, "");
   wire.expect_silence();
+
+  // Asio writes at most 64 KiB at once, so the rest of this reply needs its buffer to stay alive.
+  expect_echoes(wire, numbered_frame(1, 100'000));
 }
 
 GRADED_TEST(Echo, EveryCut, 2,
@@ -90,10 +92,7 @@ GRADED_TEST(Echo, ManyFramesInOneRead, 2,
   wire.send("whole");
   wire.expect(frame("halfwhole"));
 
-  const std::string many = numbered_frames(10'000, 20);
-  const std::string replies = wire.send_and_receive(many, many.size());
-  ASSERT_TRUE(replies == many) << "the replies differ from the frames" << cite("1a.1") << ": "
-                               << grading::difference(replies, many);
+  expect_echoes(wire, numbered_frames(10'000, 20));
   wire.expect_silence();
 }
 
@@ -103,9 +102,8 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 1,
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
   const std::string longest = numbered_frame(7, default_max_payload);
-  const std::string reply = bystander.send_and_receive(longest, longest.size());
-  ASSERT_TRUE(reply == longest) << "a frame of exactly the limit must come back unchanged"
-                                << cite("1a.2") << ": " << grading::difference(reply, longest);
+  bystander.send_and_expect(longest, longest,
+                            "a frame of exactly the limit must come back unchanged" + cite("1a.2"));
 
   // If a server writes its replies one by one, most are still queued when it sees the length.
   const std::string before = frame("one") + frame("two") + frame("three");
@@ -152,9 +150,7 @@ GRADED_TEST(Echo, LingeringClose, 1,
   const std::string before = numbered_frames(12, 16 << 10);
   slow.send_until_full(before + header(0xffffffffU) + std::string(megabyte / 2, 'x'));
   server.settle();
-  const std::string replies = slow.receive(before.size());
-  ASSERT_TRUE(replies == before) << "the replies differ from the frames" << cite("1a.2") << ": "
-                                 << grading::difference(replies, before);
+  slow.expect(before, "the replies differ from the frames" + cite("1a.2"));
   slow.expect_close();
 
   log_step("neither client closes, and one keeps sending; the server must close within 10 seconds");

@@ -108,10 +108,7 @@ GRADED_TEST(KeyValue, LimitsAreConfigurable, 1,
 
 /// Expects `value` as the next reply, using a single comparison for speed.
 void receive_large(KeyValueClient& client, const std::string& value) {
-  const std::string expected = encode_bulk(value);
-  const std::string received = client.wire().receive(expected.size());
-  if (received != expected)
-    fail("expected the value unchanged: " + difference(received, expected) + cite("1b.1"));
+  client.wire().expect(encode_bulk(value), "expected the value unchanged" + cite("1b.1"));
 }
 
 /// Expects the reply to `last`, followed by end of stream.

@@ -27,8 +27,9 @@ std::string failure_if_it_keeps(std::size_t max_visits, Clock::duration max_age)
   }));
 
   Wire wire(server);
-  return failure_of(
-      [&] { expect_no_leak(server, "visits", [&] { wire.send_and_receive("x", 1); }); });
+  return failure_of([&] {
+    expect_no_leak(server, "visits", [&] { wire.send_and_expect("x", "x", "wrong echo"); });
+  });
 }
 
 TEST(Leaks, OneSmallAllocationForEachVisitIsNoticed) {

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <asio/buffer.hpp>
 #include <asio/io_context.hpp>
@@ -30,6 +31,21 @@ TEST(TcpTable, LooksUpASocketByDescriptor) {
   ASSERT_TRUE(end);
   EXPECT_EQ(end->local_port, client.local_endpoint().port());
   EXPECT_EQ(end->remote_port, acceptor.local_endpoint().port());
+}
+
+TEST(TcpTable, OmitsOtherAddressesWithTheSamePort) {
+  asio::io_context io;
+  const tcp::acceptor ours(io, any_port);
+  const std::uint16_t port = ours.local_endpoint().port();
+  const tcp::acceptor stranger(io, {asio::ip::make_address_v4("127.0.0.2"), port});
+  tcp::socket client(io);
+  client.connect(stranger.local_endpoint());
+
+  const auto has_port = [&](const TcpSocketInfo& end) {
+    return end.local_port == port || end.remote_port == port;
+  };
+  EXPECT_EQ(std::ranges::count_if(tcp_table(), has_port), 1)
+      << "only our listener should be listed";
 }
 
 TEST(TcpTable, BytesAreInFlightUntilReadable) {

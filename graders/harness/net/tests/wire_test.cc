@@ -106,6 +106,13 @@ TEST(Wire, ShowsWhereAWrongResponseDiffers) {
                   "starting at byte 4, received \"p!\" but expected \"lo\"");
 }
 
+TEST(Wire, AGapIsAWrongResponseRatherThanAStall) {
+  ServerProcess server(echoes());
+  Wire wire(server);
+  expect_contains(failure_of([&] { wire.send_and_expect("13", "123", "a reply is wrong"); }),
+                  "a reply is wrong: starting at byte 2");
+}
+
 TEST(Wire, ExpectSilenceFailsIfBytesArrive) {
   ServerProcess server(in_threads(echo_after_a_sleep));
   Wire wire(server);
