@@ -139,8 +139,8 @@ CheckResult check_hybrid(const Execution& execution) {
 
   CheckResult result;
   for (std::size_t i = 0; i < timestamps.size(); ++i) {
-    result.timestamps.push_back(fmt::format("{}, its clock shows {}", text(timestamps[i]),
-                                            text(HybridTimestamp{execution[i].clock_us})));
+    result.timestamps.push_back(fmt::format("{}, at physical time {}", text(timestamps[i]),
+                                            time_text(execution[i].clock_us)));
   }
   result.violation = refused ? "a message within the limit must be accepted, but it was rejected"
                              : find_violation(execution, timestamps);

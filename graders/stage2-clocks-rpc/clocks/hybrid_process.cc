@@ -16,7 +16,14 @@ using grading::log_step;
 /// once its own counter plus the received message's counter reaches this value.
 constexpr std::int64_t min_counter_limit = 1000;
 
-/// Formats a time relative to base_time_us(), unless it is very far from that.
+}  // namespace
+
+std::int64_t base_time_us() {
+  constexpr std::int64_t november_2023_s = 1'700'000'000;
+  const auto offset_s = static_cast<std::int64_t>((grading::seed() - 1) % 100'000);
+  return (november_2023_s + offset_s) * second_us;
+}
+
 std::string time_text(std::int64_t time_us) {
   const std::int64_t offset = time_us - base_time_us();
   if (offset == 0) return "base";
@@ -25,14 +32,6 @@ std::string time_text(std::int64_t time_us) {
   const std::int64_t distance = std::abs(offset);
   if (distance % hour_us == 0) return fmt::format("base {} {} h", sign, distance / hour_us);
   return fmt::format("base {} {} us", sign, distance);
-}
-
-}  // namespace
-
-std::int64_t base_time_us() {
-  constexpr std::int64_t november_2023_s = 1'700'000'000;
-  const auto offset_s = static_cast<std::int64_t>((grading::seed() - 1) % 100'000);
-  return (november_2023_s + offset_s) * second_us;
 }
 
 std::string text(const HybridTimestamp& timestamp) {
@@ -51,7 +50,8 @@ HybridTimestamp HybridProcess::tick(std::int64_t now_us) {
 HybridTimestamp HybridProcess::receive(const HybridTimestamp& message, std::int64_t now_us) {
   const auto timestamp = clock_->receive(message, now_us);
   if (!timestamp) {
-    fail(fmt::format("at {}, a message with timestamp {} must be accepted, since it is at most {} "
+    fail(fmt::format("at physical time {}, a message with timestamp {} must be accepted, since it "
+                     "is at most {} "
                      "us ahead, but it was refused",
                      time_text(now_us), text(message), config_.max_ahead_us) +
          cite("2a.9"));
@@ -61,8 +61,8 @@ HybridTimestamp HybridProcess::receive(const HybridTimestamp& message, std::int6
 }
 
 void HybridProcess::expect_refused(const HybridTimestamp& message, std::int64_t now_us) {
-  log_step(
-      fmt::format("at {}: a message with timestamp {} arrives", time_text(now_us), text(message)));
+  log_step(fmt::format("at physical time {}, a message with timestamp {} arrives",
+                       time_text(now_us), text(message)));
   if (const auto timestamp = clock_->receive(message, now_us)) {
     fail(fmt::format("a message {} us ahead must be refused, since the limit is {} us, but the "
                      "clock returned {}",
@@ -90,7 +90,7 @@ void HybridProcess::check(const char* what, const HybridTimestamp* message, std:
   const bool sound =
       known < timestamp && now_us <= timestamp.time_us && timestamp.time_us <= max_time_us;
   if (log_level_ == LogLevel::every_event || (log_level_ == LogLevel::failures && !sound)) {
-    log_step(fmt::format("event {} at {}, {}{}: {}", events_, time_text(now_us), what,
+    log_step(fmt::format("event {} at physical time {}, {}{}: {}", events_, time_text(now_us), what,
                          message == nullptr ? "" : " " + text(*message), text(timestamp)));
   }
 

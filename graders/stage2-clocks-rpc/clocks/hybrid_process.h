@@ -14,6 +14,9 @@ inline constexpr std::int64_t hour_us = 3600 * second_us;
 /// The physical time at which tests start, a seed-dependent second in November 2023.
 std::int64_t base_time_us();
 
+/// Formats a time relative to base_time_us(), unless it is very far from that.
+std::string time_text(std::int64_t time_us);
+
 /// Formats a timestamp, for example "(base + 3 us, counter 7)".
 std::string text(const HybridTimestamp& timestamp);
 

@@ -80,11 +80,8 @@ void expect_sound_receive(const ReceiveCase& at) {
   }
 }
 
-GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
-            "the timestamp of a receive is greater than both the message's timestamp and the "
-            "previous one of its process" +
-                cite("2a.5")) {
-  const std::vector<std::uint16_t> counters = {0, 4, 5, 6, 9, 10, 60'000, max_counter};
+/// Receives messages with these counters, in every order of the three times involved.
+void expect_sound_receives(const std::vector<std::uint16_t>& counters) {
   for (const int own_counter : {0, 5, 9}) {
     for (const std::int64_t message_offset_us : {-1000, -1, 0, 1, 1000}) {
       for (const std::uint16_t counter : counters) {
@@ -96,6 +93,13 @@ GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
       }
     }
   }
+}
+
+GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
+            "the timestamp of a receive is greater than both the message's timestamp and the "
+            "previous one of its process" +
+                cite("2a.5")) {
+  expect_sound_receives({0, 4, 5, 6, 9, 10, 60'000});
 }
 
 GRADED_TEST(Hybrid, TheCounterResets, 1,
@@ -149,6 +153,8 @@ GRADED_TEST(Hybrid, DriftIsBounded, 1,
 GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
             "timestamps still increase when the counter has reached its largest value" +
                 cite("2a.8")) {
+  expect_sound_receives({max_counter});
+
   const std::uint16_t below_max = max_counter - 1;
   for (const std::uint16_t counter : {below_max, max_counter}) {
     for (const std::int64_t offset_us : {-5, 0}) {
