@@ -247,6 +247,19 @@ void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {
   group.expect_all_delivered();
 }
 
+void vary_link_delays(sim::World& world, const std::vector<NodeId>& members) {
+  constexpr std::uint64_t max_delay_ms = 40;
+  Random random(world.seed(), "links");
+  for (const NodeId from : members) {
+    for (const NodeId to : members) {
+      const auto is_on_link = [=](const sim::Envelope& sent) {
+        return sent.from == from && sent.to == to;
+      };
+      world.delay(is_on_link, 1ms * random.below(max_delay_ms));
+    }
+  }
+}
+
 std::vector<NodeId> members_of_size(std::size_t size) {
   std::vector<NodeId> members;
   for (std::uint32_t i = 1; i <= size; ++i) members.emplace_back(i % 2 == 0 ? 3 * i : 1000 - 7 * i);

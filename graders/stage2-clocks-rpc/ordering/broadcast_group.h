@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <functional>
 #include <map>
@@ -120,6 +121,14 @@ void broadcast_long_texts(sim::World& world, const BroadcastGroup::Kind& kind);
 /// Delays a member's first broadcast behind more than a thousand later ones and checks that all are
 /// delivered.
 void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind);
+
+/// A network without jitter, which delivers the messages on each link in the order of sending.
+inline const sim::WorldOptions fifo_links = {
+    .network = {.min_latency = std::chrono::milliseconds(10),
+                .max_latency = std::chrono::milliseconds(10)}};
+
+/// Gives each link its own random but constant delay, which keeps FIFO links that way.
+void vary_link_delays(sim::World& world, const std::vector<NodeId>& members);
 
 /// Returns `size` IDs that are deliberately noncontiguous and unsorted.
 std::vector<NodeId> members_of_size(std::size_t size);

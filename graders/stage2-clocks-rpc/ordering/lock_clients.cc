@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/graded_test.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
@@ -38,6 +39,13 @@ void LockClients::enter(NodeId who) {
 
 void LockClients::run_workload(Duration hold_time, std::size_t times, Duration pause) {
   workload_ = {.hold_time = hold_time, .times = times, .pause = pause};
+}
+
+void LockClients::expect_none_waiting() const {
+  if (waiting_.empty() || !world_.failure().empty()) return;
+  grading::fail(
+      describe("process {} was never granted the lock, although it is free", *waiting_.begin()) +
+      cite("2d.7").as_timeout());
 }
 
 void LockClients::on_entered(NodeId who) {

@@ -28,6 +28,9 @@ class LockClients {
   /// `pause`, until it has entered `times` times.
   void run_workload(Duration hold_time, std::size_t times = 1, Duration pause = {});
 
+  /// Fails the test if a request is still outstanding. Call this once the lock has long been free.
+  void expect_none_waiting() const;
+
   const std::vector<NodeId>& members() const { return members_; }
   std::optional<NodeId> inside() const { return inside_; }
   const std::set<NodeId>& waiting() const { return waiting_; }

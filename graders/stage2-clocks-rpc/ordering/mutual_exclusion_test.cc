@@ -33,27 +33,62 @@ constexpr Duration max_entry_latency = 50ms;
 /// Each entry may cost this many messages per peer, three times Lamport's algorithm (2d.8).
 constexpr std::uint64_t max_messages_per_peer = 9;
 
+/// Lets the first and the last member take the lock in turns, without ever competing for it.
+void take_turns(World& world, std::size_t size) {
+  LockClients clients(world, members_of_size(size));
+  for (int i = 0; i < 6; ++i) {
+    const NodeId who = clients.members()[i % 3 == 0 ? 0 : size - 1];
+    clients.request(who);
+    world.run_for(max_entry_latency);
+    if (clients.inside() != who) {
+      grading::fail(
+          describe("process {} must get the lock within 50 ms, since no other process wants it",
+                   who) +
+          cite("2d.7").as_timeout());
+    }
+
+    clients.release(who);
+    world.run_for(i % 2 == 0 ? 1ms : settle_time);
+  }
+  EXPECT_EQ(clients.entries().size(), 6)
+      << "each request must lead to one entry" << cite("2d.7", "2d.5");
+}
+
+GRADED_TEST(MutualExclusion, AnUncontendedLock, 1,
+            "without contention and on FIFO links, a process enters every time it asks" +
+                cite("2d.7")) {
+  for (const std::size_t size : {2U, 3U}) {
+    simulate({.options = grading::fifo_links}, [&](World& world) { take_turns(world, size); });
+  }
+}
+
 GRADED_TEST(MutualExclusion, OneAndTwoProcesses, 1,
             "without contention, a process enters every time it asks, even in a group of one" +
                 cite("2d.7")) {
   // The group of 7 catches solutions that query their peers sequentially, which takes too long.
   for (const std::size_t size : {1U, 2U, 7U}) {
-    simulate({.runs = 3}, [&](World& world) {
-      LockClients clients(world, members_of_size(size));
-      for (int i = 0; i < 6; ++i) {
-        const NodeId who = clients.members()[i % 3 == 0 ? 0 : size - 1];
-        clients.request(who);
-        world.run_for(max_entry_latency);
-        EXPECT_EQ(clients.inside(), who)
-            << "process " << mention(who) << " of " << size
-            << " must get the lock within 50 ms, since no other process wants it"
-            << cite("2d.7").as_timeout();
+    simulate({.runs = 3}, [&](World& world) { take_turns(world, size); });
+  }
+}
 
-        clients.release(who);
-        world.run_for(i % 2 == 0 ? 1ms : settle_time);
-      }
-      EXPECT_EQ(clients.entries().size(), 6)
-          << "each request must lead to one entry" << cite("2d.7", "2d.5");
+void request_simultaneously(World& world, std::size_t size) {
+  LockClients clients(world, members_of_size(size));
+  clients.run_workload(/*hold_time=*/100ms, /*times=*/2, /*pause=*/50ms);
+  for (const NodeId id : clients.members()) clients.request(id);
+  world.run_for(static_cast<int>(2 * size) * settle_time);
+
+  clients.expect_none_waiting();
+  EXPECT_EQ(clients.entries().size(), 2 * size)
+      << "wrong number of entries: each process must enter twice" << cite("2d.7");
+}
+
+GRADED_TEST(MutualExclusion, ContentionOnFifoLinks, 1,
+            "after simultaneous requests on FIFO links, all processes enter, one at a time" +
+                cite("2d.5", "2d.7")) {
+  for (const std::size_t size : {2U, 3U, 5U}) {
+    simulate({.options = grading::fifo_links, .runs = 5}, [&](World& world) {
+      grading::vary_link_delays(world, members_of_size(size));
+      request_simultaneously(world, size);
     });
   }
 }
@@ -62,14 +97,7 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
             "after simultaneous requests, all processes enter, one at a time" +
                 cite("2d.5", "2d.7")) {
   for (const std::size_t size : {2U, 3U, 5U, 7U}) {
-    simulate({.runs = 5}, [&](World& world) {
-      LockClients clients(world, members_of_size(size));
-      clients.run_workload(/*hold_time=*/100ms, /*times=*/2, /*pause=*/50ms);
-      for (const NodeId id : clients.members()) clients.request(id);
-      world.run_for(static_cast<int>(2 * size) * settle_time);
-      EXPECT_EQ(clients.entries().size(), 2 * size)
-          << "wrong number of entries: each process must enter twice" << cite("2d.7");
-    });
+    simulate({.runs = 5}, [&](World& world) { request_simultaneously(world, size); });
   }
 }
 
@@ -86,6 +114,7 @@ GRADED_TEST(MutualExclusion, ALargeGroup, 1,
       if (clients.inside() && clients.inside() != next) clients.release(*clients.inside());
       world.run_for(settle_time);
     }
+    clients.expect_none_waiting();
     EXPECT_EQ(clients.entries().size(), 70)
         << "wrong number of entries: each process must enter once" << cite("2d.7");
   });
@@ -145,6 +174,7 @@ void overtake(World& world, NodeId early, NodeId late, NodeId) {
 
   clients.request(late);
   world.run_for(11min);  // a minute beyond the delay
+  clients.expect_none_waiting();
   EXPECT_EQ(clients.entries().size(), 2)
       << "wrong number of entries: both processes must enter" << cite("2d.7");
 }
@@ -173,6 +203,7 @@ void release_late(World& world, NodeId first, NodeId second, NodeId third) {
   clients.enter(second);
   clients.request(third);
   world.run_for(60s);
+  clients.expect_none_waiting();
   EXPECT_EQ(clients.entries().size(), 3)
       << "wrong number of entries: each process must enter once" << cite("2d.7");
 }
@@ -192,6 +223,7 @@ GRADED_TEST(MutualExclusion, DuplicatesOfOldMessages, 1,
       world.duplicate([](const Envelope&) { return true; }, later);
       for (const NodeId id : clients.members()) clients.request(id);
       world.run_for(30 * settle_time);
+      clients.expect_none_waiting();
       EXPECT_EQ(clients.entries().size(), 30)
           << "wrong number of entries: each process must enter ten times" << cite("2d.7");
     });
@@ -254,10 +286,7 @@ void expect_all_granted(World& world, LockClients& clients) {
   clients.run_workload(/*hold_time=*/50ms);
   if (clients.inside()) clients.release(*clients.inside());
   world.run_for(10min);
-  if (clients.waiting().empty()) return;
-  grading::fail(describe("process {} was never granted the lock, although it is free",
-                         *clients.waiting().begin()) +
-                cite("2d.7"));
+  clients.expect_none_waiting();
 }
 
 void lock_with_faults(World& world, std::size_t max_size, int turns) {

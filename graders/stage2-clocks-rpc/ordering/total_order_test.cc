@@ -36,7 +36,6 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
                                           std::string(20'000, 'x')};
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
     simulate({}, [&](World& world) {
-      grading::log_step(fmt::format("{} members", size));
       const auto members = members_of_size(size);
       for (const NodeId id : members)
         world.add(id, [&] { return grading::audited<make_total_order>({members}); });
@@ -75,19 +74,33 @@ GRADED_TEST(TotalOrder, SilentMembersDoNotStopTheOthers, 1,
   }
 }
 
+/// Lets all members multicast at the same instant, three times.
+void multicast_simultaneously(World& world, const std::vector<NodeId>& members) {
+  BroadcastGroup group(world, members, kind);
+  for (int round = 1; round <= 3; ++round) {
+    for (const NodeId id : members) group.broadcast(id, fmt::format("{}/{}", id.value, round));
+    world.run_for(settle_time);
+  }
+  group.expect_all_delivered();
+}
+
+GRADED_TEST(TotalOrder, OneOrderOnFifoLinks, 1,
+            "members deliver simultaneous multicasts in one order when links are FIFO" +
+                cite("2d.1")) {
+  for (const std::size_t size : {2U, 3U, 5U}) {
+    simulate({.options = grading::fifo_links, .runs = 5}, [&](World& world) {
+      grading::vary_link_delays(world, members_of_size(size));
+      multicast_simultaneously(world, members_of_size(size));
+    });
+  }
+}
+
 GRADED_TEST(TotalOrder, SimultaneousMulticasts, 1,
             "multicasts made at the same instant are delivered in the same order everywhere" +
                 cite("2d.1")) {
   for (const std::size_t size : {2U, 3U, 5U}) {
-    simulate({.runs = 5}, [&](World& world) {
-      BroadcastGroup group(world, members_of_size(size), kind);
-      for (int round = 1; round <= 3; ++round) {
-        for (const NodeId id : group.members())
-          group.broadcast(id, fmt::format("{}/{}", id.value, round));
-        world.run_for(settle_time);
-      }
-      group.expect_all_delivered();
-    });
+    simulate({.runs = 5},
+             [&](World& world) { multicast_simultaneously(world, members_of_size(size)); });
   }
 }
 
