@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <bit>
 
 #include "graders/harness/cost.h"
 #include "graders/harness/graded_test.h"
@@ -151,6 +152,7 @@ void expect_small(const Bytes& state, std::size_t updates) {
 GRADED_TEST(Maps, NoTombstones, 2,
             "the state of a map does not grow with the number of updates" + cite("7b.7")) {
   const std::array<std::unique_ptr<AnyMap>, 3> maps = {make_map(1), make_map(2), make_map(3)};
+  grading::log_step("three replicas take turns to add, write and remove values and keys");
   for (std::size_t round = 0; round < 3'000; ++round) {
     AnyMap& map = *maps[round % 3];
     const std::string before = std::to_string(round);  // added in the previous round
@@ -178,7 +180,12 @@ GRADED_TEST(Maps, NoTombstones, 2,
 
     maps[(round + 1) % 3]->merge(map.state());
     constexpr std::size_t updates_per_round = 7;
-    expect_small(map.state(), updates_per_round * (round + 1));
+    const std::size_t updates = updates_per_round * (round + 1);
+    if (std::has_single_bit(round + 1)) {
+      grading::log_step(
+          fmt::format("after {} updates, the state has {} bytes", updates, map.state().size()));
+    }
+    expect_small(map.state(), updates);
   }
 
   const MapType::Contents expected = {

@@ -71,6 +71,38 @@ GRADED_TEST(Sets, OneReplica, 1,
   replicas.update(ann, Remove{""});
 }
 
+GRADED_TEST(Sets, AdditionsSpread, 1,
+            "a merge keeps the elements that either replica has added" + cite("7b.2", "7b.5")) {
+  Replicas<SetType> replicas(/*ids=*/{1, 2, 3});
+  replicas.update(ann, Add{"milk"});
+  replicas.update(bob, Add{drawn("tea")});
+  replicas.merge(bob, replicas.save(ann));
+  replicas.merge(cem, replicas.save(bob));
+
+  replicas.update(cem, Add{"eggs"});
+  replicas.exchange();
+  replicas.expect({"eggs", "milk", drawn("tea")});
+}
+
+GRADED_TEST(Sets, RemovalsSpread, 1,
+            "a removed element stays removed, and disappears from the other replicas" +
+                cite("7b.2", "7b.5")) {
+  const std::string milk = drawn("milk");
+  Replicas<SetType> replicas(/*ids=*/{1, 2, 3});
+  replicas.update(ann, Add{milk});
+  replicas.merge(bob, replicas.save(ann));
+  const std::size_t stale = replicas.save(bob);
+
+  replicas.update(ann, Remove{milk});
+  replicas.merge(ann, stale);
+  replicas.merge(bob, replicas.save(ann));
+
+  // Cem hears of the removal only through Bob, and before he hears of the addition.
+  replicas.merge(cem, replicas.save(bob));
+  replicas.merge(cem, stale);
+  replicas.expect({});
+}
+
 GRADED_TEST(Sets, AdditionsWin, 2,
             "a removal does not affect an addition that its replica has not seen" + cite("7b.2")) {
   const std::string milk = drawn("milk");
