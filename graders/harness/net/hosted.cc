@@ -81,6 +81,12 @@ void limit_memory(std::size_t more) {
   constexpr int max_arenas = 8;
   mallopt(M_ARENA_MAX, max_arenas);
 
+  // Keep freed blocks of moderate size mapped. A write from such a block then sends poison, which
+  // the report can explain, instead of failing with an error that the server might ignore.
+  constexpr int max_retained_bytes = 1 << 20;
+  mallopt(M_MMAP_THRESHOLD, max_retained_bytes);
+  mallopt(M_TRIM_THRESHOLD, 2 * max_retained_bytes);
+
   rlimit limit = {};
   getrlimit(RLIMIT_AS, &limit);
   const rlim_t max = bytes_of(getpid(), "status", "VmSize") + more;

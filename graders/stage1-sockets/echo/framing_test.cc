@@ -84,7 +84,8 @@ void expect_decoded(std::string_view bytes, const std::vector<std::size_t>& cuts
                     const Frames& frames) {
   const Frames decoded = decode(bytes, cuts);
   if (decoded == frames) return;
-  log_step("the decoder is fed " + show(bytes) + ", cut after byte " + describe_cuts(cuts));
+  log_step("the decoder is fed " + show(bytes) +
+           (cuts.empty() ? " at once" : ", cut after byte " + describe_cuts(cuts)));
   fail("expected " + describe(frames) + "\nbut next() returned " + describe(decoded) +
        cite("1a.1"));
 }
@@ -117,6 +118,10 @@ GRADED_TEST(Framing, EveryCut, 2,
   const Frames frames = edge_case_frames();
   const std::string bytes = encode(frames);
   expect_decoded(bytes, {}, frames);
+
+  // The last byte of these lengths is negative as a signed char.
+  const Frames longer = {drawn_payload(200), drawn_payload(1'000)};
+  expect_decoded(encode(longer), {}, longer);
 
   std::vector<std::size_t> every_byte;
   for (std::size_t at = 1; at < bytes.size(); ++at) every_byte.push_back(at);

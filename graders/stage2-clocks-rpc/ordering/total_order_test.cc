@@ -84,14 +84,29 @@ void multicast_simultaneously(World& world, const std::vector<NodeId>& members) 
   group.expect_all_delivered();
 }
 
+/// Lets random members multicast in quick succession, so that their clocks drift apart.
+void multicast_in_turns(World& world, const std::vector<NodeId>& members) {
+  BroadcastGroup group(world, members, kind);
+  Random random(world.seed(), "turns");
+  for (int i = 1; i <= 12; ++i) {
+    group.broadcast(members[random.below(members.size())], fmt::format("text {}", i));
+    world.run_for(1ms * random.below(15));
+  }
+
+  world.run_for(settle_time);
+  group.expect_all_delivered();
+}
+
 GRADED_TEST(TotalOrder, OneOrderOnFifoLinks, 1,
-            "members deliver simultaneous multicasts in one order when links are FIFO" +
+            "members deliver concurrent multicasts in one order when links are FIFO" +
                 cite("2d.1")) {
   for (const std::size_t size : {2U, 3U, 5U}) {
-    simulate({.options = grading::fifo_links, .runs = 5}, [&](World& world) {
-      grading::vary_link_delays(world, members_of_size(size));
-      multicast_simultaneously(world, members_of_size(size));
-    });
+    for (const auto scenario : {multicast_simultaneously, multicast_in_turns}) {
+      simulate({.options = grading::fifo_links, .runs = 8}, [&](World& world) {
+        grading::vary_link_delays(world, members_of_size(size));
+        scenario(world, members_of_size(size));
+      });
+    }
   }
 }
 

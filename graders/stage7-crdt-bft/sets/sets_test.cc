@@ -101,11 +101,26 @@ GRADED_TEST(Sets, RemovalsSpread, 1,
   replicas.merge(cem, replicas.save(bob));
   replicas.merge(cem, stale);
   replicas.expect({});
+
+  replicas.update(ann, Add{milk});  // a removal must not be final
+}
+
+/// The lesson's example: Ann buys the milk while Bob asks for more.
+void remove_and_add_concurrently(const std::string& milk) {
+  Replicas<SetType> replicas(/*ids=*/{1, 2});
+  replicas.update(ann, Add{milk});
+  replicas.merge(bob, replicas.save(ann));
+
+  replicas.update(ann, Remove{milk});
+  replicas.update(bob, Add{milk});
+  replicas.merge(bob, replicas.save(ann));
 }
 
 GRADED_TEST(Sets, AdditionsWin, 2,
             "a removal does not affect an addition that its replica has not seen" + cite("7b.2")) {
   const std::string milk = drawn("milk");
+  remove_and_add_concurrently(milk);
+
   Replicas<SetType> replicas(/*ids=*/{1, 2, 3});
   replicas.update(ann, Add{milk});
   replicas.exchange();
