@@ -7,6 +7,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "runtime/contains.h"
 #include "runtime/trace/clues.h"
 #include "runtime/trace/losses.h"
 
@@ -125,6 +126,16 @@ std::vector<Repetition> repetitions(const Trace& trace, const Stall& stall,
   return all;
 }
 
+/// A node that has neither a view nor outputs can't show progress. If it has been sending messages
+/// and nothing points to it, we have no reason to call it stuck.
+bool might_be_working(const Trace& trace, const NodeAtEnd& node, const Stall& stall) {
+  const bool is_suspect =
+      contains(trace.violation.mentions.nodes, stall.node) || !node.open_calls.empty();
+  const bool has_only_started =
+      stall.progress > 0 && trace.events[stall.progress - 1].kind == Kind::start;
+  return !is_suspect && !node.has_view && has_only_started && !stall.sent.empty();
+}
+
 }  // namespace
 
 std::optional<Stall> find_stall(const Trace& trace) {
@@ -146,6 +157,8 @@ std::optional<Stall> find_stall(const Trace& trace) {
 
   stall.received = repetitions(trace, stall, {Kind::deliver, Kind::input, Kind::undecodable});
   stall.sent = repetitions(trace, stall, {Kind::send});
+  if (might_be_working(trace, node, stall)) return std::nullopt;
+
   stall.lost = lasting_losses(trace, stall.node, stall.progress);
   if (node.has_started) {
     stall.timers.emplace();

@@ -10,6 +10,7 @@
 #include <set>
 #include <sstream>
 
+#include "graders/harness/results/frames.h"
 #include "graders/harness/sandbox/diagnostics/sanitizer_summary.h"
 #include "graders/harness/text.h"
 #include "runtime/text/utf8.h"
@@ -36,28 +37,6 @@ Rows rows_of(const std::string& text, std::string label, std::size_t columns,
     all.insert(all.end(), rows.begin(), rows.end());
   }
   return all;
-}
-
-/// Removes template arguments and parameters from a function's signature.
-std::string without_arguments(const std::string& signature) {
-  std::string function;
-  int depth = 0;
-  for (const char c : signature) {
-    if (c == '<' || c == '(') ++depth;
-    if (depth == 0) function += c;
-    if (depth > 0 && (c == '>' || c == ')')) --depth;
-  }
-  return function;
-}
-
-/// Strips scopes, template arguments and parameters from a solution's stack frame, or returns ""
-/// for one of ours.
-std::string own_frame(const std::string& frame) {
-  const std::size_t at = frame.rfind(" at stage");
-  if (at == frame.npos || frame.find("/api/", at) != frame.npos) return {};
-
-  const std::string function = without_arguments(frame.substr(0, at));
-  return function.substr(function.rfind(':') + 1) + frame.substr(at);
 }
 
 /// The standard library begins a failed assertion with a path and a signature that can fill the

@@ -22,12 +22,21 @@ std::vector<std::pair<const NodeMaker*, Bytes>> noted_nodes;
 
 struct Setting {
   std::string name;
-  std::string usual;
+  std::string usual;                     // empty if the field has no meaningful default
   std::vector<std::string> values = {};  // several, if the nodes differ
 };
 
 std::string plain_text(const Json& value) {
   return value.is_string() ? value.get<std::string>() : value.dump();
+}
+
+/// Whether a nested struct's default is just a placeholder, such as a map without any slots.
+bool is_placeholder(const Json& usual, const Json& actual) {
+  if (!usual.is_object() || !actual.is_object()) return false;
+  for (const auto& [name, field] : usual.items()) {
+    if (field.is_array() && field.empty() && actual.value(name, field) != field) return true;
+  }
+  return false;
 }
 
 class UnusualSettings {
@@ -40,7 +49,12 @@ class UnusualSettings {
 
     for (const auto& [name, value] : actual.items()) {
       if (!usual.contains(name)) continue;
+      const std::size_t known = settings_.size();
       compare(value, usual[name]);
+      if (is_placeholder(usual[name], value)) {
+        for (std::size_t i = known; i < settings_.size(); ++i) settings_[i].usual.clear();
+      }
+
       if (value.is_primitive() && value != usual[name] && !is_node(value, usual[name]))
         add(name, value, usual[name]);
     }
@@ -92,8 +106,8 @@ std::string describe_setup(const std::vector<NodeId>& nodes) {
 
   std::string text = count_of(nodes.size(), "node");
   for (const Setting& setting : settings.all()) {
-    text += fmt::format(", {} = {} (usually {})", setting.name, fmt::join(setting.values, " or "),
-                        setting.usual);
+    text += fmt::format(", {} = {}", setting.name, fmt::join(setting.values, " or "));
+    if (!setting.usual.empty()) text += fmt::format(" (usually {})", setting.usual);
   }
   return text;
 }

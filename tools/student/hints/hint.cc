@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "graders/harness/results/frames.h"
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
@@ -69,8 +70,7 @@ std::string failed_handler(const TestResult& test) {
 /// Returns the innermost stack frame in the student's code, or an empty string.
 std::string own_frame(const TestResult& test) {
   for (const std::string& frame : test.trace) {
-    const auto is_in = [&](const char* folder) { return frame.find(folder) != std::string::npos; };
-    if (!is_in("graders/") && !is_in("runtime/") && !is_in("/api/")) return frame;
+    if (std::string own = grading::own_frame(frame); !own.empty()) return own;
   }
   return "";
 }

@@ -288,8 +288,10 @@ TEST(Hints, PointToTheCrashInsteadOfTheRules) {
   EXPECT_TRUE(says("its handler of Add{}"));
   EXPECT_FALSE(says("Signs"));
 
-  test.trace = Texts{"send() at runtime/node.h:9", "add() at stage1-first/starter/sums.cc:3"};
-  EXPECT_TRUE(says("stops in add()"));
+  test.trace = Texts{"send() at runtime/node.h:9",
+                     "void std::__sort<Sum*>(Sum*, Sum*) at stage1-first/starter/sums.h:8",
+                     "add() at stage1-first/starter/sums.cc:3"};
+  EXPECT_TRUE(says("stops in add at stage1-first/starter/sums.cc:3"));
 }
 
 TEST(Hints, ExplainAFailedAuditWithoutCountingTheWithdrawnTests) {
