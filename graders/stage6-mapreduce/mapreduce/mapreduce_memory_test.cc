@@ -99,10 +99,18 @@ GRADED_TEST(MapReduce, ManyOversizedPairs, 1,
   JobRun run{.job = "checksums", .max_memory = 400'000};
   add_key(run, "key", {{std::string(500'000, 'x'), 80}});
   const grading::SharedFolder folder;
-  const Attempt attempt([&] { run_maps(run, folder.path()); }, {.memory = memory_limit});
+  const auto execute = [&] {
+    try {
+      run_maps(run, folder.path());
+    } catch (const std::bad_alloc&) {
+      fail("it needs more memory");
+    }
+  };
+
+  const Attempt attempt(execute, {.memory = memory_limit});
   if (attempt.error().empty()) return;
-  fail("a map task must handle 80 pairs of 500 kB in 32 MB" + cite("6a.5") +
-       ", but: " + attempt.error());
+  fail("a map task must handle 80 pairs of 500 kB in 32 MB" + cite("6a.5") + ", but " +
+       attempt.error());
 }
 
 }  // namespace

@@ -53,7 +53,7 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
     if (split.end - split.begin > split_bytes + longest) {
       fail(fmt::format("{}: the split from {} to {} exceeds the split size by more than one line",
                        input, split.begin, end) +
-           cite("6a.1"));
+           cite("6a.1").as(FailureKind::cost));
     }
   }
 
@@ -66,7 +66,7 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
   const std::size_t max_splits = 2 * text.size() / split_bytes + 1;
   if (splits.size() > max_splits) {
     fail(fmt::format("{}: there are {} splits, which is far too many", input, splits.size()) +
-         cite("6a.1"));
+         cite("6a.1").as(FailureKind::cost));
   }
 }
 

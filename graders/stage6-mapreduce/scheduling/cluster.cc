@@ -23,6 +23,12 @@ constexpr int extra_timeouts_per_job = 4;
 /// Workers are released within this many worker timeouts of the end of the job (6b.8).
 constexpr int max_timeouts_until_release = 4;
 
+std::uint64_t records_of(const Task& task) {
+  return task.phase == Phase::map ? 5'000'000'000 + task.number : 10 + task.number;
+}
+
+}  // namespace
+
 std::string to_string(const Task& task) {
   return fmt::format("{} task {}", task.phase == Phase::map ? "map" : "reduce", task.number);
 }
@@ -31,18 +37,12 @@ Description to_string(NodeId worker) {
   return describe("worker {}", worker);
 }
 
-std::uint64_t records_of(const Task& task) {
-  return task.phase == Phase::map ? 5'000'000'000 + task.number : 10 + task.number;
-}
-
 std::vector<Task> tasks_of(const Workload& load) {
   std::vector<Task> tasks;
   for (std::uint32_t i = 0; i < load.maps; ++i) tasks.push_back({Phase::map, i});
   for (std::uint32_t i = 0; i < load.reduces; ++i) tasks.push_back({Phase::reduce, i});
   return tasks;
 }
-
-}  // namespace
 
 Cluster::Cluster(sim::World& world, const Workload& load)
     : world_(world), load_(load), config_{coordinator, load.worker_timeout, load.max_failures} {
@@ -71,6 +71,7 @@ NodeId Cluster::id_of_worker(std::size_t index) const {
 NodeId Cluster::add_worker() {
   const NodeId id = id_of_worker(workers_.size());
   workers_.push_back(id);
+  idle_since_[id] = world_.now();
   world_.add(id, [config = config_] { return grading::audited<make_worker>(config); });
   world_.listen<WorkerOutput>(id, [this, id](const WorkerOutput& output) {
     if (const auto* what = std::get_if<Execute>(&output)) {
@@ -97,6 +98,7 @@ std::set<NodeId> Cluster::default_holders() const {
 void Cluster::start_job(std::vector<std::set<NodeId>> splits) {
   splits.resize(load_.maps, default_holders());
   splits_ = splits;
+  started_at_ = world_.now();
   map_attempts_.resize(load_.maps);
   world_.input(coordinator, CoordinatorInput(StartJob{std::move(splits), load_.reduces}));
 }
@@ -109,6 +111,7 @@ void Cluster::execute(NodeId worker, const Execute& what) {
   }
 
   const std::uint64_t attempt = ++attempts_;
+  ++attempts_at_[what.task];
   running_[worker] = {attempt, world_.incarnation(worker), what, world_.now()};
   if (what.task.phase == Phase::map) {
     ++map_attempts_[what.task.number];
@@ -198,6 +201,7 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
 
     grading::mark("a reduce task misses an output");
     unreachable.map_tasks.push_back(map);
+    ++failed_fetches_[map];
     fetch_failures_[current->what.task] =
         describe("it could not fetch the output of map task {}, which {} no longer has", map,
                  to_string(current->what.sources[map]));
@@ -240,6 +244,8 @@ void Cluster::finish(NodeId worker, std::uint64_t attempt) {
 }
 
 void Cluster::answer(NodeId worker, const WorkerInput& input) {
+  if (const Running* current = running(worker)) busy_time_ += world_.now() - current->since;
+  idle_since_[worker] = world_.now();
   running_.erase(worker);
   world_.input(worker, input);
 }
@@ -249,7 +255,7 @@ void Cluster::release(NodeId worker) {
   if (running(worker) != nullptr) grading::mark("a worker is released during a task");
   if (outcome_) return;
   world_.fail("workers stay until the end", describe("{} says that the job is over, but {}",
-                                                     to_string(worker), find_obstacle().what) +
+                                                     to_string(worker), unfinished_work()) +
                                                 cite("6b.8").as(FailureKind::safety));
 }
 
@@ -265,8 +271,7 @@ Violation Cluster::check_outcome(const JobDone& done) const {
   for (const Task& task : tasks_of(load_)) records += records_of(task);
 
   if (reduced_.size() < load_.reduces) {
-    return "the coordinator reports that the job is done, but " + find_obstacle().what +
-           cite("6b.2");
+    return "the coordinator reports that the job is done, but " + unfinished_work() + cite("6b.2");
   }
   if (done.records == records) return "";
   return fmt::format("counting each task once, the tasks have read {} records, but JobDone says {}",
@@ -350,8 +355,11 @@ void Cluster::expect_failed(const Task& task) {
 
   const auto* failed = outcome_ ? std::get_if<JobFailed>(&*outcome_) : nullptr;
   if (failed != nullptr && failed->task == task) return;
-  fail(describe("the job must fail within {}, because the user's function fails {} times in {}",
-                codec::duration_text(within), config_.max_failures, to_string(task)) +
+  if (failures(task) < config_.max_failures && !outcome_)
+    fail_late(to_string(task) + " must be retried until it has failed `max_failures` times");
+  fail(describe("the user's function has failed {} in {}, and `max_failures` is {}, but the "
+                "coordinator doesn't report JobFailed for that task",
+                count_of(failures(task), "time"), to_string(task), config_.max_failures) +
        cite("6b.7"));
 }
 
@@ -366,47 +374,6 @@ void Cluster::expect_released() {
                   codec::duration_text(within), to_string(worker)) +
          cite("6b.8"));
   }
-}
-
-void Cluster::fail_late(const Description& expected) const {
-  const auto [what, rule] = find_obstacle();
-  fail(describe("{}, but {}", expected, what) + rule);
-}
-
-Cluster::Obstacle Cluster::find_obstacle() const {
-  for (const Task& task : tasks_of(load_)) {
-    if (!is_done(task)) return obstacle_of(task);
-  }
-  return {"all tasks have been executed, and the coordinator does not report it",
-          cite("6b.9", "6b.2")};
-}
-
-Cluster::Obstacle Cluster::obstacle_of(const Task& task) const {
-  std::optional<NodeId> crashed;
-  for (const auto& [worker, attempt] : running_) {
-    if (attempt.what.task != task) continue;
-    if (running(worker) == nullptr) {
-      crashed = worker;
-      continue;
-    }
-    const Duration time = world_.now() - attempt.since;
-    return {describe("{} has been executing {} for {}", to_string(worker), to_string(task),
-                     codec::duration_text(std::chrono::round<std::chrono::milliseconds>(time))),
-            time > 2 * load_.task_time ? cite("6b.6") : cite("6b.3")};
-  }
-
-  const std::string nobody = "nobody executes " + to_string(task);
-  if (crashed) {
-    return {describe("{} again; {} crashed while executing it{}", nobody, to_string(*crashed),
-                     world_.is_up(*crashed) ? ", and has since restarted" : ""),
-            cite("6b.5")};
-  }
-
-  if (fetch_failures_.contains(task))
-    return {nobody + "; " + fetch_failures_.at(task), cite("6b.5")};
-  if (task.phase == Phase::map && octet::contains(lost_outputs(), task.number))
-    return {"an output is lost, and " + nobody + " again", cite("6b.5")};
-  return {nobody, cite("6b.3")};
 }
 
 }  // namespace octet::mapreduce::grader

@@ -44,6 +44,10 @@ struct Workload {
   std::uint32_t first_id = 3;  // ID of the first worker
 };
 
+std::string to_string(const Task& task);
+Description to_string(NodeId worker);
+std::vector<Task> tasks_of(const Workload& load);
+
 /// Simulates a coordinator, workers and the environment that executes their tasks, in which a
 /// worker's crash erases the map outputs stored there.
 ///
@@ -151,8 +155,15 @@ class Cluster {
   Duration time_without_faults() const;
   bool has_output(NodeId worker, std::uint32_t map) const;
   bool is_done(const Task& task) const;
+
+  // Why a job is late (obstacles.cc).
   Obstacle find_obstacle() const;
-  Obstacle obstacle_of(const Task& task) const;
+  std::optional<Obstacle> obstacle_of(const Task& task) const;
+  std::optional<Obstacle> obstacle_of_waiting(const Task& task) const;
+  Obstacle explain_slow_progress() const;
+  std::optional<NodeId> long_idle_worker() const;
+  Duration idle_time(NodeId worker) const;
+  Description unfinished_work() const;
   [[noreturn]] void fail_late(const Description& expected) const;
 
   sim::World& world_;
@@ -169,7 +180,7 @@ class Cluster {
   /// For each (worker, map task), the incarnation of the worker that produced the output.
   std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> outputs_;
   std::set<std::uint32_t> reduced_;
-  std::map<Task, std::string> fetch_failures_;  // latest fetch failure of each reduce task
+
   std::optional<CoordinatorOutput> outcome_;
   std::map<NodeId, std::uint64_t> released_;  // incarnation that was released
   std::size_t attempts_ = 0;
@@ -179,6 +190,14 @@ class Cluster {
   std::map<NodeId, Unreachable> stalled_fetches_;
   bool may_fetch_fail_ = true;
   bool may_finish_ = true;
+
+  // Evidence for the report on a late job.
+  Duration started_at_{};
+  Duration busy_time_{};  // total duration of the attempts that have ended
+  std::map<NodeId, Duration> idle_since_;
+  std::map<Task, std::size_t> attempts_at_;
+  std::map<Task, std::string> fetch_failures_;           // the latest one of each reduce task
+  std::map<std::uint32_t, std::size_t> failed_fetches_;  // by map task
 };
 
 }  // namespace octet::mapreduce::grader

@@ -16,7 +16,34 @@ void crash(World& world, NodeId worker, const std::optional<Duration>& downtime)
   world.at(world.now() + *downtime, [&world, worker] { world.restart(worker); });
 }
 
-GRADED_TEST(Scheduling, AWorkerCrashes, 3,
+GRADED_TEST(Scheduling, ACrashBeforeAnyOutput, 1,
+            "the job finishes although a worker crashes before it has produced any output" +
+                cite("6b.5")) {
+  const Workload load{.workers = 3, .maps = 12, .reduces = 9};
+
+  // The worker is in the middle of its first task.
+  for (const auto& downtime : downtimes) {
+    simulate({.options = limited}, [&](World& world) {
+      Cluster cluster(world, load);
+      cluster.start_job();
+      world.run_for(2s);  // no task takes less than 3.2 s
+      crash(world, cluster.workers()[1], downtime);
+      cluster.expect_done(/*faults=*/1);
+    });
+  }
+
+  // The worker is free, since the job hasn't started yet.
+  simulate({.options = limited}, [&](World& world) {
+    Cluster cluster(world, load);
+    world.run_for(5s);
+    world.crash(cluster.workers()[1]);
+    world.run_for(5s);
+    cluster.start_job();
+    cluster.expect_done(/*faults=*/1);
+  });
+}
+
+GRADED_TEST(Scheduling, AWorkerCrashes, 2,
             "whenever a worker crashes, other workers rerun its tasks" + cite("6b.5")) {
   for (const auto& downtime : downtimes) {
     for (Duration moment = 1s; moment < 33s; moment += 4s) {

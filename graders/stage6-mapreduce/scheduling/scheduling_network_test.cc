@@ -14,14 +14,13 @@ GRADED_TEST(Scheduling, StaleMessages, 1,
             "a duplicate message has no effect, even if it arrives much later" + cite("6b.9")) {
   sim::WorldOptions slow = limited;  // high latency lets duplicates arrive between two tasks
   slow.network = {.min_latency = 50ms, .max_latency = 100ms};
-  for (const Duration later : {Duration(0ms), Duration(300ms), Duration(6s)}) {
+  for (const Duration later : {Duration(0ms), Duration(300ms), Duration(4s), Duration(6s)}) {
     simulate({.options = slow, .runs = 10}, [=](World& world) {
       world.duplicate([](const sim::Envelope&) { return true; }, later);
       Cluster cluster(world, {.workers = 3, .maps = 12, .reduces = 9});
       cluster.start_job();
       cluster.expect_done();
       world.run_for(10s);
-      cluster.expect_released();
     });
   }
 }

@@ -1,0 +1,134 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "graders/stage6-mapreduce/scheduling/cluster.h"
+#include "runtime/codec/json.h"
+#include "runtime/contains.h"
+#include "runtime/describe.h"
+#include "runtime/text/count_of.h"
+
+/// Explains why a job is late. Either one task is holding it up, or it is making progress, but the
+/// workers have spent too much of their time idle or repeating tasks.
+namespace octet::mapreduce::grader {
+namespace {
+
+std::string rounded(Duration time) {
+  return codec::duration_text(std::chrono::round<std::chrono::milliseconds>(time));
+}
+
+}  // namespace
+
+void Cluster::fail_late(const Description& expected) const {
+  const auto [what, rule] = find_obstacle();
+  fail(describe("{}, but {}", expected, what) + rule);
+}
+
+Description Cluster::unfinished_work() const {
+  for (std::uint32_t number = 0; number < load_.reduces; ++number) {
+    if (!reduced_.contains(number)) return to_string({Phase::reduce, number}) + " isn't finished";
+  }
+  return "the coordinator hasn't reported that";
+}
+
+Cluster::Obstacle Cluster::find_obstacle() const {
+  if (reduced_.size() == load_.reduces) {
+    return {"the coordinator hasn't reported JobDone, although all reduce tasks have been executed",
+            cite("6b.9", "6b.2")};
+  }
+
+  // Reduce tasks have a good reason to wait as long as a map output is missing.
+  const std::vector<Task> tasks = tasks_of(load_);
+  const Phase phase = std::ranges::find_if(tasks, [&](Task task) { return !is_done(task); })->phase;
+  for (const Task& task : tasks) {
+    if (task.phase != phase || is_done(task)) continue;
+    if (const std::optional<Obstacle> obstacle = obstacle_of(task)) return *obstacle;
+  }
+  return explain_slow_progress();
+}
+
+/// Returns nothing if the task is on its way, or is merely waiting its turn.
+std::optional<Cluster::Obstacle> Cluster::obstacle_of(const Task& task) const {
+  std::optional<Obstacle> straggler;
+  for (const auto& [worker, attempt] : running_) {
+    if (attempt.what.task != task || running(worker) == nullptr) continue;
+    const Duration time = world_.now() - attempt.since;
+    if (time <= 2 * load_.task_time) return std::nullopt;
+    straggler = {
+        describe("{} has been executing {} for {}, while a task normally takes {}",
+                 to_string(worker), to_string(task), rounded(time), rounded(load_.task_time)),
+        cite("6b.6")};
+  }
+  return straggler ? straggler : obstacle_of_waiting(task);
+}
+
+std::optional<Cluster::Obstacle> Cluster::obstacle_of_waiting(const Task& task) const {
+  const std::string nobody = "no worker is executing " + to_string(task);
+
+  const bool is_lost = task.phase == Phase::map && octet::contains(lost_outputs(), task.number);
+  if (is_lost && failed_fetches_.contains(task.number)) {
+    return Obstacle{
+        fmt::format("{}, whose output was lost; reduce tasks have failed to fetch it {}", nobody,
+                    count_of(failed_fetches_.at(task.number), "time")),
+        cite("6b.5")};
+  }
+
+  const std::optional<NodeId> idle = long_idle_worker();
+  if (!idle) return std::nullopt;
+  if (is_lost) return Obstacle{nobody + ", whose output was lost", cite("6b.5")};
+
+  for (const auto& [worker, attempt] : running_) {
+    if (attempt.what.task != task) continue;
+    return Obstacle{describe("{}; {} crashed while executing it{}", nobody, to_string(worker),
+                             world_.is_up(worker) ? ", and has since restarted" : ""),
+                    cite("6b.5")};
+  }
+
+  if (fetch_failures_.contains(task))
+    return Obstacle{nobody + "; " + fetch_failures_.at(task), cite("6b.5")};
+  return Obstacle{describe("{}, although {} hasn't executed anything for {}", nobody,
+                           to_string(*idle), rounded(idle_time(*idle))),
+                  world_.faults().empty() ? cite("6b.3") : cite("6b.9", "6b.3")};
+}
+
+/// Returns a worker that any coordinator would have given a waiting task by now.
+std::optional<NodeId> Cluster::long_idle_worker() const {
+  const Duration longest_wait = 2 * load_.worker_timeout;  // for a heartbeat and for locality
+  for (const NodeId worker : workers_) {
+    if (!world_.is_up(worker) || running_.contains(worker)) continue;
+    if (idle_time(worker) > longest_wait) return worker;
+  }
+  return std::nullopt;
+}
+
+Duration Cluster::idle_time(NodeId worker) const {
+  return world_.now() - std::max(started_at_, idle_since_.at(worker));
+}
+
+/// Blames either repeated tasks or idle workers, whichever has taken more time.
+Cluster::Obstacle Cluster::explain_slow_progress() const {
+  const Duration elapsed = std::max(world_.now() - started_at_, Duration(1));
+  Duration busy = busy_time_;
+  std::int64_t workers_up = 0;
+  for (const NodeId worker : workers_) {
+    if (world_.is_up(worker)) ++workers_up;
+    if (const Running* current = running(worker)) busy += world_.now() - current->since;
+  }
+
+  const auto repeats = static_cast<std::int64_t>(attempts_ - attempts_at_.size());
+  if (repeats > 0 && repeats * load_.task_time > workers_up * elapsed - busy) {
+    const auto [task, times] =
+        *std::ranges::max_element(attempts_at_, {}, [](const auto& each) { return each.second; });
+    return {fmt::format("tasks keep being repeated: there have been {} attempts at {}, "
+                        "including {} at {}",
+                        attempts_, count_of(attempts_at_.size(), "task"), times, to_string(task)),
+            cite("6b.3", "6b.6")};
+  }
+
+  const double mean_busy = static_cast<double>(busy.count()) / static_cast<double>(elapsed.count());
+  return {fmt::format("workers are often idle: on average, {:.1f} of {} have been executing a task",
+                      mean_busy, workers_up),
+          cite("6b.3")};
+}
+
+}  // namespace octet::mapreduce::grader
