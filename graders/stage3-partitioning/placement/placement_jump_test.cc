@@ -236,7 +236,7 @@ void add_and_remove_nodes(AnyJumpPlacement& placement, const std::vector<NodeId>
   EXPECT_TRUE(placement.remove(ids[0]))
       << "remove() must return true for the only node, which is the last one" << cite("3a.8");
   EXPECT_EQ(placement.owner("a"), std::nullopt)
-      << "a key has no owner after all nodes were removed" << cite("3a.2");
+      << "a key must have no owner after all nodes were removed" << cite("3a.2");
 
   for (const NodeId id : ids) placement.add(id);
   expect_no_moves(with.back(), owners_of(placement, keys),

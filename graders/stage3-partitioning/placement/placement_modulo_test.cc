@@ -33,11 +33,11 @@ void expect_remainders(const AnyPlacement& placement, std::vector<NodeId> member
     const NodeId expected = members[hash % members.size()];
     const auto owner = placement.owner(key_of(hash));
     if (owner == expected) continue;
-    fail(fmt::format("a key with the hash {} must belong to number {} % {} = {} of the members {}, "
-                     "but it belongs to {}",
-                     hash, hash, members.size(), hash % members.size(), to_text(members),
-                     owner ? to_text(*owner) : "nobody") +
-         cite("3a.10"));
+    fail(fmt::format("a key with the hash {} must belong to {}, but it belongs to {}", hash,
+                     to_text(expected), owner ? to_text(*owner) : "no node") +
+         cite("3a.10") +
+         fmt::format("\nThe remainder is {}, and the {} members in the order of their IDs are {}.",
+                     hash % members.size(), members.size(), to_text(members)));
   }
 }
 

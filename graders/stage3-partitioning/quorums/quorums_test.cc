@@ -15,7 +15,7 @@ namespace {
 GRADED_TEST(Quorums, ReadAfterWrite, 3,
             "any node can read what another has stored, for any key and value, even with many "
             "requests in flight" +
-                cite("3e.1")) {
+                cite("3e.1", "3e.9")) {
   for (const std::size_t nodes : {1U, 2U, 3U, 5U, 7U}) {
     simulate({}, [=](World& world) {
       const std::uint32_t replicas = nodes < 3 ? 1 : 3;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "graders/harness/graded_test.h"
 #include "graders/harness/text.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
@@ -23,6 +24,9 @@ Violation shows_unwritten(const std::string& value) {
 }
 
 }  // namespace
+
+SiblingChecker::SiblingChecker(bool quorums_overlap)
+    : quorums_overlap_(quorums_overlap), checks_order_(grading::is_claimed("3e.9")) {}
 
 void SiblingChecker::begin(std::size_t request, const Input& asked) {
   const auto begin_one = [&](const auto& what) -> Key& {
@@ -80,10 +84,11 @@ Violation SiblingChecker::end(std::size_t number, const Output& how) {
 }
 
 Violation SiblingChecker::end_read(const Request& request, const GetResult& got) {
+  if (checks_order_ && !std::ranges::is_sorted(got.values))
+    return "its values are not sorted by their bytes" + cite("3e.9");
+
   Key& key = keys_.at(request.key);
   if (!key.is_checkable) return "";
-  if (!std::ranges::is_sorted(got.values))
-    return "its values are not sorted by their bytes" + cite("3e.9");
 
   std::set<WriteIndex> shown;
   for (const std::string& value : got.values) {

@@ -25,7 +25,10 @@ namespace octet::store::grader {
 class SiblingChecker {
  public:
   /// Pass true if every read quorum intersects every write quorum.
-  explicit SiblingChecker(bool quorums_overlap) : quorums_overlap_(quorums_overlap) {}
+  explicit SiblingChecker(bool quorums_overlap);
+
+  /// Unsorted values are harmless, so we check their order only in the tests that are about it.
+  bool checks_order() const { return checks_order_; }
 
   void begin(std::size_t request, const Input& asked);
 
@@ -70,6 +73,7 @@ class SiblingChecker {
   static std::vector<bool> explained(const Key& key, const std::set<WriteIndex>& shown);
 
   bool quorums_overlap_;
+  bool checks_order_;
   std::map<std::string, Key> keys_;
   std::map<std::size_t, Request> requests_;
 };

@@ -18,7 +18,7 @@ void write_two(StoreCluster& store, NodeId one, NodeId other, bool together, con
 
 GRADED_TEST(Siblings, ConcurrentWritesAreKept, 3,
             "two writes with the same context, or with none, are both kept as siblings" +
-                cite("3e.2", "3e.3")) {
+                cite("3e.2", "3e.3", "3e.9")) {
   for (const bool together : {true, false}) {
     simulate({}, [=](World& world) {
       StoreCluster store(world, {.nodes = 5, .members = 3});

@@ -19,13 +19,33 @@ std::string to_string(const T& what) {
   return grading::shortened(shown.name + shown.json, 100);
 }
 
+/// Formats a request like a call, as in `Put("k", "a")`.
+std::string call_text(const Input& input) {
+  const auto argument = [](const std::string& text) {
+    constexpr std::size_t max_length = 40;
+    return grading::shortened(codec::to_json(text), max_length);
+  };
+  const auto level = [](Level asked) -> std::string {
+    if (asked == Level::eventual) return "";
+    return asked == Level::strong ? "strong " : "causal ";
+  };
+
+  if (const auto* get = std::get_if<Get>(&input))
+    return fmt::format("{}Get({})", level(get->level), argument(get->key));
+  if (const auto* put = std::get_if<Put>(&input))
+    return fmt::format("{}Put({}, {})", level(put->level), argument(put->key),
+                       argument(put->value));
+  const auto& del = std::get<Delete>(input);
+  return fmt::format("{}Delete({})", level(del.level), argument(del.key));
+}
+
 trace::Outcome outcome_of(const Output& output) {
   if (std::holds_alternative<Failed>(output)) return trace::Outcome::failed;
   return std::holds_alternative<Unknown>(output) ? trace::Outcome::unknown : trace::Outcome::ok;
 }
 
 [[noreturn]] void fail_with_outcome(const ClientCall& asked, const char* why) {
-  fail(describe("{} at node {} {}, but it ended as {}", to_string(asked.what), asked.node, why,
+  fail(describe("{} at node {} {}, but it ended as {}", call_text(asked.what), asked.node, why,
                 codec::shown(*asked.end).name) +
        (is_success(*asked.end) ? cite("3e.1") : cite("3e.6", "3e.1")));
 }
@@ -87,7 +107,7 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
     const ClientCall& asked = calls_[request];
     Violation violation = checker_.end(request, *asked.end);
     if (violation.empty()) return violation;
-    return describe("node {} responded to {}: ", asked.node, to_string(asked.what)) + violation;
+    return describe("node {} responded to {}: ", asked.node, call_text(asked.what)) + violation;
   });
 
   for (const NodeId id : nodes_) {
@@ -162,7 +182,10 @@ std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
   return request;
 }
 
-void StoreCluster::on_output(NodeId node, const Output& output) {
+void StoreCluster::on_output(NodeId node, Output output) {
+  auto* got = std::get_if<GetResult>(&output);
+  if (got != nullptr && !checker_.checks_order()) std::ranges::sort(got->values);
+
   const auto request = calls_.end(node, number_of(output), output);
   if (!request) {
     world_.fail("each request ends exactly once",
@@ -188,7 +211,7 @@ const Output& StoreCluster::wait(std::size_t request) {
       std::max(call_record(request).at + request_bound() - world_.now(), Duration());
   if (!world_.run_until([&] { return call_record(request).end.has_value(); }, left)) {
     fail(fmt::format("{} must end within its request_timeout of {}, and is still open after {}",
-                     to_string(call_record(request).what),
+                     call_text(call_record(request).what),
                      codec::duration_text(config_.request_timeout),
                      codec::duration_text(request_bound())) +
          cite("3e.6"));

@@ -146,7 +146,7 @@ class StoreCluster {
   std::size_t invoke(NodeId node, const Input& input);
   void play_back(NodeId node, const Input& input);
   std::string context_like(const std::string& recorded, const std::string& key) const;
-  void on_output(NodeId node, const Output& output);
+  void on_output(NodeId node, Output output);
 
   sim::World& world_;
   Config config_;

@@ -130,7 +130,11 @@ void RandomStore::move_slots(Random& random) {
 }
 
 void RandomStore::settle() {
-  announce(latest_, nodes());
+  // A node that already has the map must act on it without a reminder, even after a restart.
+  for (const NodeId node : nodes()) {
+    if (world().is_up(node) && view(node).epoch != latest_.epoch) announce(latest_, {node});
+  }
+
   const auto has_its_slots = [&](NodeId node) {
     const View now = view(node);
     const auto owns = [&](const auto& slot) { return owner_of(latest_, slot.first) == node; };

@@ -137,58 +137,9 @@ Violation ShardCluster::check_dropped_slots() {
   for (const auto& drop : std::exchange(dropped_, {})) {
     const auto still_holds = [&](NodeId id) { return observe(id).holds.contains(drop.first); };
     if (std::ranges::any_of(servers_, still_holds)) continue;
-    return describe("slot {} must not get lost, but {} has dropped the only copy",
+    return describe("slot {} must not get lost, but it is gone from {}, which had the only copy",
                     slots::number(drop.first), name(drop.second)) +
            cite("3b.1", "3b.4");
-  }
-  return "";
-}
-
-bool ShardCluster::serves(NodeId server, Slot slot) const {
-  if (!world_.is_up(server)) return false;
-  const View view = this->view(server);
-  const auto held = view.held.find(slot);
-  return held != view.held.end() && held->second.serves;
-}
-
-bool ShardCluster::holds(NodeId server, Slot slot) const {
-  return world_.is_up(server) && view(server).held.contains(slot);
-}
-
-void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
-  for (const NodeId id : to.empty() ? servers_ : to) world_.input(id, Input(NewMap{map}));
-}
-
-void ShardCluster::wait_until_settled(const SlotMap& map) {
-  if (world_.run_until([&] { return pending_move(map).empty(); }, bound())) return;
-  fail(describe("map {}, {}, must be in place after {}, but {}", number(map.epoch), to_string(map),
-                codec::duration_text(bound()), pending_move(map)) +
-       cite("3b.7"));
-}
-
-void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
-  if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
-  fail(describe("{} must {} slot 0 within {}, but its view still shows the slot as {}",
-                name(server), is_serving ? "serve" : "give away", codec::duration_text(bound()),
-                is_serving ? "not served" : "served") +
-       cite("3b.7"));
-}
-
-Description ShardCluster::pending_move(const SlotMap& map) const {
-  for (const NodeId id : servers_) {
-    if (!world_.is_up(id)) continue;
-    const View view = this->view(id);
-    for (std::uint32_t i = 0; i < map.owners.size(); ++i) {
-      const auto held = view.held.find(Slot{i});
-      const bool is_owner = map.owners[i] == id;
-      if (is_owner && (held == view.held.end() || !held->second.serves)) {
-        return describe("{} does not serve its slot {}", name(id), i);
-      }
-      if (!is_owner && held != view.held.end()) {
-        return describe("{} still holds slot {}, which belongs to {}", name(id), i,
-                        name(map.owners[i]));
-      }
-    }
   }
   return "";
 }

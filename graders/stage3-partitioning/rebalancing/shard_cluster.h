@@ -44,16 +44,21 @@ class ShardCluster {
   /// Delivers a map to the given servers (by default, all), except for any that are down.
   void announce(const SlotMap& map, const std::vector<NodeId>& to = {});
 
+  /// Delivers a map to the running servers that lack it. The others must act on it without a
+  /// reminder, even after a restart (3b.7).
+  void announce_where_missing(const SlotMap& map);
+
   /// Runs until every running server serves the slots that it owns and holds no others.
   void wait_until_settled(const SlotMap& map);
-  /// Describes a slot that hasn't settled yet, or returns "".
+  /// Describes a slot that hasn't settled yet, or returns "". A leftover copy only wastes space, so
+  /// it counts only in the tests that are about 3b.4.
   Description pending_move(const SlotMap& map) const;
 
   /// Runs until the server starts serving slot 0, or stops if `is_serving` is false.
   void wait_until_serving(NodeId server, bool is_serving = true);
 
   void announce_and_settle(const SlotMap& map) {
-    announce(map);
+    announce_where_missing(map);
     wait_until_settled(map);
   }
 
@@ -124,6 +129,9 @@ class ShardCluster {
     Epoch durable{};  // latest epoch observed while no disk write was pending
   };
 
+  Description unserved_slot(const SlotMap& map) const;
+  Description whereabouts(Slot slot) const;
+  Description leftover_copy(const SlotMap& map) const;
   Observed& observe(NodeId server);
   Violation check_map_epochs();
   Violation check_single_owner();
@@ -151,6 +159,7 @@ class ShardCluster {
   std::map<Slot, NodeId> dropped_;                 // slot -> the server that has just deleted it
   std::map<RequestId, std::size_t> played_calls_;  // by the id that they had when recorded
   std::uint64_t filler_writes_ = 0;
+  bool checks_deletion_ = grading::is_claimed("3b.4");
 };
 
 }  // namespace octet::rebalancing::grader

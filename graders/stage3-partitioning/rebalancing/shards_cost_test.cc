@@ -195,8 +195,7 @@ GRADED_TEST(Shards, AStuckSlotBlocksNoOther, 2,
 
     world.run_for(20s);
     world.restart(9);
-    cluster.announce(map);
-    cluster.wait_until_settled(map);
+    cluster.announce_and_settle(map);
     cluster.wait_until_done(call);
     cluster.expect(2, Get{key_in(map, Slot{0})}, Found{"ab", 2},
                    "an acknowledged write must survive a move" + cite("3b.1"));

@@ -34,7 +34,7 @@ class SlotMover {
     world_.crash(victim);
     world_.run_for(down);
     world_.restart(victim);
-    cluster_.announce(next);
+    cluster_.announce_where_missing(next);
 
     cluster_.wait_until_done(call);
     cluster_.wait_until_settled(next);
@@ -91,6 +91,33 @@ void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
                     "an acknowledged write must survive a move" + cite("3b.1"));
 }
 
+/// Server 21 restarts without having heard that the slot arrived, and with a later map that gives
+/// the slot back to it. Only its promise tells it that its contents might be stale.
+void restart_with_a_promise(World& world) {
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
+  const std::string key = key_in(cluster.initial_map(), Slot{0});
+  cluster.written(1, Put{key, "a"});
+
+  const SlotMap there = reassigned(cluster.initial_map(), {4});
+  cluster.announce(there);
+  cluster.wait_until_serving(4);
+  world.cut_one_way(4, 21);
+  cluster.written(1, Append{key, "b"});
+
+  const SlotMap back = reassigned(there, {21});
+  cluster.announce(back);
+  world.run_for(100ms);
+  world.crash(21);
+  world.restart(21);
+
+  // The history checks the result of this read.
+  const std::size_t read = cluster.call(2, Get{key}, /*first_server=*/21);
+  world.run_for(100ms);
+  world.heal();
+  cluster.announce_and_settle(back);
+  cluster.wait_until_done(read);
+}
+
 GRADED_TEST(Shards, CrashesAtEveryStep, 4,
             "if either server crashes at any step of a move, the move still completes and no "
             "acknowledged write is lost" +
@@ -105,6 +132,7 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 4,
       }
     }
   });
+  simulate(once, restart_with_a_promise);
 }
 
 GRADED_TEST(Shards, TheReceiverLeavesForGood, 1,
@@ -135,7 +163,7 @@ GRADED_TEST(
       world.crash(21);
       world.restart(21);
       world.restart(4);
-      cluster.announce(next);
+      cluster.announce_where_missing(next);
     }
 
     world.slow_disk(4, 1ms);

@@ -255,8 +255,7 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
     cluster.announce(next);
     world.run_for(5s);
     world.restart(to);
-    cluster.announce(next);
-    cluster.wait_until_settled(next);
+    cluster.announce_and_settle(next);
 
     expect(to, Get{key(0)}, Found{"c", 3});
     expect(to, Get{key(1)}, Found{std::nullopt, 2}, "it was deleted");

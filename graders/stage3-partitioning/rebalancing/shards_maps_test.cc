@@ -89,9 +89,10 @@ void expect_not_owner(ShardCluster& cluster, NodeId server, const SlotMap& expec
                       std::uint64_t number, const Operation& what) {
   const Output output = cluster.ask(server, {902, number}, what);
   const auto* const refused = std::get_if<NotOwner>(&output);
-  ASSERT_NE(refused, nullptr) << name(server)
-                              << " must respond with NotOwner, because it does not own that slot"
-                              << cite("3b.5");
+  if (refused == nullptr) {
+    fail(name(server) + " doesn't own the slot and must reject " + grader::to_string(what) +
+         ", but it responds with Done" + cite("3b.5"));
+  }
   EXPECT_EQ(refused->map, expected_map)
       << "NotOwner must have the latest map of " << name(server) << cite("3b.5");
 }
@@ -177,8 +178,8 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
     cluster.ask(21, {902, i}, Put{keys[8], "more often than servers retry"});
     world.run_for(cluster.bound() / requests);
   }
-  ASSERT_EQ(cluster.pending_move(last), "")
-      << "all moves must end in 40 retry intervals" << cite("3b.7");
+  if (const Description pending = cluster.pending_move(last); !pending.empty())
+    fail("all moves must end in 40 retry intervals, but " + pending + cite("3b.7"));
 
   // 4. The servers have to become idle and still be able to move the slots later.
   const Duration time_to_become_idle = 10 * cluster.bound();  // generous, since 3b.8 sets no limit
@@ -196,7 +197,7 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
 GRADED_TEST(
     Shards, InterruptedMovesComplete, 2,
     "moves that are interrupted by a network partition, later maps and restarts still complete" +
-        cite("3b.2", "3b.7")) {
+        cite("3b.2", "3b.4", "3b.7")) {
   const sim::WorldOptions steady = {.network = {.min_latency = 10ms, .max_latency = 10ms},
                                     .max_events = 100'000};
   for (Duration time = 5ms; time < 80ms; time += 10ms) {
@@ -241,27 +242,53 @@ GRADED_TEST(Shards, LateResponses, 1,
   });
 }
 
-/// After handing slot 0 back, server 4 compacts its log and restarts before a duplicate of the
-/// original transfer arrives.
+/// Moves slot 0 to server 4 and back. Every message to server 4 arrives again 20 s later.
+SlotMap move_there_and_back(World& world, ShardCluster& cluster) {
+  SlotMap map = cluster.initial_map();
+  world.duplicate(sent_to(4), 20s);
+  for (const NodeId to : {4, 21}) {
+    map = changed(map, {{Slot{0}, to}});
+    cluster.announce_and_settle(map);
+  }
+  return map;
+}
+
+/// The duplicates arrive when server 4 is expecting the slot once more.
+void expect_harmless_duplicates(World& world, ShardCluster& cluster, const SlotMap& map) {
+  const std::string key = key_in(map, Slot{0});
+  cluster.written(1, Put{key, "a"});
+
+  const SlotMap next = changed(map, {{Slot{0}, 4}});
+  cluster.announce(next, {4});
+  world.run_for(21s);
+
+  cluster.announce_and_settle(next);
+  cluster.expect(2, Get{key}, Found{"a", 1},
+                 "an acknowledged write must survive a move" + cite("3b.1"));
+}
+
+GRADED_TEST(Shards, ADuplicateTransfer, 1,
+            "a server that has handed a slot back ignores a duplicate of the original transfer" +
+                cite("3b.2")) {
+  simulate(once, [](World& world) {
+    ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, /*slots=*/2));
+    const SlotMap map = move_there_and_back(world, cluster);
+    expect_harmless_duplicates(world, cluster, map);
+  });
+}
+
 GRADED_TEST(Shards, LateDuplicatesAfterCompaction, 1,
             "a server still recognizes a duplicate of an old transfer after compacting its log and "
             "restarting" +
                 cite("3b.2")) {
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, /*slots=*/2));
-    SlotMap map = cluster.initial_map();
-    world.duplicate(sent_to(4), 20s);
-    for (const NodeId to : {4, 21}) {
-      map = changed(map, {{Slot{0}, to}});
-      cluster.announce_and_settle(map);
-    }
+    const SlotMap map = move_there_and_back(world, cluster);
 
     cluster.force_compaction(4, key_in(map, Slot{1}));
     world.crash(4);
     world.restart(4);
-    world.run_for(21s);
-    EXPECT_EQ(cluster.pending_move(map), "")
-        << "duplicates of old messages must change nothing" << cite("3b.2");
+    expect_harmless_duplicates(world, cluster, map);
   });
 }
 
@@ -289,7 +316,7 @@ void move_without_an_answer(World& world, bool arrives) {
                  "an acknowledged write must survive a move" + cite("3b.1"));
 }
 
-GRADED_TEST(Shards, LateDuplicates, 3,
+GRADED_TEST(Shards, LateDuplicates, 2,
             "delayed duplicates of old messages never bring back a slot that has moved on" +
                 cite("3b.1", "3b.2")) {
   for (const Duration late : {30ms, 400ms, 1500ms}) {

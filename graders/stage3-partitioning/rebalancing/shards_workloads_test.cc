@@ -126,7 +126,7 @@ class SequentialClients {
       if (cluster_.serves(id, slot) && owner_of(std::get<NotOwner>(output).map, slot) == id)
         fail(describe("{} owns and serves slot {}, but responds with NotOwner", name(id),
                       slots::number(slot)) +
-             cite("3b.5", "3b.7"));
+             cite("3b.7", "3b.5"));
     }
     return std::nullopt;
   }

@@ -1,0 +1,90 @@
+#include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
+#include "runtime/codec/json.h"
+#include "runtime/describe.h"
+
+/// The cluster's operator, who announces maps and waits for the moves that they call for.
+namespace octet::rebalancing::grader {
+
+bool ShardCluster::serves(NodeId server, Slot slot) const {
+  if (!world_.is_up(server)) return false;
+  const View view = this->view(server);
+  const auto held = view.held.find(slot);
+  return held != view.held.end() && held->second.serves;
+}
+
+bool ShardCluster::holds(NodeId server, Slot slot) const {
+  return world_.is_up(server) && view(server).held.contains(slot);
+}
+
+void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
+  for (const NodeId id : to.empty() ? servers_ : to) world_.input(id, Input(NewMap{map}));
+}
+
+void ShardCluster::announce_where_missing(const SlotMap& map) {
+  for (const NodeId id : servers_) {
+    if (world_.is_up(id) && view(id).epoch != map.epoch) announce(map, {id});
+  }
+}
+
+void ShardCluster::wait_until_settled(const SlotMap& map) {
+  const auto is_settled = [&] { return unserved_slot(map).empty() && leftover_copy(map).empty(); };
+  if (world_.run_until(is_settled, bound())) return;
+  if (world_.failure().empty() && pending_move(map).empty()) return;
+
+  fail(describe("map {}, {}, must be in place after {}, but {}", number(map.epoch), to_string(map),
+                codec::duration_text(bound()), pending_move(map)) +
+       cite("3b.7"));
+}
+
+void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
+  if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
+  fail(describe("{} must {} slot 0 within {}, but its view still shows the slot as {}",
+                name(server), is_serving ? "serve" : "give away", codec::duration_text(bound()),
+                is_serving ? "not served" : "served") +
+       cite("3b.7"));
+}
+
+Description ShardCluster::pending_move(const SlotMap& map) const {
+  const Description unserved = unserved_slot(map);
+  return unserved.empty() && checks_deletion_ ? leftover_copy(map) : unserved;
+}
+
+Description ShardCluster::unserved_slot(const SlotMap& map) const {
+  for (const NodeId id : servers_) {
+    if (!world_.is_up(id)) continue;
+    const View view = this->view(id);
+    for (std::uint32_t i = 0; i < map.owners.size(); ++i) {
+      const auto held = view.held.find(Slot{i});
+      const bool is_served = held != view.held.end() && held->second.serves;
+      if (map.owners[i] != id || is_served) continue;
+      return describe("{} does not serve its slot {}", name(id), i) + whereabouts(Slot{i});
+    }
+  }
+  return "";
+}
+
+/// Says who has a slot that its owner doesn't serve.
+Description ShardCluster::whereabouts(Slot slot) const {
+  for (const NodeId id : servers_) {
+    if (serves(id, slot)) return describe("; {} still serves it", name(id));
+  }
+  for (const NodeId id : servers_) {
+    if (holds(id, slot)) return describe("; {} holds it without serving it", name(id));
+  }
+  return "; no running server holds it";
+}
+
+Description ShardCluster::leftover_copy(const SlotMap& map) const {
+  for (const NodeId id : servers_) {
+    if (!world_.is_up(id)) continue;
+    for (const auto& [slot, held] : view(id).held) {
+      const std::uint32_t i = slots::number(slot);
+      if (i >= map.owners.size() || map.owners[i] == id) continue;
+      return describe("{} still holds slot {}, which belongs to {}", name(id), i,
+                      name(map.owners[i]));
+    }
+  }
+  return "";
+}
+
+}  // namespace octet::rebalancing::grader
