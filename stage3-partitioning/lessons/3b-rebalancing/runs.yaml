@@ -32,7 +32,7 @@ puzzles:
     title: A slot that arrives twice
     model: back
     mutant: 250
-    goal: a slot has one server at most (3b.2)
+    goal: a slot has one server at most
     story: >-
       Slot 0 is moving from server 21 to server 4, and its data is in flight in a Transfer. The next map assigns the
       slot back to server 21. A move consists of an Offer, a Pull, a Transfer and a TransferAck. These servers persist
@@ -53,7 +53,7 @@ puzzles:
     title: A server that forgets what it gave away
     model: back
     mutant: 233
-    goal: a slot has one server at most (3b.2)
+    goal: a slot has one server at most
     story: >-
       Server 21 serves slot 0, which the next map assigns to server 4. Server 21 sends an Offer, and server 4 responds
       with a Pull. Server 21 then stops serving the slot, sends the data in a Transfer, and deletes it when the
