@@ -100,6 +100,15 @@ std::string short_comparison(const std::string& message) {
   return is_boolean ? message.substr(0, message.find("\nValue of: ")) : message;
 }
 
+/// Returns where the file and line of an expectation begin, or npos. The marker alone isn't enough,
+/// since a line of the message can begin with the same word.
+std::size_t find_location(const std::string& message) {
+  static const std::regex location(std::string(location_marker) + R"([^\n]{1,1000}:\d+(\n|$))");
+  std::smatch found;
+  if (!std::regex_search(message, found, location)) return message.npos;
+  return static_cast<std::size_t>(found.position());
+}
+
 /// Combines the first failed expectation, any abnormal exit, and the solution's stack frames.
 std::string explanation_of(const Outcome& outcome) {
   std::string text;
@@ -108,7 +117,7 @@ std::string explanation_of(const Outcome& outcome) {
     if (message.starts_with(sanitizer_details)) continue;
     if (const std::size_t at = message.find(outcome.retold); at != message.npos)
       message.erase(at, outcome.retold.size());
-    const std::size_t location = message.find(location_marker);
+    const std::size_t location = find_location(message);
     if (location != message.npos && std::exchange(has_expectation, true)) continue;
     text += short_comparison(short_assertion(message.substr(0, location)));
     if (!text.ends_with('\n')) text += '\n';
