@@ -19,12 +19,16 @@ using namespace std::chrono_literals;
 /// Drives a circuit breaker using a manually advanced clock.
 class BreakerFixture {
  public:
-  explicit BreakerFixture(BreakerConfig config = {}) : breaker_(make_breaker(config)) {}
+  explicit BreakerFixture(BreakerConfig config = {}) : breaker_(make_breaker(config)) {
+    grading::log_step(fmt::format("a new breaker has min_requests = {} and a window of {} ms",
+                                  config.min_requests, config.window / 1ms));
+  }
 
   /// Admits and finishes one request per character: '+' is a success, '-' a failure, and '4' a
   /// client error.
   void run(const std::string& results) {
-    grading::log_step(fmt::format("at {} s, requests end: {}", (now - begin) / 1s, results));
+    grading::log_step(fmt::format("at {} s, requests succeed (+), fail (-) or get a 404 (4): {}",
+                                  (now - begin) / 1s, results));
     for (const char result : results) finish(must_admit(), result);
   }
 
@@ -43,6 +47,17 @@ class BreakerFixture {
                        now);
   }
 
+  /// Like finish(), but shows the result in the log.
+  void finish_trial(Ticket ticket, char result) {
+    grading::log_step(fmt::format("a trial with ticket {} ends: {}", ticket.number, result));
+    finish(ticket, result);
+  }
+
+  void wait(std::chrono::seconds time) {
+    grading::log_step(fmt::format("{} s pass", time.count()));
+    now += time;
+  }
+
   /// Offers 100 simultaneous requests and returns the tickets issued.
   std::vector<Ticket> admit_100() {
     std::vector<Ticket> tickets;
@@ -54,6 +69,8 @@ class BreakerFixture {
 
   std::vector<Ticket> expect_admitted(std::size_t count, const Violation& why) {
     std::vector<Ticket> tickets = admit_100();
+    grading::log_step(
+        fmt::format("100 requests arrive, and admit() lets {} through", tickets.size()));
     if (tickets.size() == count) return tickets;
     grading::fail(why + fmt::format("; of 100 requests {} must be admitted, but {} are", count,
                                     tickets.size()));
@@ -101,7 +118,8 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 4,
 
 /// Sends 100 requests per window, which succeed for over three windows and then all fail.
 void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
-  BreakerFixture fixture({.window = window});
+  BreakerFixture fixture(
+      {.window = window, .open_time = window});  // the next request finds it open
   for (int i = 0; i < 337; ++i, fixture.now += window / 100) {
     fixture.finish(fixture.must_admit(), '+');
   }
@@ -130,11 +148,13 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1,
   for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
   const Ticket slow = idle.must_admit();
 
-  idle.now += 20s;
+  idle.wait(20s);
+  grading::log_step("a request that was admitted 20 s ago fails");
   idle.finish(slow, '-');
-  idle.finish(idle.must_admit(), '-');
+  idle.run("-");
   idle.expect_admitted(
-      0, "min_requests is 2, and both results of the last 20 s are failures" + cite("8b.5"));
+      0, "the window is 10 s, min_requests is 2, and both results of the last 20 s are failures" +
+             cite("8b.5"));
 }
 
 GRADED_TEST(Breaker, TheWindowSlides, 1,
@@ -156,6 +176,33 @@ GRADED_TEST(Breaker, ClientErrorsDoNotCount, 1,
   fixture.run("-");
   fixture.expect_admitted(
       0, "10 requests have failed, and all others were client errors" + cite("8b.5"));
+}
+
+GRADED_TEST(
+    Breaker, TrialsCloseOrReopen, 1,
+    "after `open_time`, a breaker admits only its trials, and closes once all have succeeded" +
+        cite("8b.6")) {
+  BreakerFixture fixture;
+  fixture.run("----------");
+  fixture.wait(4s);
+  fixture.expect_admitted(0, "open_time is 5 s, and 4 s have passed" + cite("8b.6"));
+
+  fixture.wait(2s);
+  std::vector<Ticket> trials =
+      fixture.expect_admitted(2, "open_time is over, and trial_requests is 2" + cite("8b.6"));
+  fixture.finish_trial(trials[0], '+');
+  fixture.wait(10s);
+  fixture.expect_admitted(0, "one of the two trials is still in flight" + cite("8b.6"));
+  fixture.finish_trial(trials[1], '-');
+  fixture.wait(4s);
+  fixture.expect_admitted(0, "a trial failed 4 s ago, and open_time is 5 s" + cite("8b.6"));
+
+  fixture.wait(2s);
+  trials = fixture.expect_admitted(2, "another open_time is over" + cite("8b.6"));
+  fixture.finish_trial(trials[0], '+');
+  fixture.expect_admitted(0, "only one of the two new trials has succeeded" + cite("8b.6"));
+  fixture.finish_trial(trials[1], '+');
+  fixture.expect_admitted(100, "both trials have succeeded" + cite("8b.6"));
 }
 
 GRADED_TEST(Breaker, AClientErrorFreesATrial, 1,
@@ -188,7 +235,10 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
   const auto expect = [&](std::size_t count, const Violation& why) {
     if (!old.empty()) {
       std::swap(old[random.below(old.size())], old.back());
-      fixture.finish(old.back(), "+-4"[random.below(3)]);
+      const char result = "+-4"[random.below(3)];
+      grading::log_step(
+          fmt::format("a request from before the last state change ends: {}", result));
+      fixture.finish(old.back(), result);
       old.pop_back();
     }
     return fixture.expect_admitted(count, why);
@@ -243,28 +293,28 @@ GRADED_TEST(Breaker, HalfOpen, 4,
   BreakerFixture fixture({.trial_requests = count});
   fixture.run("----------");
 
-  fixture.now += 6s;
+  fixture.wait(6s);
   std::vector<Ticket> trials = fixture.expect_admitted(count, "open_time is over" + cite("8b.6"));
 
-  fixture.finish(trials[0], '+');
-  fixture.finish(trials[1], '-');
+  fixture.finish_trial(trials[0], '+');
+  fixture.finish_trial(trials[1], '-');
   fixture.expect_admitted(
       0, "a trial request has failed, so the breaker is open again" + cite("8b.6"));
 
-  fixture.now += 6s;
+  fixture.wait(6s);
   const Ticket late = trials[2];
   trials = fixture.expect_admitted(count, "another open_time is over" + cite("8b.6"));
 
-  fixture.finish(late, '-');
-  for (std::size_t i = 0; i + 1 < count; ++i) fixture.finish(trials[i], '+');
-  fixture.expect_admitted(0,
-                          "a late failure from the first round of trials changes nothing, and a "
-                          "trial of the second round is still in flight" +
-                              cite("8b.7"));
+  grading::log_step("the next result belongs to a slow trial from the first round");
+  fixture.finish_trial(late, '-');
+  for (std::size_t i = 0; i + 1 < count; ++i) fixture.finish_trial(trials[i], '+');
+  fixture.expect_admitted(0, "a trial of the second round is still in flight" + cite("8b.7"));
 
-  fixture.finish(trials.back(), '+');
-  fixture.expect_admitted(
-      100, "all trial requests have succeeded, so the breaker is closed" + cite("8b.6"));
+  fixture.finish_trial(trials.back(), '+');
+  fixture.expect_admitted(100,
+                          "all trials of the second round have succeeded, and only a late one of "
+                          "the first round has failed" +
+                              cite("8b.7", "8b.6"));
   fixture.run("---------");
   fixture.expect_admitted(100, "9 requests have failed since the breaker closed" + cite("8b.6"));
 }

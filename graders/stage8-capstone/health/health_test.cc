@@ -1,16 +1,17 @@
-// Part 8b: two classes that keep requests away from failing hosts. This file tests Health, while
-// breaker_test.cc tests CircuitBreaker.
+// Part 8b: two classes that keep requests away from failing hosts. This file and flapping_test.cc
+// test Health, while breaker_test.cc tests CircuitBreaker.
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <utility>
 #include <vector>
 
 #include "graders/harness/cost.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
+#include "graders/stage8-capstone/health/weight_of.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -19,125 +20,131 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Clock::time_point start = Clock::time_point(1h);
-
 std::uint32_t drawn_weight(std::uint32_t least) {
   return least + static_cast<std::uint32_t>(grading::seed() % 300);
 }
 
-/// Returns the weight that usable() reports for a host, or 0 if the host is omitted.
-std::uint32_t weight_of(const AnyHealth& health, NodeId id, Clock::time_point now = start) {
-  for (const Host& host : health.usable(now)) {
-    if (host.id == id) return host.weight;
+/// Tells a Health about host 7, one result at a time.
+class WatchedHost {
+ public:
+  WatchedHost(std::uint32_t fall, std::uint32_t rise)
+      : health_(
+            make_health({.fall = fall, .rise = rise, .min_healthy_percent = 0, .slow_start = 0s})) {
+    grading::log_step(fmt::format("a new Health has fall = {} and rise = {}", fall, rise));
+    list(/*weight=*/1);
   }
-  return 0;
-}
 
-/// Repeatedly ejects and restores host 7, interleaving events that must not affect its health.
-struct FlappingHost {
-  void run(int rounds) {
-    health->set_hosts(hosts);
-    for (int round = 0; round < rounds; ++round) {
-      const bool by_checks = random.below(2) == 0;
-      if (random.below(2) == 0) fail(by_checks, /*is_ejected=*/false);
-      fail(by_checks, /*is_ejected=*/true);
+  void list(std::uint32_t weight) {
+    grading::log_step(fmt::format("set_hosts() lists host 2, and host 7 with weight {}", weight));
+    health_->set_hosts({{.id = 2}, {.id = 7, .weight = weight}});
+    weight_ = weight;
+  }
 
-      if (random.below(2) == 0) pass(/*recovers=*/false);
-      if (random.below(5) > 0) {
-        pass(/*recovers=*/true);
-        continue;
-      }
+  void unlist() {
+    grading::log_step("set_hosts() lists only host 2");
+    health_->set_hosts({{.id = 2}});
+  }
 
-      grading::log_step("host 7 leaves the list, and joins it again");
-      for (const auto& list : {std::vector<Host>(), hosts}) health->set_hosts(list);
-      is_new = true;
-      expect_healthy(/*is_healthy=*/true);
+  void pass_checks(std::uint32_t count) { check(count, /*passed=*/true); }
+  void fail_checks(std::uint32_t count) { check(count, /*passed=*/false); }
+
+  void respond(Outcome outcome) {
+    constexpr std::array verbs = {"succeeds", "fails", "ends in a client error"};
+    grading::log_step(
+        fmt::format("a request to host 7 {}", verbs.at(static_cast<std::size_t>(outcome))));
+    health_->responded(7, outcome, start);
+  }
+
+  void expect_up(const char* why) const {
+    require(weight_of(*health_, 7) > 0, cite("8b.1"),
+            "{}, so host 7 must be up, but usable() omits it", why);
+    require(weight_of(*health_, 7) == 100 * weight_, cite("8b.4"),
+            "host 7 has weight {}, so usable() must report {} hundredths, but it reports {}",
+            weight_, 100 * weight_, weight_of(*health_, 7));
+  }
+
+  void expect_out(const char* why) const {
+    require(weight_of(*health_, 7) == 0, cite("8b.1"),
+            "{}, so host 7 must be out, but usable() includes it", why);
+    require(weight_of(*health_, 2) > 0, cite("8b.1"),
+            "only host 7 has failed, but usable() omits host 2");
+  }
+
+ private:
+  void check(std::uint32_t count, bool passed) {
+    for (std::uint32_t i = 0; i < count; ++i) {
+      ++number_;
+      grading::log_step(fmt::format("check {} of host 7 {}", number_, passed ? "passes" : "fails"));
+      health_->checked(7, number_, passed, start);
     }
   }
 
-  /// Reports `fall` consecutive failures of checks or of requests. If `is_ejected` is false, the
-  /// last result is a success instead, so the host must stay healthy.
-  void fail(bool by_checks, bool is_ejected) {
-    for (std::uint32_t i = 1; i <= config.fall; ++i) {
-      if (i > 1 && random.below(2) == 0) {
-        for (const bool succeeds : {false, true}) report(!by_checks, succeeds);
-      }
-      report(by_checks, i == config.fall && !is_ejected);
-      expect_healthy(i < config.fall || !is_ejected);
-    }
-  }
-
-  /// Reports `rise` passed checks, interleaved with the results of earlier requests. If `recovers`
-  /// is false, the last check fails instead, so the host must stay ejected.
-  void pass(bool recovers) {
-    for (std::uint32_t i = 1; i <= config.rise; ++i) {
-      // Requests don't count toward `rise`. One fails, unless that alone would reach `fall`.
-      for (const bool succeeds : {true, config.fall == 1}) report(/*is_check=*/false, succeeds);
-      report(/*is_check=*/true, i < config.rise || recovers);
-      expect_healthy(i == config.rise && recovers);
-    }
-  }
-
-  void report(bool is_check, bool succeeds) {
-    grading::log_step(fmt::format("a {} of host 7 {}", is_check ? "check" : "request",
-                                  succeeds ? "succeeds" : "fails"));
-    if (!is_check) {
-      health->responded(7, succeeds ? Outcome::success : Outcome::failure, now);
-      return;
-    }
-
-    // Gaps in the numbers leave room for a late result.
-    number += has_late_results ? 2 + random.below(2) * 1'000'000'000 : 1;
-    health->checked(7, number, succeeds, now);
-    is_new = false;
-  }
-
-  void expect_healthy(bool is_healthy) {
-    grading::log_step("time passes, the list is set again, and irrelevant results arrive");
-    now += random.below(2) * 1h;
-    grading::shuffle(hosts, random);
-    for (Host& host : hosts) host.weight = 1 + static_cast<std::uint32_t>(random.below(3));
-    health->set_hosts(hosts);
-
-    health->responded(7, Outcome::client_error, now);
-    health->responded(2, random.below(2) == 0 ? Outcome::success : Outcome::failure, now);
-    health->checked(2, other_number += 1ULL << 32, random.below(2) == 0, now);
-    if (has_late_results && !is_new) health->checked(7, number - 1, random.below(2) == 0, now);
-
-    require((weight_of(*health, 7, now) > 0) == is_healthy,
-            cite(has_late_results ? "8b.2" : "8b.1"),
-            "fall is {} and rise is {}, so host 7 must be {} now, but usable() {} it", config.fall,
-            config.rise, is_healthy ? "healthy" : "out", is_healthy ? "omits" : "includes");
-  }
-
-  HealthConfig config;
-  bool has_late_results = false;  // also deliver the results of older checks, out of order
-  std::unique_ptr<AnyHealth> health = make_health(config);
-  std::vector<Host> hosts = {{.id = 7}, {.id = 2}, {.id = 263}};
-  Random random = Random(grading::seed(), "rounds");
-  Clock::time_point now = start;
-  std::uint64_t number = 0;
-  std::uint64_t other_number = 0;
-  bool is_new = true;  // no check of host 7 has arrived since it joined
+  std::unique_ptr<AnyHealth> health_;
+  std::uint32_t weight_ = 0;
+  std::uint64_t number_ = 0;
 };
 
-GRADED_TEST(Health, ConsecutiveFailures, 4,
-            "a host is ejected after `fall` consecutive failures and returns after `rise` "
-            "consecutive passed checks" +
+GRADED_TEST(Health, ChecksEjectAndRestore, 1,
+            "a host is out from a failed check until a passed one, however often the list is set" +
                 cite("8b.1")) {
-  for (const auto& [fall, rise] : {std::pair(3U, 2U), {1, 1}, {2, 5}, {4, 1}, {1, 3}, {300, 260}}) {
-    FlappingHost host{.config = {.fall = fall, .rise = rise, .min_healthy_percent = 0}};
-    host.run(/*rounds=*/300 / (fall + rise) + 2);
+  WatchedHost host(/*fall=*/1, /*rise=*/1);
+  host.expect_up("no check has failed");
+  host.fail_checks(1);
+  host.expect_out("its latest check has failed");
+
+  host.list(drawn_weight(2));
+  host.expect_out("its latest check has failed, and it has stayed in the list");
+  host.pass_checks(1);
+  host.expect_up("its latest check has passed");
+
+  host.fail_checks(1);
+  host.unlist();
+  host.list(/*weight=*/1);
+  host.expect_up("it has just joined the list");
+}
+
+GRADED_TEST(
+    Health, OneCheckProvesNothing, 1,
+    "it takes `fall` failed checks in a row to eject a host, and `rise` passed ones to restore it" +
+        cite("8b.1")) {
+  for (const auto& [fall, rise] : {std::pair(3U, 2U), {2, 4}}) {
+    WatchedHost host(fall, rise);
+    host.fail_checks(fall - 1);
+    host.expect_up("fewer than `fall` checks have failed");
+    host.pass_checks(1);
+    host.fail_checks(fall - 1);
+    host.expect_up("fewer than `fall` checks have failed in a row");
+    host.fail_checks(1);
+    host.expect_out("`fall` checks have failed in a row");
+
+    host.pass_checks(rise - 1);
+    host.expect_out("fewer than `rise` checks have passed since it went out");
+    host.fail_checks(1);
+    host.pass_checks(rise - 1);
+    host.expect_out("fewer than `rise` checks have passed in a row since it went out");
+    host.pass_checks(1);
+    host.expect_up("`rise` checks have passed in a row");
   }
 }
 
-GRADED_TEST(Health, LateResults, 1,
-            "the result of a check is ignored if a newer one has already arrived" + cite("8b.2")) {
-  for (const auto& [fall, rise] : {std::pair(2U, 2U), {1, 1}, {3, 4}}) {
-    FlappingHost host{.config = {.fall = fall, .rise = rise, .min_healthy_percent = 0},
-                      .has_late_results = true};
-    host.run(/*rounds=*/100);
-  }
+GRADED_TEST(Health, AFullDisk, 1,
+            "failed requests eject a host even though it passes its checks" + cite("8b.1")) {
+  WatchedHost host(/*fall=*/2, /*rise=*/2);
+  host.respond(Outcome::failure);
+  host.respond(Outcome::success);
+  host.respond(Outcome::failure);
+  host.pass_checks(2);
+  host.respond(Outcome::client_error);
+  host.expect_up("only one request has failed since the last one that succeeded");
+  host.respond(Outcome::failure);
+  host.expect_out("two requests have failed since the last one that succeeded");
+
+  host.pass_checks(1);
+  host.expect_out("only one check has passed since it went out");
+  host.pass_checks(1);
+  host.expect_up("two checks have passed since it went out");
+  host.pass_checks(1);
+  host.expect_up("nothing has failed since it came back");
 }
 
 GRADED_TEST(Health, UnknownHostsAreIgnored, 1,

@@ -31,16 +31,17 @@ class CircuitBreaker {
   };
 
   void enter(State state, Clock::time_point now);
+  void finish_trial(Outcome outcome, Clock::time_point now);
   void count(Outcome outcome, Clock::time_point now);
   bool should_trip() const;
 
   BreakerConfig config_;
   State state_ = State::closed;
   std::uint64_t generation_ = 0;  // incremented on each state change and copied into tickets
-  Clock::time_point since_ = {};
-  std::deque<Bucket> buckets_;   // sliding window, used while closed
-  std::uint32_t trials_ = 0;     // trials admitted while half-open, excluding client errors
-  std::uint32_t successes_ = 0;  // trials that have succeeded
+  Clock::time_point since_ = {};  // time of the latest state change
+  std::deque<Bucket> buckets_;    // sliding window, used while closed
+  std::uint32_t trials_ = 0;      // trials admitted while half-open, excluding client errors
+  std::uint32_t successes_ = 0;   // trials that have succeeded
 };
 
 }  // namespace octet::service

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "stage8-capstone/api/health.h"
@@ -31,11 +32,12 @@ class Health {
     std::uint32_t failed_checks = 0;  // all three counters count consecutive results
     std::uint32_t passed_checks = 0;
     std::uint32_t failed_requests = 0;
-    Clock::time_point recovered_at = Clock::time_point::min();
+    std::optional<Clock::time_point> recovered_at = {};  // start of the latest slow start
   };
 
   HostState* find(NodeId host);
   void update_status(HostState& state, Clock::time_point now) const;
+  bool has_too_few_healthy() const;
   std::uint32_t weight(const HostState& state, Clock::time_point now) const;
 
   HealthConfig config_;
