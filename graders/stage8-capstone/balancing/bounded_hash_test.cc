@@ -87,12 +87,16 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 2,
           "2,000 clients must be spread around the ring, but they were sent to at most 2 of the 10 "
           "hosts");
 
-  const std::vector<Host> changed = hosts_of({3, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1});
-  const auto fresh = make_balancer(Algorithm::bounded_hash, {});
-  for (AnyBalancer* const each : {balancer.get(), fresh.get()}) each->set_hosts(changed);
-  require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*fresh, changed), cite("8a.7"),
-          "two balancers have the same hosts, so they must make the same choices, even if one had "
-          "other weights before");
+  // The first list has as many hosts as before, but one of them is new.
+  std::vector<Host> replaced = hosts;
+  replaced.front().id = 500;
+  for (const std::vector<Host>& changed : {replaced, hosts_of({3, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1})}) {
+    const auto fresh = make_balancer(Algorithm::bounded_hash, {});
+    for (AnyBalancer* const each : {balancer.get(), fresh.get()}) each->set_hosts(changed);
+    require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*fresh, changed), cite("8a.7"),
+            "two balancers have the same hosts, so they must make the same choices, even if one "
+            "had other hosts or weights before");
+  }
 }
 
 /// To allow for floating-point error, we tolerate one extra request when the bound is a whole

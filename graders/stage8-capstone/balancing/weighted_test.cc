@@ -20,7 +20,8 @@ void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_
   for (const Host& host : hosts) {
     const std::size_t got = picks[host.id];
     require(got == host.weight * rounds, cite("8a.3"),
-            "host {} has weight {} out of {} and must get {} of {} requests, but it got {}: {}",
+            "host {} has weight {} out of {} and must get {} of {} requests, but it got {}; the "
+            "counts were {}",
             host.id.value, host.weight, total_weight(hosts), host.weight * rounds,
             total_weight(hosts) * rounds, got, to_string(picks));
   }
@@ -119,7 +120,13 @@ GRADED_TEST(
     if (host != hosts[1].id) balancer->finished(host);  // load must not affect the shares
   }
 
-  expect_exact_shares(picks, hosts, /*rounds=*/100);
+  for (const Host& host : hosts) {
+    const std::size_t got = picks[host.id];
+    require(got == 100UL * host.weight, cite("8a.4"),
+            "set_hosts() is called with an equal list before each request; host {} has weight {} "
+            "out of 7 and must get {} of 700 requests, but the counts were {}",
+            host.id.value, host.weight, 100 * host.weight, to_string(picks));
+  }
   log_missed_turns();
 }
 

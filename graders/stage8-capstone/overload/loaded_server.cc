@@ -19,7 +19,8 @@ LoadedServer::LoadedServer(const Setup& setup)
       service_time_(setup.service_time),
       random_(grading::seed() + setup.workers, "load"),
       origin_(between(random_, {}, std::chrono::hours(1'000))),
-      controller_(make_admission({.workers = setup.workers})) {}
+      controller_(make_admission({.workers = setup.workers})),
+      checks_waiting_(grading::is_claimed("8j.6")) {}
 
 LoadedServer::Period LoadedServer::run(std::int64_t timeouts, std::int64_t load_percent) {
   const auto workers = static_cast<std::int64_t>(setup_.workers);
@@ -87,7 +88,10 @@ void LoadedServer::carry_out(const Admissions& admissions) {
 
   started_.insert(started_.end(), admissions.start.begin(), admissions.start.end());
   occupy_workers();
+  if (checks_waiting_) check_waiting();
+}
 
+void LoadedServer::check_waiting() const {
   if (undecided_.empty()) return;
   const std::uint64_t oldest = *undecided_.begin();
   require(busy_ > 0, cite("8j.6"),
@@ -110,7 +114,8 @@ void LoadedServer::occupy_workers() {
   }
 
   const auto column = static_cast<std::size_t>(now_ / setup_.timeout);
-  if (column < backlog_.size()) backlog_[column] = std::max(backlog_[column], std::ssize(started_));
+  const std::int64_t waiting = std::ssize(undecided_) + std::ssize(started_);
+  if (column < backlog_.size()) backlog_[column] = std::max(backlog_[column], waiting);
 }
 
 void LoadedServer::finish(std::uint64_t number) {
@@ -190,7 +195,7 @@ void LoadedServer::fail_with_chart(const Violation& problem, Period period) cons
       fmt::format("\nworkers: {}; service time: {:.3g} ms; one column: a timeout of {} ms\n",
                   setup_.workers, 1'000 * in_seconds(service_time_), in_ms(setup_.timeout)) +
       chart_row("offered", shown(all), peak, "") + chart_row("goodput", shown(good), peak, "") +
-      chart_row("backlog", shown(backlog_), " in the server") +
+      chart_row("backlog", shown(backlog_), " waiting") +
       shaded_row("", period.last - first, period.first - first, period.last - first,
                  "rule broken") +
       fmt::format("of {} requests there, {} were rejected and {} were finished too late",

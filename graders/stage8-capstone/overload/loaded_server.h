@@ -17,8 +17,8 @@
 
 namespace octet::service::grader {
 
-/// Simulates a server behind a student's controller under open-loop load, checking rules 8j.1 and
-/// 8j.6 at every event.
+/// Simulates a server behind a student's controller under open-loop load, checking 8j.1 at every
+/// event, along with 8j.6 if the test's claim cites that rule.
 class LoadedServer {
  public:
   struct Setup {
@@ -70,6 +70,7 @@ class LoadedServer {
   void run_until(Duration end);
   void arrive(int attempt);
   void carry_out(const Admissions& admissions);
+  void check_waiting() const;
   void occupy_workers();
   void finish(std::uint64_t number);
 
@@ -82,13 +83,14 @@ class LoadedServer {
   Random random_;
   Clock::time_point origin_;
   std::unique_ptr<AnyAdmission> controller_;
+  bool checks_waiting_;
   Duration now_ = {};
   std::multimap<Duration, std::function<void()>> events_;
   std::vector<Request> requests_;      // request n has index n - 1
   std::set<std::uint64_t> undecided_;  // neither started nor rejected
   std::deque<std::uint64_t> started_;  // started, but not yet taken by a worker
   std::size_t busy_ = 0;
-  Series backlog_;  // the largest size of started_ in each column
+  Series backlog_;  // the most requests that wait, in either place, in each column
 };
 
 }  // namespace octet::service::grader
