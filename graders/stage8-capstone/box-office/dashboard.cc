@@ -6,7 +6,6 @@
 #include <numeric>
 
 #include "graders/harness/sandbox/test_process.h"
-#include "graders/harness/text.h"
 #include "graders/stage8-capstone/box-office/diagnosis.h"
 
 namespace octet::box_office::grader {
@@ -21,7 +20,7 @@ using service::grader::Series;
 using Second = plot::Timeline::Second;
 
 constexpr std::int64_t max_columns = 28;
-constexpr std::size_t abridged_rows = 11;
+constexpr std::size_t abridged_periods = 3;  // the missed objective, and two incidents
 
 /// Indexes into Second::queues, where a request is in `before_work` until a server emits its Work.
 enum Queue : std::uint8_t { before_work, for_core, at_store };
@@ -64,7 +63,16 @@ std::string save_plot(const plot::Timeline& timeline, int day) {
   return fmt::format("\nplot: {}", file);
 }
 
-/// When abridged, the chart omits latency and every queue except the longest on average.
+/// Returns the latest of the periods that begin before the last one ends.
+std::vector<plot::Period> latest_periods(std::vector<plot::Period> periods) {
+  const double end = periods.empty() ? 0 : periods.back().end;
+  std::erase_if(periods, [&](const plot::Period& period) { return period.begin >= end; });
+  while (periods.size() > abridged_periods) periods.erase(periods.begin());
+  return periods;
+}
+
+/// To fit on a screen, an abridged chart omits latency, the incidents that can't be to blame, and
+/// the shorter of the two queues in the servers.
 std::string chart_of(const Day& day, const plot::Timeline& timeline, bool is_abridged) {
   // Each column covers `step` seconds and shows their peak.
   const std::int64_t step = (std::ssize(timeline.seconds) + max_columns - 1) / max_columns;
@@ -94,24 +102,27 @@ std::string chart_of(const Day& day, const plot::Timeline& timeline, bool is_abr
   text += chart_row("goodput", series(&Second::goodput), hardware.capacity, "/s");
   text += chart_row("seats sold", sold, fmt::format("/s, {} in all", total_sold));
 
-  // The rows of the queues, longest first. A full bar is one second of work.
-  std::multimap<std::int64_t, std::string, std::greater<>> queues;
+  // A full bar is one second of work.
+  const auto lengths_of = [&](Queue queue) {
+    return series([=](const Second& second) { return second.queues[queue]; });
+  };
+  const auto total_of = [&](Queue queue) {
+    const Series lengths = lengths_of(queue);
+    return std::reduce(lengths.begin(), lengths.end());
+  };
+  const Queue shorter = total_of(before_work) < total_of(for_core) ? before_work : for_core;
   for (const Queue queue : {before_work, for_core, at_store}) {
-    const Series lengths = series([=](const Second& second) { return second.queues[queue]; });
+    if (is_abridged && queue == shorter) continue;
     const std::int64_t one_second =
         queue == at_store ? hardware.store_capacity() : hardware.capacity;
-    queues.emplace(std::reduce(lengths.begin(), lengths.end()),
-                   chart_row(timeline.queue_names[queue], lengths, one_second, " waiting"));
-  }
-  for (const auto& [length, row] : queues) {
-    text += row;
-    if (is_abridged) break;
+    text += chart_row(timeline.queue_names[queue], lengths_of(queue), one_second, " waiting");
   }
 
   const auto latency = [](const Second& second) { return second.p99_ms.value_or(0); };
   if (!is_abridged) text += chart_row("p99 latency", series(latency), in_ms(user_timeout), " ms");
 
-  for (const plot::Period& period : timeline.incidents) {
+  for (const plot::Period& period :
+       is_abridged ? latest_periods(timeline.incidents) : timeline.incidents) {
     const std::int64_t begin = std::lround(period.begin);
     const std::int64_t end = std::lround(period.end);
     text +=
@@ -166,15 +177,15 @@ std::string dashboard(const Day& day, Window window, std::optional<Kind> missed)
       timeline_of(day, fmt::format("{}, seed {}, day {}", test.test, test.seed, number),
                   missed ? window : Window());
 
-  std::string text = chart_of(day, timeline, !test.shows_prints) +
-                     diagnosis(day, window, missed.value_or(Kind::any));
+  const Kind kind = missed.value_or(Kind::any);
+  std::string text = chart_of(day, timeline, !test.shows_prints) + diagnosis(day, window, kind);
   if (test.shows_prints) {
+    text += typical_request(day, window, kind);
     text +=
         fmt::format("\nover the whole day, {} users gave up, and p99 latency was {} ms",
                     day.users_who_gave_up, in_ms(tail_latency(day, {day.opening, day.closing()})));
   } else {
-    text = fmt::format("{}\nadd --prints to see all queues and to follow a failed request",
-                       grading::first_lines(text, abridged_rows));
+    text += "add --prints to see all queues and to follow a failed request";
   }
 
   for (plot::Period& period : timeline.incidents) {  // the times tell overlapping periods apart

@@ -119,23 +119,36 @@ std::string journey_of(const History& history, const RequestRecord& record) {
   return record.result ? text : text + "\n            the gateway never responds";
 }
 
+std::vector<const RequestRecord*> requests_in(const Day& day, Window window, Kind kind) {
+  std::vector<const RequestRecord*> requests;
+  for (const RequestRecord& record : day.history.requests) {
+    if (window.covers(record) && record.is_of(kind)) requests.push_back(&record);
+  }
+  return requests;
+}
+
+std::vector<const RequestRecord*> failures_among(std::vector<const RequestRecord*> requests) {
+  std::erase_if(requests, [](const RequestRecord* record) { return record->is_served(); });
+  return requests;
+}
+
 }  // namespace
 
 std::string diagnosis(const Day& day, Window window, Kind kind) {
-  std::vector<const RequestRecord*> failed;
-  const RequestRecord* slowest = nullptr;
-  for (const RequestRecord& record : day.history.requests) {
-    if (!window.covers(record) || !record.is_of(kind)) continue;
-    if (!record.is_served()) failed.push_back(&record);
-    if (slowest == nullptr || record.responded - record.sent > slowest->responded - slowest->sent) {
-      slowest = &record;
-    }
-  }
+  return use_of_store(day, window) + use_of_processors(day, window) +
+         kinds_of_failure(failures_among(requests_in(day, window, kind)));
+}
+
+std::string typical_request(const Day& day, Window window, Kind kind) {
+  const std::vector<const RequestRecord*> requests = requests_in(day, window, kind);
+  if (requests.empty()) return "";
 
   // A failure from the middle of the window is more typical than the first or the last.
-  const RequestRecord* const example = failed.empty() ? slowest : failed[failed.size() / 2];
-  return kinds_of_failure(failed) + use_of_processors(day, window) + use_of_store(day, window) +
-         (example == nullptr ? "" : journey_of(day.history, *example));
+  const std::vector<const RequestRecord*> failed = failures_among(requests);
+  if (!failed.empty()) return journey_of(day.history, *failed[failed.size() / 2]);
+
+  const auto latency = [](const RequestRecord* record) { return record->responded - record->sent; };
+  return journey_of(day.history, *std::ranges::max(requests, {}, latency));
 }
 
 }  // namespace octet::box_office::grader

@@ -6,8 +6,11 @@
 
 namespace octet::box_office::grader {
 
-/// Explains how requests failed during `window` and how the capacity of the servers and the store
-/// was spent, then traces one failed request of the given kind through the tiers.
+/// Explains how the capacity of the store and the servers was spent during `window`, and how the
+/// requests of the given kind failed.
 std::string diagnosis(const Day& day, Window window, Kind kind);
+
+/// Traces one of those failed requests through the tiers, or the slowest request if none failed.
+std::string typical_request(const Day& day, Window window, Kind kind);
 
 }  // namespace octet::box_office::grader

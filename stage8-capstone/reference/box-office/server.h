@@ -81,12 +81,12 @@ class Server {
   /// Pending call to the store, which belongs to a cache refresh if `purchase` is empty.
   struct StoreCall {
     std::uint32_t section = 0;
-    std::optional<JobId> purchase;
-    Time began;
+    std::optional<JobId> purchase = {};
+    Time began = {};
   };
 
   void carry_out(const service::Admissions& admissions, ServerContext& ctx);
-  void call_store(kv::Operation operation, const StoreCall& call, ServerContext& ctx);
+  void call_store(kv::Operation operation, StoreCall call, ServerContext& ctx);
   void give_up(std::uint64_t call_number, ServerContext& ctx);
   void reply(JobId job, const Result& result, ServerContext& ctx);
 
