@@ -1,26 +1,6 @@
-# embed_page(FOLDER SCRIPTS...): generates embedded_page.cc by substituting a web page for @page@ in FOLDER/page.cc.in.
-# The page is assembled from page.html, page.css and SCRIPTS (in order), all in FOLDER/page/.
-function(embed_page folder)
-  set(files ${folder}/page/page.css)
-  file(READ ${folder}/page/page.css style)
-  set(script)
-  foreach(name IN LISTS ARGN)
-    list(APPEND files ${folder}/page/${name}.js)
-    file(READ ${folder}/page/${name}.js text)
-    string(APPEND script "${text}")
-  endforeach()
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
-  configure_file(${folder}/page/page.html page.html @ONLY)
-  file(READ ${CMAKE_CURRENT_BINARY_DIR}/page.html page)
-  configure_file(${folder}/page.cc.in embedded_page.cc @ONLY)
-  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc PROPERTIES
-    COMPILE_OPTIONS -Wno-overlength-strings
-    SKIP_UNITY_BUILD_INCLUSION ON)  # keeps rebuilds fast after editing the page
-endfunction()
-
-# embed_modules(FOLDER): generates embedded_page.cc by substituting a web page for @page@ in FOLDER/page.cc.in. The
+# embed_page(FOLDER): generates embedded_page.cc by substituting a web page for @page@ in FOLDER/page.cc.in. The
 # page is FOLDER/page/page.html, with its style sheets and modules inlined.
-function(embed_modules folder)
+function(embed_page folder)
   set(inline_page ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/inline-page)
   find_files(files RECURSE ${folder}/page/*.html ${folder}/page/*.css ${folder}/page/*.js)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${files})

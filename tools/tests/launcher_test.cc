@@ -242,18 +242,20 @@ TEST(Connect, ACopyOfATemplateGetsAReleaseThatItHasMissed) {
 TEST(Launcher, ShowsATourWithoutABuild) {
   const FreshTree tree;
   tree.copy("tools/shared/view");
+  tree.copy("tools/cmake");
   tree.write("stage1-sockets/lessons/1a-echo/README.md", "# 1a\n");
   EXPECT_TRUE(tree.lab({"view", "1a"}).output.starts_with("Part 1a has no tour"));
   EXPECT_EQ(tree.lab({"view", "1z"}).status, 2);
 
   tree.write("stage1-sockets/lessons/1a-echo/tour.js",
-             "// An echo\n//\n// 1. It is back.\nstart(['the run']);");
+             "// An echo\n//\n// 1. It is back.\nwindow.recording = {runs: ['the run']};");
   EXPECT_TRUE(tree.lab({"view", "1a"}).output.starts_with("An echo\n\n1. It is back.\n"));
   const std::string page = tree.read(".lab/1a.html");
-  EXPECT_NE(page.find(tree.read("tools/shared/view/page/main.js")), std::string::npos);
-  EXPECT_NE(page.find("start(['the run']);"), std::string::npos);
+  EXPECT_NE(page.find("sourceURL=page/main.js"), std::string::npos);
+  EXPECT_NE(page.find("window.recording = {runs: ['the run']};"), std::string::npos);
 
-  tree.write("stage1-sockets/lessons/1a-echo/lost.puzzle.js", "startGame(['the table']);");
+  tree.write("stage1-sockets/lessons/1a-echo/lost.puzzle.js",
+             "window.recording = {tables: ['the table']};");
   EXPECT_NE(tree.lab({"view", "1a"}).output.find("./lab view 1a-lost\n"), std::string::npos);
   EXPECT_EQ(tree.lab({"view", "1a-found"}).status, 2);
   EXPECT_EQ(tree.lab({"view", "1a-lost"}).status, 0);

@@ -57,8 +57,8 @@ model_checker::Model endless_multicasts() {
 
 const grading::NamedModel order_sandbox(
     "2d", "sandbox",
-    "Have several members multicast at once, and compare the orders in which they deliver. Then "
-    "drop a single message. The protocol assumes that this never happens, so what stops working?",
+    "Three members multicast texts, and deliver them in one order. The protocol assumes that no "
+    "message is ever lost, so what stops working if one is?",
     endless_multicasts);
 
 const grading::NamedModel spreadsheet(

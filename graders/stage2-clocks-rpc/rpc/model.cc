@@ -195,11 +195,10 @@ model_checker::Model endless_calls() {
   return model;
 }
 
-const grading::NamedModel rpc_sandbox(
-    "2c", "sandbox",
-    "Make a call, and play the handler of server 40 by letting it return. Drop the reply, and "
-    "watch the server's count of executions when the retry arrives.",
-    endless_calls);
+const grading::NamedModel rpc_sandbox("2c", "sandbox",
+                                      "Client 7 calls server 40, whose handler you play. If a "
+                                      "reply is lost, does the call run twice?",
+                                      endless_calls);
 
 const grading::NamedModel calls_model(
     "2c", "calls",

@@ -132,8 +132,8 @@ model_checker::Model endless_writes() {
 
 const grading::NamedModel quorums_sandbox(
     "3e", "sandbox",
-    "N = 3 and R = W = 2. Isolate a replica, and write x at nodes 9 and 21 to create siblings. "
-    "After each write you can read, and then replace what you have read with a capital letter.",
+    "N = 3 and R = W = 2, and the key x lives on nodes 4, 21 and 37. What happens to writes that "
+    "know nothing of each other?",
     endless_writes);
 
 const grading::NamedModel overlapping_quorums(

@@ -12,6 +12,9 @@ namespace {
 
 using model_checker::Snapshot;
 
+/// In the sandbox, reads come from other clients than appends, so each numbers its own requests.
+constexpr std::uint64_t first_reader = 100;
+
 Violation check_single_owner(const Snapshot& at) {
   std::optional<NodeId> first;
   for (const NodeId id : at.nodes()) {
@@ -68,7 +71,8 @@ model_checker::Model two_moves(const std::vector<NodeId>& servers, NodeId last_o
   return model;
 }
 
-/// Each map passes the slot on to the next server, and every server can append between two maps.
+/// Each map passes the slot on to the next server. The first server appends "a", the second "b"
+/// and the third "c", so that the value shows where it has been.
 model_checker::Model endless_moves() {
   const std::vector<NodeId> servers = {21, 4, 9};
   model_checker::Model model = one_slot(servers, {{21, {}}, {4, {}}, {9, {}}});
@@ -76,11 +80,17 @@ model_checker::Model endless_moves() {
   model.inputs.clear();
 
   SlotMap map = assigned_to({servers.front()}, 1);
-  for (std::uint64_t move = 1; 2 * move <= grading::sandbox_inputs; ++move) {
-    map = reassigned(map, {servers[move % servers.size()]});
+  for (std::uint64_t round = 1; 3 * round <= grading::sandbox_inputs; ++round) {
+    map = reassigned(map, {servers[round % servers.size()]});
+
+    char letter = 'a';
     for (const NodeId id : servers) {
-      model.inputs.push_back(append(id, move));
+      const RequestId writer{.client = id.value, .number = round};
+      const RequestId reader{.client = first_reader + id.value, .number = round};
+      model.inputs.push_back({id, encode(Input(Request{writer, Append{"x", {letter}}}))});
+      model.inputs.push_back({id, encode(Input(Request{reader, Get{"x"}}))});
       model.inputs.push_back({id, encode(Input(NewMap{map}))});
+      ++letter;
     }
   }
   return model;
@@ -88,8 +98,8 @@ model_checker::Model endless_moves() {
 
 const grading::NamedModel shards_sandbox(
     "3b", "sandbox",
-    "Each new map passes the only slot on to the next server. Append at its owner, let it learn of "
-    "the next map, and then drop the content or crash a server while the slot is moving.",
+    "Each new map passes the only slot, which holds the key x, on to the next server. Can its "
+    "value get lost along the way?",
     endless_moves);
 
 const grading::NamedModel there_and_back(

@@ -8,9 +8,7 @@ namespace {
 
 const grading::NamedModel persistence_sandbox(
     "4c", "sandbox",
-    "Commit a few commands, crash all five servers, and restart them. What does each one remember, "
-    "and when are the commands committed again?",
-    [] {
+    "Five servers replicate a log. What do they remember if all of them crash at once?", [] {
       model_checker::Model model = raft_sandbox();
       model.max_crashes = 1;
       return model;

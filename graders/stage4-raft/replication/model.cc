@@ -6,12 +6,10 @@
 namespace octet::raft::grader {
 namespace {
 
-const grading::NamedModel replication_sandbox(
-    "4b", "sandbox",
-    "Isolate the leader and have it propose a few commands. Once the others have elected a new "
-    "leader, propose a command there as well. Then heal the network, and watch the old leader's "
-    "log.",
-    raft_sandbox);
+const grading::NamedModel replication_sandbox("4b", "sandbox",
+                                              "Five servers replicate a log. What becomes of the "
+                                              "commands that a leader accepts while it is cut off?",
+                                              raft_sandbox);
 
 const grading::NamedModel three_replicas(
     "4b", "three",

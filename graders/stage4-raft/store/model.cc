@@ -127,8 +127,7 @@ model_checker::Model endless_appends() {
 
 const grading::NamedModel store_sandbox(
     "4d", "sandbox",
-    "Have the client append to x, and drop the leader's reply. The client will retry, but x must "
-    "grow only once. Then do it again, and crash the leader before the retry arrives.",
+    "A client appends to x, and retries if it gets no reply. Can an append take effect twice?",
     endless_appends);
 
 const grading::NamedModel store_with_one_client(

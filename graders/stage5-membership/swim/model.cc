@@ -57,9 +57,8 @@ bool is_revived(const Snapshot& at) {
 
 const grading::NamedModel swim_sandbox(
     "5b", "sandbox",
-    "Four members join through the seed, member 3. Drop a ping so that the relays have to help. "
-    "Then isolate a member until another one suspects it, and heal the network so that it can "
-    "refute the suspicion.",
+    "Four members join through the seed, member 3. What does it take to get a healthy member "
+    "suspected, and how does it defend itself?",
     [] {
       model_checker::Model model = swim_members({3, 13, 40, 58, 77});
       model.inputs = {{77, encode(SwimInput(Leave{}))}};

@@ -96,8 +96,8 @@ model_checker::Model one_job(const JobShape& job) {
 
 const grading::NamedModel job_sandbox(
     "6b", "sandbox",
-    "Start the job, and decide when each task finishes. Leave one worker waiting until its task "
-    "gets a backup, and crash another to see which tasks run again. Keep the coordinator up.",
+    "Four workers run a job, and you decide when each task finishes. Which tasks have to run more "
+    "than once? Keep the coordinator up.",
     [] { return one_job({.workers = {2, 3, 4, 5}, .map_tasks = 8, .reduce_tasks = 3}); });
 
 const grading::NamedModel two_workers(

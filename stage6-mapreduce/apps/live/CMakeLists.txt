@@ -5,7 +5,7 @@ if(NOT RDKAFKA_LIBRARY OR NOT TARGET app_connect)
   return()
 endif()
 
-embed_modules(.)
+embed_page(.)
 add_library(app_live STATIC
   arrivals.cc counts.cc item.cc job.cc live.cc source.cc state.cc topic.cc
   worker.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)

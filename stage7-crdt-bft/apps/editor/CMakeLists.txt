@@ -1,6 +1,6 @@
 # Collaborative editor: three servers that replicate a document, and their web page.
 file(READ page/overview.html overview)
-embed_modules(.)
+embed_page(.)
 add_library(app_editor STATIC browser_page.cc document.cc characters.cc link.cc merge.cc server.cc
                                 ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
 target_link_libraries(app_editor

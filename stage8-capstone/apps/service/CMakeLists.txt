@@ -3,7 +3,7 @@ find_package(prometheus-cpp CONFIG QUIET)
 if(NOT TARGET app_postgres OR NOT prometheus-cpp_FOUND)
   return()
 endif()
-embed_modules(dashboard)
+embed_page(dashboard)
 set(patterns *.cc dashboard/*.cc frontend/*.cc gossip/*.cc logs/*.cc observing/*.cc office/*.cc store/*.cc supervisor/*.cc
              tls/*.cc web/*.cc)
 list(TRANSFORM patterns PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)

@@ -102,7 +102,7 @@ class Browser {
   }
 
   /// Makes a copy of the page that executes `script` when run_tests() opens it.
-  void add_test(const std::string& name, const std::string& script = "selftest.js") {
+  void add_test(const std::string& name, const std::string& script = "diagram.js") {
     tests_.push_back(name + '.' + fs::path(script).stem().string());
     std::ofstream(file(tests_.back() + ".html"))
         << read_file(file(name + ".html")) << test_script(script);
@@ -131,14 +131,14 @@ class Browser {
  private:
   /// Returns an empty page that passes `names` to its test script.
   static std::string index_of(const std::vector<std::string>& names) {
-    return fmt::format("<!doctype html><body><script>const ready = '{}'.split(' ');</script>",
+    return fmt::format("<!doctype html><body><script>window.ready = '{}'.split(' ');</script>",
                        fmt::join(names, " "));
   }
 
   std::string test_script(const std::string& name) const {
-    const fs::path tests = root_ / "tools/shared/view/tests";
-    return fmt::format("<script type=\"module\">\n{}{}</script>\n", read_file(tests / "report.js"),
-                       read_file(tests / name));
+    const fs::path script = root_ / "tools/shared/view/tests" / name;
+    return fmt::format("<script type=\"module\" src=\"{}\"></script>\n",
+                       script.lexically_relative(folder_).string());
   }
 
   /// Converts each PASS or FAIL line in the report of test `name` into a check.
@@ -182,6 +182,8 @@ Checks check_view(const Request& request) {
     browser.add_test(name);
   }
   browser.add_test("passing", "drawings.js");
+  browser.add_test("passing", "text.js");
+  browser.add_test("passing", "cards.js");
   checks.push_back(browser.compare_picture("failing", "docs/pictures/summary.svg"));
 
   browser.page("failing", {"--compare", browser.file("passing.jsonl"), "--out",

@@ -132,7 +132,8 @@ Checks check_tours(const Request& request) {
 
   Checks checks = run_in_parallel(jobs);
   checks.push_back({"the page has the same glyphs as the pictures",
-                    request.update(request.project.root() / "tools/shared/view/page/glyph_table.js",
+                    request.update(request.project.root() /
+                                       "tools/shared/view/page/diagram/paint/glyph_table.js",
                                    view::glyphs_for_page(), "tours")});
   return checks;
 }

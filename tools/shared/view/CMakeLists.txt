@@ -1,10 +1,6 @@
 find_package(ZLIB REQUIRED)
 
-embed_page(.
-  json simplify data causality words labels drawings layout cuts glyph_table glyphs arrows roles operations draw pane panel states header filter
-  compare topics/topics topics/messaging topics/partitioning topics/raft topics/clusters
-  scene/rings scene/label_layout scene/network scene/illustration scene/scene scene/timeline scene/player keys
-  game/game game/run game/log game/cards game/compare game/server game/clock game/page main)
+embed_page(.)
 
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc picture/*.cc)
 set(of_histories checked_run.cc picture/cycle.cc)

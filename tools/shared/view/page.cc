@@ -55,10 +55,10 @@ std::string unpacked(const std::string& base64) {
   throw lab::Failure("the recording is corrupt; restore it with git");
 }
 
-std::string script_that_calls(std::string_view function, const std::vector<std::string>& texts) {
+std::string script_that_assigns(std::string_view field, const std::vector<std::string>& texts) {
   std::string list;
   for (const std::string& text : texts) list += (list.empty() ? "\"" : ", \"") + packed(text) + '"';
-  return fmt::format("const ready = {}([{}]);\nready.catch(showError);\n", function, list);
+  return fmt::format("window.recording = {{{}: [{}]}};\n", field, list);
 }
 
 }  // namespace
@@ -71,15 +71,15 @@ std::string page(const trace::Trace& trace, const trace::Trace* other, const Mar
 std::string script_of(const trace::Trace& trace, const trace::Trace* other, const Marks& marks) {
   std::vector<std::string> runs = {run_data(trace, marks)};
   if (other != nullptr) runs.push_back(run_data(*other));
-  return script_that_calls("start", runs);
+  return script_that_assigns("runs", runs);
 }
 
 std::string script_of_game(const std::vector<std::string>& tables) {
-  return script_that_calls("startGame", tables);
+  return script_that_assigns("tables", tables);
 }
 
 trace::Trace trace_in(const std::string& script) {
-  const std::size_t begin = script.find('"', script.rfind("start([")) + 1;
+  const std::size_t begin = script.find('"', script.rfind("runs: [")) + 1;
   const auto data =
       nlohmann::json::parse(unpacked(script.substr(begin, script.find('"', begin) - begin)));
   std::istringstream lines(data.at("exports").at("jsonl").at("text").get<std::string>());
@@ -87,8 +87,8 @@ trace::Trace trace_in(const std::string& script) {
 }
 
 std::string page_with(const std::string& script, const Drawings& drawings) {
-  return fmt::format("{}\n{}<script>\ndeclare({});\n{}</script>\n", first_line, page_text,
-                     drawings.json, script);
+  return fmt::format("{}\n{}<script>\nwindow.part = {{drawings: {}}};\n{}</script>\n", first_line,
+                     page_text, drawings.json, script);
 }
 
 std::string page_of_picture(const std::string& picture) {

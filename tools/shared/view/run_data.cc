@@ -5,10 +5,10 @@
 #include <span>
 #include <sstream>
 
+#include "runtime/trace/clues.h"
 #include "tools/shared/view/formats.h"
 #include "tools/shared/view/groups.h"
 #include "tools/shared/view/outages.h"
-#include "tools/shared/view/picture/label.h"
 #include "tools/shared/view/roles.h"
 
 namespace octet::view {
@@ -38,7 +38,10 @@ ordered_json exports_of(const trace::Trace& trace, bool is_tour) {
 ordered_json outages_of(const trace::Trace& trace) {
   ordered_json all = ordered_json::array();
   for (const Outage& each : outages(trace)) {
-    all.push_back({each.node.value, each.is_down, each.from, each.to});
+    all.push_back({{"node", each.node.value},
+                   {"is_down", each.is_down},
+                   {"from", each.from},
+                   {"to", each.to}});
   }
   return all;
 }
@@ -46,8 +49,12 @@ ordered_json outages_of(const trace::Trace& trace) {
 ordered_json roles_of(const trace::Trace& trace) {
   ordered_json all = ordered_json::array();
   for (const RoleSpan& each : role_spans(trace)) {
-    all.push_back(
-        {each.node.value, each.role, each.text(), color_of_role(each.role), each.from, each.to});
+    all.push_back({{"node", each.node.value},
+                   {"name", each.role},
+                   {"term", each.term},
+                   {"color", color_of_role(each.role)},
+                   {"from", each.from},
+                   {"to", each.to}});
   }
   return all;
 }
@@ -56,7 +63,11 @@ ordered_json timers_of(const std::vector<TimerSpan>& spans) {
   ordered_json all = ordered_json::array();
   for (const auto& [node, name, set, end, due] :
        std::span(spans).last(std::min(spans.size(), max_timers))) {
-    all.push_back({node.value, name, set.count(), (end - set).count(), (due - set).count()});
+    all.push_back({{"node", node.value},
+                   {"name", name},
+                   {"set", set.count()},
+                   {"lasts", (end - set).count()},
+                   {"delay", (due - set).count()}});
   }
   return all;
 }
@@ -64,7 +75,8 @@ ordered_json timers_of(const std::vector<TimerSpan>& spans) {
 ordered_json marks_of(const Marks& marks) {
   ordered_json effects = ordered_json::array();
   for (const Effect& each : marks.effects) {
-    effects.push_back({each.call, each.after, each.state_after});
+    effects.push_back(
+        {{"call", each.call}, {"after", each.after}, {"state_after", each.state_after}});
   }
   return {{"effects", effects},
           {"unexplained", marks.unexplained},
@@ -75,22 +87,15 @@ ordered_json marks_of(const Marks& marks) {
 }  // namespace
 
 std::string run_data(const trace::Trace& trace, const Marks& marks) {
-  std::vector<std::string> words;
-  std::vector<std::string> labels;
-  for (const trace::Event& event : trace.events) {
-    words.push_back(trace::actor_of(event) + ' ' + trace::to_sentence(event));
-    labels.push_back(label_in_page(event));
-  }
-
   const bool is_tour = !marks.tour.empty();
+  const std::uint64_t decisive = trace.violation.empty() ? 0 : trace::decisive_event(trace);
   const ordered_json data = {{"exports", exports_of(trace, is_tour)},
-                             {"words", words},
-                             {"labels", labels},
                              {"clocks", trace::vector_clocks(trace)},
                              {"outages", outages_of(trace)},
                              {"roles", roles_of(trace)},
                              {"timers", timers_of(is_tour ? marks.timers : timer_spans(trace))},
                              {"internal", internal_events(trace)},
+                             {"decisive", decisive},
                              {"marks", marks_of(marks)}};
   return data.dump(/*indent=*/-1, ' ', /*ensure_ascii=*/false,
                    ordered_json::error_handler_t::replace);

@@ -25,16 +25,15 @@ struct Marks {
   std::vector<TimerSpan> timers = {};  // for a tour, which omits the events that set them
 };
 
-/// Serializes a run as the JSON object that page/data.js reads:
+/// Serializes a run as the JSON object that page/run/recording.js describes:
 ///
 ///     exports  the file extension and text for each format; the page parses "jsonl" for the events
-///     words    each event's description
-///     labels   each event's short label in the diagram
 ///     clocks   each event's vector clock
 ///     outages  when nodes were down or paused (outages.h)
-///     roles    role intervals with their text and color (roles.h)
+///     roles    role intervals with their term and color (roles.h)
 ///     timers   when timers were running (timers.h)
 ///     internal the events that a folded group hides (groups.h)
+///     decisive the event at which the page of a failed run opens, or 0
 ///     marks    checker results and tour captions (see Marks)
 std::string run_data(const trace::Trace& trace, const Marks& marks = {});
 

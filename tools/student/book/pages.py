@@ -42,7 +42,7 @@ def contents():
     first += find(ROOT, "HANDING-IN.md")
     ground = find(ROOT / "docs/foundations", "models.md time.md safety-liveness.md impossibility.md quorums.md *.md")
     staff = find(ROOT / "docs", "INSTRUCTORS.md GRADING.md RUBRIC.md ASSISTANTS.md ACCESSIBILITY.md SEALED.md")
-    project = find(ROOT, "README.md") + find(ROOT / "docs", "ARCHITECTURE.md BUILD.md STYLE.md LESSONS.md MUTANTS.md CHECKPOINTS.md PACKAGES.md")
+    project = find(ROOT, "README.md") + find(ROOT / "docs", "ARCHITECTURE.md BUILD.md STYLE.md LESSONS.md MUTANTS.md CHECKPOINTS.md PACKAGES.md VIEWER.md")
     project += find(ROOT, "runtime/README.md graders/README.md graders/*/README.md checker/README.md")
     project += find(ROOT, "bench/README.md tools/README.md")
     project += find(ROOT, "CONTRIBUTING.md SECURITY.md CHANGELOG.md")

@@ -71,8 +71,17 @@ std::vector<Id> Step::sent() const {
   return messages;
 }
 
-Game::Game(const model_checker::Model& model) : catalog_(model) {
+Game::Game(const model_checker::Model& model, InputOrder order)
+    : catalog_(model), input_queues_(model.nodes.size()) {
   for (const NodeId id : model.nodes) decoders_.push_back(fresh_node(catalog_, id));
+  if (order == InputOrder::as_listed) return;
+
+  for (Id index = 0; index < decoders_.size(); ++index) {
+    for (const Id input : catalog_.inputs[index]) {
+      const Event event{.kind = Event::Kind::input, .bytes = catalog_.bytes[input]};
+      input_queues_[index].add(input, entry_of(event, decoder(index)));
+    }
+  }
 }
 
 Position Game::first_position() {
@@ -80,6 +89,7 @@ Position Game::first_position() {
   for (Id index = 0; index < decoders_.size(); ++index) {
     Host unstarted;
     unstarted.index = index;
+    input_queues_[index].offer_first(unstarted);
     position.hosts.push_back(catalog_.hosts.id_of(unstarted));
   }
   return position;
@@ -173,7 +183,7 @@ Step Game::step(Id before, const Move& move, std::uint64_t seed) {
     if (event.kind != Event::Kind::crash) {
       step.lines.push_back({{.kind = kind, .node = event.node, .text = text}});
     }
-    own.crash();
+    input_queues_[move.index].crash(own);
     step.host = catalog_.hosts.id_of(own);
     return step;
   };
@@ -190,6 +200,8 @@ Step Game::step(Id before, const Move& move, std::uint64_t seed) {
   if (!run.is_decoded) step.lines.front().entry.kind = trace::Event::Kind::undecodable;
 
   own = begin_event(own, event, catalog_);
+  if (event.is_answer) input_queues_[move.index].offer_next(own, catalog_.bytes.id_of(event.bytes));
+
   for (std::size_t done = 0; done < run.effects.size(); ++done) {
     if (event.crash_after == done) {
       trace::Event next = model_checker::entry_of(run.effects[done], {}, decoder(move.index));

@@ -10,6 +10,7 @@
 
 #include "runtime/model_checker/catalog.h"
 #include "runtime/trace/event.h"
+#include "tools/student/play/input_queues.h"
 
 /// Turns a model into a game in which the player chooses each event (see docs/PLAY.md).
 namespace octet::play {
@@ -68,7 +69,7 @@ struct Step {
 class Game {
  public:
   /// The model must outlive the game.
-  explicit Game(const model_checker::Model& model);
+  explicit Game(const model_checker::Model& model, InputOrder order = InputOrder::as_listed);
 
   /// Returns the position before any node has started.
   Position first_position();
@@ -115,6 +116,7 @@ class Game {
 
   model_checker::Catalog catalog_;
   std::vector<std::unique_ptr<AnyNode>> decoders_;
+  std::vector<InputQueues> input_queues_;  // by node; empty queues if inputs come as listed
 };
 
 }  // namespace octet::play

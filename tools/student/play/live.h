@@ -33,7 +33,7 @@ class LiveGame {
   /// Starts the nodes, using the moves in `starts` if given. `death` describes the handler, if any,
   /// that killed the previous child process (child.h).
   explicit LiveGame(const model_checker::Model& model, Death death = {},
-                    std::vector<std::string> starts = {});
+                    std::vector<std::string> starts = {}, InputOrder order = InputOrder::as_listed);
 
   /// Makes a move, or returns false if the game is over or the move is impossible.
   bool play(const std::string& move);
@@ -48,9 +48,10 @@ class LiveGame {
   const std::string& verdict() const { return state_.verdict; }
 
   /// Returns a table (table.h) of the moves so far, extended with "moves", their "times",
-  /// "verdict", "pruned_by", "waits" and each host's "timers". We add a new host entry after every
-  /// step, even for a state seen before, because the same state can behave differently at a later
-  /// time. Later calls leave out the hosts, entries and rows that an earlier one has returned.
+  /// "verdict", "pruned_by", "other_moves" and each host's "timers". We add a new host entry after
+  /// every step, even for a state seen before, because the same state can behave differently at a
+  /// later time. Later calls leave out the hosts, entries and rows that an earlier one has
+  /// returned.
   nlohmann::json table();
 
  private:
@@ -86,6 +87,7 @@ class LiveGame {
   std::optional<std::pair<std::uint32_t, std::string>> next_due();
   bool switch_fault(const std::string& text);
   nlohmann::json timers_after(const Turn& turn);
+  nlohmann::json other_moves();
   void add_new_rows();
   void check_invariants();
   bool wait(const std::string& text);

@@ -88,7 +88,8 @@ class Session {
     game_.reset();
     model_ = named_->make();
     model_.progress = &grading::report()->progress;
-    game_ = std::make_unique<LiveGame>(model_, death, site_.opening.starts);
+    game_ = std::make_unique<LiveGame>(model_, death, site_.opening.starts,
+                                       input_order_of(named_->name));
   }
 
   const Site& site_;

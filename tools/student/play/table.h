@@ -17,13 +17,13 @@ namespace octet::play {
 using lab::Budget;
 
 /// Transition table that tells the browser what each move does to each host, including views,
-/// messages, records and outputs but no code. tools/shared/view/page/game/game.js reads these
-/// fields:
+/// messages, records and outputs but no code. tools/shared/view/page/game/table.js describes every
+/// field, of which the main ones are:
 ///
 ///     nodes     their ids and classes
-///     hosts     is_up, view, role, the outputs so far, and the labeled moves
+///     hosts     the states of nodes, each with its view, its role and its moves
 ///     messages  by id: the receiver, the name of the delivery, and the entries for faults
-///     entries   events as in a trace, each with a sentence and a label
+///     entries   events as in a trace
 ///     rows      by "HOST MOVE", where a delivery is the id of its message: the next host, the
 ///               entries, the crash points, and whether the handler draws random numbers
 class Table {
@@ -51,7 +51,7 @@ class Table {
  private:
   void add_message(Id message);
   std::string shown(const std::string& json, const std::string& type = {}) const;
-  std::string to_string(trace::Event entry) const;
+  nlohmann::json payload_of(const Move& move) const;
 
   Game& game_;
   std::vector<std::string> hidden_fields_;

@@ -90,10 +90,13 @@ std::string_view color_of_label(Event::Kind kind) {
 }
 
 std::string glyphs_for_page() {
-  std::string all = "// Generated from picture/glyphs.cc.\nconst glyphs = {\n";
+  std::string all =
+      "// Generated from tools/shared/view/picture/glyphs.cc.\nexport const glyphs = {\n";
   for (const auto& [name, color, label, outline, area, lines, width] : glyphs) {
-    all += fmt::format("{}: ['{}', '{}', '{}', '{}', '{}', {}],\n", name, color, label, outline,
-                       area, lines, width);
+    all += fmt::format(
+        "  {}: {{color: '{}', labelColor: '{}', outline: '{}', area: '{}', lines: '{}', lineWidth: "
+        "{}}},\n",
+        name, color, label, outline, area, lines, width);
   }
   return all + "};\n";
 }

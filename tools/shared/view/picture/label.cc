@@ -28,6 +28,12 @@ std::string with_detail(std::string_view word, const std::string& text) {
   return text.empty() ? std::string(word) : fmt::format("{}: {}", word, text);
 }
 
+/// Returns the type name and content, such as `Append {entry: "red"}`.
+std::string full_name(const Event& event) {
+  const std::string content = brief_json(trace::with_short_digests(event.json));
+  return content.empty() || content == "{}" ? event.name : event.name + ' ' + content;
+}
+
 /// Returns the label of a lost message, with the reason for the loss. We name the receiver, because
 /// the arrow stops before reaching the receiver's lane.
 std::string loss(const Event& event, const Event* lost) {
@@ -39,11 +45,6 @@ std::string loss(const Event& event, const Event* lost) {
 }
 
 }  // namespace
-
-std::string full_name(const Event& event) {
-  const std::string content = brief_json(trace::with_short_digests(event.json));
-  return content.empty() || content == "{}" ? event.name : event.name + ' ' + content;
-}
 
 std::string label_of(const Event& event, const Event* lost) {
   static const std::map<Kind, std::string_view> patterns = {
@@ -80,13 +81,6 @@ std::string label_of(const Event& event, const Event* lost) {
                      fmt::arg("full", full_name(event)),
                      fmt::arg("why", with_detail("", event.text)),
                      fmt::arg("peer", codec::id_text(event.peer)));
-}
-
-std::string label_in_page(const Event& event) {
-  const std::string peer = codec::id_text(event.peer);
-  if (event.kind == Kind::deliver) return fmt::format("{}\u2192 {}", peer, full_name(event));
-  if (event.kind == Kind::send) return fmt::format("\u2192{} {}", peer, full_name(event));
-  return label_of(event, nullptr);
 }
 
 std::string brief_json(std::string_view json) {

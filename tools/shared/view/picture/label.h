@@ -12,12 +12,6 @@ namespace octet::view {
 /// arrow shows. For a loss, `lost` is the corresponding send event, or null if unavailable.
 std::string label_of(const trace::Event& event, const trace::Event* lost);
 
-/// Like label_of(), but includes a message's peer because arrows in the viewer can be long.
-std::string label_in_page(const trace::Event& event);
-
-/// Returns the type name and content, such as `Append {entry: "red"}`.
-std::string full_name(const trace::Event& event);
-
 /// Formats JSON without quotes around keys, as in {number: 1, entry: "one"}, truncating long input.
 std::string brief_json(std::string_view json);
 

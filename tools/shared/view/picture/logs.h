@@ -11,7 +11,7 @@
 namespace octet::view {
 
 /// Specifies snapshots of nodes' logs at selected events. Each snapshot becomes a panel showing
-/// every log as a row of boxes labeled by term, as in page/drawings.js.
+/// every log as a row of boxes labeled by term, as in page/drawings/log.js.
 struct LogPanels {
   LogFields fields;
   std::vector<std::pair<NodeId, std::string>> nodes = {};           // ids and display names

@@ -1,11 +1,22 @@
-// Opens each test in a frame and collects the reports. Appended to report.js, with `app` listing the tests.
+// Opens each test's page in a frame, and collects the reports.
 
-for (const name of app) {
-  const frame = Object.assign(document.createElement('iframe'), {width: 1400, height: 760, src: name + '.html'});
-  frame.style.opacity = 0;  // the tests need layout, but not the cost of painting
-  await new Promise(onload => document.body.prepend(Object.assign(frame, {onload})));
-  const result = frame.contentDocument.getElementById('selftest');
-  if (result) document.body.append(Object.assign(document.importNode(result, true), {id: name}));
+import { finishReport, started } from './support/report.js';
+import { openFrame } from './support/user.js';
+
+/** @type {string[]} */
+const names = await started();
+
+for (const name of names) {
+  // The tests need a layout, but not the cost of painting it.
+  const attributes = { src: `${name}.html`, width: 1400, height: 760, style: 'opacity: 0' };
+  const { frame, inner } = await openFrame(attributes);
+
+  const result = inner.document.getElementById('selftest');
+  if (result) {
+    const copy = document.importNode(result, true);
+    copy.id = name;
+    document.body.append(copy);
+  }
   frame.remove();
 }
 finishReport();

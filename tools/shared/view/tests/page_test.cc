@@ -23,7 +23,7 @@ TEST(Page, TheSameTraceHasTheSameBytes) {
 
 TEST(Page, IsSelfContained) {
   const std::string html = page({});
-  for (const char* const link : {"http://", "https://", "src=", "@import", "url("}) {
+  for (const char* const link : {"http://", "https://", "src=", "href=\"styles", "url("}) {
     EXPECT_EQ(html.find(link), std::string::npos) << link;
   }
 }
@@ -33,12 +33,17 @@ const trace::Trace exchange{
     .events = {{.kind = Kind::send, .node = 7, .peer = 9, .id = 1, .name = "Ping", .json = "[1]"},
                {.kind = Kind::deliver, .node = 9, .peer = 7, .id = 1, .name = "Ping"}}};
 
-TEST(RunData, HasWordsAndAClockForEachEvent) {
-  const json data = json::parse(run_data(exchange));
-  EXPECT_EQ(data["words"],
-            json({"node 7 sends Ping[1] to node 9", "node 9 gets Ping from node 7"}));
-  EXPECT_EQ(data["labels"], json({"\u21929 Ping [1]", "7\u2192 Ping"}));
-  EXPECT_EQ(data["clocks"], json({{1, 0}, {1, 1}}));
+TEST(RunData, HasAClockForEachEvent) {
+  EXPECT_EQ(json::parse(run_data(exchange))["clocks"], json({{1, 0}, {1, 1}}));
+}
+
+TEST(RunData, NamesTheDecisiveEventOnlyIfTheRunHasFailed) {
+  trace::Trace run = exchange;
+  run.witnesses = {1};
+  EXPECT_EQ(json::parse(run_data(run))["decisive"], 0);
+
+  run.violation = "the ping was too early";
+  EXPECT_EQ(json::parse(run_data(run))["decisive"], 1);
 }
 
 TEST(RunData, HasTheRunInEachFormat) {
@@ -95,11 +100,10 @@ TEST(CheckedRun, InAWholeRunPositionsAreEvents) {
 
 TEST(CheckedRun, ThePageGetsItsMarks) {
   const CheckedRun run = client_only_run(stale_get(), "");
-  const std::string data = run_data(run.trace, run.marks);
-  EXPECT_NE(
-      data.find("\"marks\":{\"effects\":[[1,1,\"the value is \\\"a\\\"\"]],\"unexplained\":4,"),
-      std::string::npos)
-      << data;
+  const json marks = json::parse(run_data(run.trace, run.marks))["marks"];
+  EXPECT_EQ(marks["effects"].at(0),
+            json({{"call", 1}, {"after", 1}, {"state_after", "the value is \"a\""}}));
+  EXPECT_EQ(marks["unexplained"], 4);
 }
 
 }  // namespace

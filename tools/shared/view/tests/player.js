@@ -1,51 +1,120 @@
-// Tests the animation player. Appended to report.js.
+// Tests the animation of whichever run the page has.
 
-const {player, player: {run, scene, slider, button}, panes: [pane]} = app;
-const slideTo = value => Object.assign(slider, {value}).dispatchEvent(new Event('input'));
+/** @import {RunPage} from '../page/viewer/run_page.js' */
+import { isClientEvent } from '../page/run/events.js';
+import { actorOf } from '../page/text/sentences.js';
+import { findAll } from '../page/util/dom.js';
+import { isShowingScene } from '../page/viewer/mode.js';
+import {
+  assert,
+  assertEqual,
+  assertIncludes,
+  check,
+  finishReport,
+  started,
+} from './support/report.js';
+import { assertNothingHasRun, find, press } from './support/user.js';
 
-check('the animation comes first, and shows the failure', () => differs(isWatching(), true) || (run.violation && differs(player.event, failureOf(run))));
-if (run.violation && run.witnesses.length > 1) check('only the last witness is labeled as the violation', () => {
-  const badgesIn = world => [Math.min(...run.witnesses), failureOf(run)].map(i => {
-    run.world = world;
-    player.go(player.goalAt(i));
-    return player.caption.querySelector('.step').textContent;
+const maxVisitedEvents = 200;
+
+/** @type {RunPage} */
+const page = await started();
+const { player, activePane: pane } = page;
+assert(player, 'the page has no player');
+const { run, scene, slider, button } = player;
+const start = Number(slider.min);
+
+/** @param {number} index */
+function slideTo(index) {
+  slider.value = String(index);
+  slider.dispatchEvent(new Event('input'));
+}
+
+check('the animation comes first', () => assert(isShowingScene(), 'the diagram does'));
+
+if (run.head.violation) {
+  check('it opens at the failure, with the controls on the first screen', () => {
+    assert(player.event === run.failure, `it opens at index ${player.event.index}`);
+    assert(button.getBoundingClientRect().bottom < innerHeight, 'the reader has to scroll');
   });
-  return differs(String(['search', run.world].map(badgesIn)), 'Injected fault,Violation,Evidence,Violation');
-});
+
+  check('the evidence includes the failure, and leads to its events', () => {
+    slideTo(start);
+    find('#evidence .decisive .link').click();
+    assert(player.event === run.failure, `it leads to index ${player.event.index}`);
+  });
+}
+
+if (run.head.violation && run.witnesses.length > 1) {
+  check('only the last witness is labeled as the violation', () => {
+    /** @param {string} world */
+    const badgesIn = (world) =>
+      [run.witnesses[0], run.witnesses[run.witnesses.length - 1]].map((witness) => {
+        run.head.world = world;
+        player.jumpTo(witness);
+        return find('.step', player.caption).textContent;
+      });
+
+    assertEqual(badgesIn('search'), ['Injected fault', 'Violation']);
+    assertEqual(badgesIn('simulator'), ['Evidence', 'Violation']);
+  });
+}
+
 check('the slider reaches each event, describes it, and shows who is down', () => {
-  for (let i = Number(slider.min) + 1; i < Math.min(run.count, 200); ++i) {
-    slideTo(i);
-    const problem = differs(player.shown, i) || differs(slider.ariaValueText.startsWith(actorOf(run, i)), true) ||
-      differs(String(scene.cards.map(card => card.matches('.down'))), String(run.nodes.map((id, lane) => isDown(run, lane, i))));
-    if (problem) return `#${i + 1}, ${problem}`;
+  for (const event of run.events.slice(start + 1, maxVisitedEvents)) {
+    const { index } = event;
+    slideTo(index);
+    assertEqual(player.shownIndex, index);
+    const { names } = pane.display;
+    const actor =
+      isClientEvent(event) || event.node === 0 ? actorOf(event, names) : names.tag(event.node);
+    assertIncludes(slider.ariaValueText, actor);
+
+    const areDown = run.head.nodes.map((id) => run.isDown(id, index));
+    assertEqual(
+      scene.cards.map(({ box }) => box.matches('.down')),
+      areDown,
+    );
   }
-  return window.harmed || document.querySelector('img') ? 'something from the trace has run' : '';
+  assertNothingHasRun();
 });
-check('the button plays and pauses', () => {
-  slideTo(slider.min);
-  return differs(String([1, 2].map(() => { button.click(); return button.textContent; })), 'Pause,Play');
-});
-check('no caption competes with the motion', () => {
-  slideTo(slider.min);
+
+check('the button plays and pauses, and no caption competes with the motion', () => {
+  slideTo(start);
   button.click();
-  const text = player.caption.textContent.replace('Skipping ahead…', '');
+  assertEqual(button.textContent, 'Pause');
+  assertEqual(player.caption.textContent.replace('Skipping ahead…', ''), '');
+
   button.click();
-  return differs(text, '');
+  assertEqual(button.textContent, 'Play');
 });
+
 check('with reduced motion, each press arrives at the next stop', () => {
-  window.matchMedia = query => ({matches: query.includes('reduced-motion')});
-  slideTo(slider.min);
-  return player.stops.slice(1).map(({last}) => { press('t'); return differs(player.shown, last); }).find(Boolean);
+  Object.assign(window, { matchMedia: () => ({ matches: true }) });
+  slideTo(start);
+
+  for (const { last } of player.stops.slice(1)) {
+    press('t');
+    assertEqual(player.shownIndex, last);
+  }
 });
+
 check('the diagram continues at the same event', () => {
   player.back();
-  const {event} = player;
-  document.getElementById('toggle').click();
-  return differs(pane.chosen, event) || differs(pane.scroller.clientHeight > 0, true);
+  const { event } = player;
+  find('#toggle').click();
+
+  assert(pane.chosen === event, 'it has chosen another one');
+  assert(pane.scroller.clientHeight > 0, 'the diagram is hidden');
 });
+
 check('the animation continues at the event that the diagram has selected', () => {
   press('j');
-  document.getElementById('toggle').click();
-  return differs(player.event, pane.chosen) || differs(scene.cards.filter(card => card.offsetHeight).length, run.nodes.length);
+  find('#toggle').click();
+
+  assert(player.event === pane.chosen, 'it shows another one');
+  const visibleCards = findAll(scene.box, '.card').filter(({ offsetHeight }) => offsetHeight > 0);
+  assertEqual(visibleCards.length, run.head.nodes.length);
 });
+
 finishReport();

@@ -1,90 +1,170 @@
-// Plays a puzzle using clicks and keys. Appended to report.js.
+// Plays a puzzle with clicks and keys.
 
-const {solution} = app.game.table;
-const click = name => document.querySelector(`[data-move="${CSS.escape(name)}"]`).click();
-const hasWon = () => app.remark.textContent.includes('You have won') ? '' : 'it says: ' + app.remark.textContent;
+/** @import {PuzzlePage} from '../page/game/puzzle/puzzle_page.js' */
+import { drawFields } from '../page/drawings/fields.js';
+import { parseMoveName } from '../page/game/move_names.js';
+import { viewIn } from '../page/game/story.js';
+import { findAll } from '../page/util/dom.js';
+import { range, unique } from '../page/util/lists.js';
+import {
+  assert,
+  assertEqual,
+  assertIncludes,
+  check,
+  finishReport,
+  started,
+} from './support/report.js';
+import { assertNothingHidden, assertWellFormed, click, find, press } from './support/user.js';
+
+/** What the cards must say after the win, for the puzzles whose point is on a card. */
+const expectedCardTexts = new Map([
+  ['A candidate that counts votes', /2 of 5 votes/],
+  ['A call that runs twice', /executions of "call \d" ?2/],
+]);
+
+/** @type {PuzzlePage} */
+const page = await started();
+const { view } = page;
+const { board, remark, display } = view;
+const { scene } = view.stage;
+const { title, story, task, solution = [] } = page.game.table;
+
+/** @param {string} name */
+const clickMove = (name) => find(`[data-move="${CSS.escape(name)}"]`).click();
+const assertWon = () => assertIncludes(remark.textContent, 'You have won');
 
 check('the cards and the diagram name the nodes as the story does', () => {
-  const names = app.scene.cards.map(card => card.ariaLabel);
-  const story = (app.game.table.story + app.game.table.task).toLowerCase();
-  return differs(String(app.pane.columns.map(({name}) => name)), String(names)) || names.find(name => !story.includes(name.split(' ')[0]));
+  const names = scene.parties.map(({ name }) => name);
+  assertEqual(
+    view.diagram.pane.layout.columns.map(({ name }) => name),
+    names,
+  );
+
+  for (const id of page.game.nodes)
+    assertIncludes((story + task).toLowerCase(), display.names.noun(id));
 });
+
 check('a move is announced, and the focus stays with its node', () => {
-  const button = [...app.board.querySelectorAll('.tray .move:enabled')].at(-1);
-  const name = button.closest('.tray').ariaLabel;
+  const [button] = findAll(board, '.tray .move:enabled').slice(-1);
+  const name = button.closest('.tray')?.ariaLabel;
   button.focus();
   button.click();
-  const problem = differs(button.ariaLabel.split(':')[0], name) || differs(document.activeElement.ariaLabel, name) ||
-    differs(document.getElementById('status').textContent.split(':')[0], 'Move 1');
-  app.go([]);
-  return problem;
+
+  assertIncludes(button.ariaLabel, `${name}: `);
+  assertEqual(document.activeElement?.ariaLabel, name);
+  assertIncludes(find('#status').textContent, 'Move 1: ');
 });
+
 check('nothing is hidden on the way to the win, and a click on a message delivers it', () => {
-  for (const k of solution.keys()) {
-    app.go(solution.slice(0, k));
-    app.fit();
-    if (hiddenIn(app.scene)) return hiddenIn(app.scene);
-    if (!solution[k].startsWith('deliver')) continue;
-    app.board.querySelector('.dart.clickable').click();
-    if (!app.names[k]?.startsWith('deliver')) return 'the click has made the move ' + app.names[k];
+  for (const [count, next] of solution.entries()) {
+    page.go(solution.slice(0, count));
+    view.fit();
+    assertNothingHidden(scene);
+    if (!next.startsWith('deliver')) continue;
+
+    find('.dart.clickable').click();
+    assertEqual(page.match.turns.at(count)?.move.verb, 'deliver');
   }
-  app.go([]);
-  return '';
 });
+
+page.go([]);
 check('the diagram is one click away', () => {
-  document.querySelector('#tools [aria-pressed=false]').click();
-  return differs(app.pane.scroller.clientWidth > 0, true);
+  click('space-time diagram');
+  assert(view.diagram.pane.scroller.clientWidth > 0, 'it is hidden');
 });
+
 check('the shortest solution wins', () => {
-  for (const name of solution) for (const each of new Set([name.split('!')[0], name])) click(each);
-  drawPane(app.pane);
-  return hasWon();
+  // A crash within a handler takes two clicks: one for the move, and one to change its ending.
+  for (const name of solution) unique([parseMoveName(name).base, name]).forEach(clickMove);
+  view.diagram.pane.paintNow();
+  assertWon();
 });
-check('the win leaves the cards on the screen', () => differs(app.scene.box.getBoundingClientRect().top > -1, true));
-check('it links to its lesson and to a rule', () => differs(Boolean(document.querySelector('h1 a') && app.remark.querySelector('a')), true));
-if (part.fields.members) check('the cards disagree about the members at some point', () => {
-  const opinions = ({position}) => drawFields(app.game.ids.map((id, k) => ({id, view: viewIn(app.game, position, k)})), app.game.ids)
-    .find(({title}) => title === 'members').rows.map(({words}) => words);
-  return differs(app.turns.some(turn => new Set(opinions(turn)).size > 1), true);
+
+check('the win leaves the cards on the screen', () => {
+  assert(scene.box.getBoundingClientRect().top > -1, 'they have scrolled away');
 });
-check('the address holds the moves', () => differs(decodeURIComponent(location.hash), '#moves/' + solution.join('/')));
-check('an event opens in place of the cards', () => {
-  for (let i = 0; i < app.pane.run.count; ++i) app.inspect(i);
-  const wasHidden = app.board.hidden;
-  press('Escape');
-  return differs(wasHidden && !app.board.hidden, true);
+
+check('it links to its lesson and to a rule', () => {
+  find('h1 a');
+  find('a', remark);
 });
-if (app.games[1]) {
-  await app.compare();
-  check('the correct protocol differs', () => differs(Boolean(!app.verdict && app.remark.querySelector('.said .drawn, .said p')), true));
-  await app.switchTo(0, solution);
+
+check('the address holds the moves', () => {
+  assertEqual(decodeURIComponent(location.hash), `#moves/${solution.join('/')}`);
+});
+
+if (display.part.fields.members) {
+  check('the cards disagree about the members at some point', () => {
+    const { nodes } = page.game;
+    const opinionCounts = page.match.turns.map(({ position }) => {
+      const subjects = nodes.map((id, node) => ({
+        id,
+        name: '',
+        view: viewIn(page.match, position, node),
+      }));
+      const members = drawFields(subjects, nodes, display).find(
+        (field) => field.title === 'members',
+      );
+      return unique(members?.rows.map(({ words }) => words) ?? []).length;
+    });
+    assert(Math.max(...opinionCounts) > 1, 'they always agree');
+  });
 }
-document.body.style.display = 'none';  // the remaining checks make many moves, and none depends on the layout
-check('u takes moves back, and hints lead to the win', () => {
-  for (let k = 0; k < solution.length; ++k) press('u');
-  if (app.names.length) return 'moves are left';
-  for (let k = 0; k < 2 * solution.length && !app.verdict; ++k) {
-    if (!app.board.querySelector('.hinted')) press('h');
-    app.board.querySelector('.hinted').click();
-  }
-  return hasWon();
+
+if (display.part.topic.cards) {
+  check('the cards are those of the topic', () => {
+    const text = scene.cards.map(({ box }) => box.textContent).join(' ');
+    assertWellFormed(text);
+    assert(expectedCardTexts.get(title)?.test(text) ?? true, `they say ${text}`);
+
+    // The topic of 2d has no cards for mutual exclusion.
+    assert(scene.box.querySelector('.chip') || text.includes('inside'), `they say ${text}`);
+  });
+}
+
+check('an event opens in place of the cards', () => {
+  for (const event of view.diagram.pane.run.events) view.diagram.inspect(event);
+  assert(board.hidden, 'the cards are still there');
+  press('Escape');
+  assert(!board.hidden, 'the cards have not come back');
 });
+
+if (page.correctGame) {
+  check('the correct protocol differs', () => {
+    page.compare();
+    assertEqual(page.verdict, '');
+    find('.said .drawn, .said p', remark);
+  });
+  page.backToPuzzle();
+}
+
+// The remaining checks make many moves, and none depends on the layout.
+document.body.style.display = 'none';
+
+check('u takes moves back, and hints lead to the win', () => {
+  for (const _ of solution) press('u');
+  assertEqual(page.match.names, []);
+
+  for (let clicks = 0; clicks < 2 * solution.length && !page.verdict; clicks += 1) {
+    if (!board.querySelector('.hinted')) press('h');
+    find('.hinted').click();
+  }
+  assertWon();
+});
+
 check('every button that a player can reach has its row', () => {
-  for (let game = 0, random = 1; game < 5; ++game) {
-    app.go([]);
-    for (let k = 0; k < 20 && !app.verdict; ++k) {
-      const buttons = app.board.querySelectorAll('.move:enabled');
-      buttons[(random = random * 48271 % 2147483647) % buttons.length]?.click();
-      if (app.remark.querySelector('.said')) return app.remark.textContent;
+  // Park and Miller's generator, so that every run plays the same games.
+  let random = 1;
+
+  for (const _ of range(5)) {
+    page.go([]);
+    for (let moves = 0; moves < 20 && !page.verdict; moves += 1) {
+      const buttons = findAll(board, '.move:enabled');
+      random = (random * 48271) % 2147483647;
+      buttons.at(random % buttons.length)?.click();
+      assert(!remark.querySelector('.said'), remark.textContent);
     }
   }
-  return '';
 });
-check('the cards are those of the tour', () => {
-  if (!topic().fitsAnyRun) return '';
-  app.go(solution);
-  const text = app.scene.cards.map(card => card.textContent).join(' ');
-  const expected = {'A candidate that counts votes': /2 of 5 votes/, 'A call that runs twice': /executions of "call \d" ?2/}[app.game.table.title];
-  return app.scene.box.querySelector('.chip') && !/undefined|NaN|\[object/.test(text) && (expected?.test(text) ?? true) ? '' : 'they say ' + text;
-});
+
 finishReport();

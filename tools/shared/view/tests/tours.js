@@ -1,64 +1,159 @@
-// Checks every tour caption at phone and laptop widths. Appended to report.js, with `app` listing
-// the parts.
+// Checks every caption of every tour, at the widths of a phone and a laptop.
 
-const frame = document.body.appendChild(Object.assign(document.createElement('iframe'), {height: 768}));
+/** @import {Player} from '../page/player/player.js' */
+/** @import {Point} from '../page/util/geometry.js' */
+import { findAll } from '../page/util/dom.js';
+import { range } from '../page/util/lists.js';
+import { assert, assertEqual, check, finishReport, started } from './support/report.js';
+import { assertNothingHidden, assertWellFormed, openFrame, textsOf } from './support/user.js';
 
-// Describes a cut link that labels hide for most of its length, or returns ''.
-function hiddenCutIn({network: {box}}) {
-  const origin = box.getBoundingClientRect();
-  const [discs, labels] = ['.disc', '.label'].map(selector => [...box.querySelectorAll(selector)].map(each => each.getBoundingClientRect()));
-  const isIn = (boxes, [x, y]) => boxes.some(({left, right, top, bottom}) => left < x && x < right && top < y && y < bottom);
-  for (const {style} of box.querySelectorAll('.cut')) {
-    const [x, y, length, angle] = [...style.translate.split(' '), style.width, style.rotate].map(parseFloat);
-    const points = Array.from({length}, (unused, k) => [origin.x + x + k * Math.cos(angle), origin.y + y + k * Math.sin(angle)]).filter(at => !isIn(discs, at));
-    const hidden = points.filter(at => isIn(labels, at)).length;
-    if (hidden > points.length / 2) return `labels hide ${hidden} of the ${points.length} pixels of a cut link`;
+const phone = { width: 390, height: 700 };
+const laptop = { width: 1366, height: 768 };
+
+/** @type {Record<string, (player: Player) => void>} */
+const checksOfParts = { '4a': checkElection, '4d': checkStore };
+
+/** @type {string[]} */
+const parts = await started();
+
+for (const part of parts) {
+  const { frame, inner } = await openFrame({ src: `${part}.html?embedded`, height: laptop.height });
+  /** @type {{player: Player}} */
+  const { player } = await started(inner);
+  /** @param {number} width */
+  const resize = (width) => {
+    frame.width = String(width);
+    player.fit();
+  };
+
+  for (const { width } of [phone, laptop]) {
+    check(`${part} is legible at ${width} pixels`, () => {
+      resize(width);
+      for (const number of range(player.run.captions.length)) assertLegible(player, number + 1);
+    });
   }
-  return '';
-}
 
-function problemAt(player, step) {
-  const {run, scene, caption, button} = player, event = run.witnesses[step], {top} = button.getBoundingClientRect();
-  player.go(player.stops[step + 1]);
-  const labels = [...scene.box.querySelectorAll('.label.focus')];
-  if (!caption.textContent.endsWith(frame.contentWindow.withTags(run.tour[step]))) return 'it says ' + caption.textContent;
-  if (!labels.some(label => label.textContent.includes(player.timeline.wordsOf(run.messageOf[event]?.send ?? event) ?? run.name[event]))) return 'no label shows ' + run.labels[event];
-  return Math.abs(button.getBoundingClientRect().top - top) > 2 ? 'the button has moved' : hiddenIn(scene) || hiddenCutIn(scene);
-}
+  if (player.timeline.cardWriter.isIllustratedTour) {
+    check(`${part} fits on a phone, and has words and cards for every event`, () => {
+      resize(phone.width);
+      assertIllustrated(player);
 
-for (const part of app) {
-  await new Promise(onload => Object.assign(frame, {onload, src: part + '.html?embedded'}));
-  const {player} = await frame.contentWindow.eval('ready').catch(() => ({}));
-  for (const width of [390, 1366]) check(`${part} is legible at ${width} pixels`, () => {
-    frame.width = width;
-    player.fit();
-    return player.run.tour.map((words, step) => problemAt(player, step).replace(/^./, `caption ${step + 1}, $&`)).filter(Boolean).join('; ');
-  });
-  if (player?.timeline.illustration) check(`${part} fits on a phone, and has words and cards for every event`, () => {
-    frame.width = 390;
-    player.fit();
-    const {run, timeline, stops} = player;
-    for (let i = 0; i <= stops.at(-1).last; ++i) {
-      player.showEvent(i);
-      const text = player.scene.box.textContent + (run.kind[i] === 'send' ? timeline.wordsOf(i) : '');
-      if (/undefined|NaN|\[object/.test(text)) return `after "${run.words[i]}" it shows ${text}`;
-    }
-    const {offsetHeight} = frame.contentDocument.body;
-    return offsetHeight > 700 ? `it is ${offsetHeight} pixels tall` : '';
-  });
-  if (part === '4a') check('4a shows a timer running out, and then the votes coming in', () => {
-    const ringAt = step => { player.go(player.stops[step]); return Math.round(100 * player.scene.network.discs[0].style.getPropertyValue('--left')); };
-    const rings = [1, 2, 3, 5].map(ringAt);
-    return differs(rings[0] > rings[1] && rings[1] > 0 && rings[2] === 0, true) || differs(player.scene.cards[0].querySelectorAll('.chip.good').length, 3);
-  });
-  if (part === '4a') check('4a shows two leaders, one of them behind four cut links', () => {
-    player.go(player.stops[5]);
-    const texts = selector => [...player.box.querySelectorAll(selector)].map(each => each.textContent);
-    return differs(String(texts('.disc.notable')), 'S2,S37') || differs(texts('.cut').length, 4) || differs(String(texts('.card .fault')), 'isolated');
-  });
-  if (part === '4d') check('4d shows followers that have logged the call but not applied it', () => {
-    const countAt = step => { player.go(player.stops[step]); return player.scene.cards.filter(card => /unset.*logged/.test(card.textContent)).length; };
-    return differs(String([1, 2, 4].map(countAt)), '0,4,0');
-  });
+      const height = inner.document.body.offsetHeight;
+      assert(height <= phone.height, `it is ${height} pixels tall`);
+    });
+  }
+
+  checksOfParts[part]?.(player);
+  frame.remove();
 }
 finishReport();
+
+/**
+ * @param {Player} player
+ * @param {number} number the caption's, from 1
+ */
+function assertLegible(player, number) {
+  const { run, scene, caption, button, timeline } = player;
+  const oldTop = button.getBoundingClientRect().top;
+  player.goTo(player.stops[number]);
+
+  // Tags replace the names of nodes, so we compare only the end of the caption.
+  const lastWord = run.captions[number - 1].match(/\D{1,8}$/)?.[0] ?? '';
+  const hasCaption =
+    caption.textContent.startsWith(`${number} of `) && caption.textContent.endsWith(lastWord);
+  assert(hasCaption, `caption ${number} says ${caption.textContent}`);
+
+  const event = run.witnesses[number - 1];
+  const words =
+    timeline.narrator.plainWords(run.messageOf.get(event)?.send ?? event, true) ?? event.name;
+  const isLabeled = textsOf('.label.focus', scene.box).some((text) => text.includes(words));
+  assert(isLabeled, `no label shows "${words}" at caption ${number}`);
+
+  assert(
+    Math.abs(button.getBoundingClientRect().top - oldTop) <= 2,
+    `the button has moved at caption ${number}`,
+  );
+  assertNothingHidden(scene);
+  assertCutsVisible(scene.network.box);
+}
+
+/** @param {Player} player */
+function assertIllustrated(player) {
+  const { run, scene, timeline, stops } = player;
+
+  for (const event of run.events.slice(0, stops[stops.length - 1].last + 1)) {
+    player.showCards(event.index);
+    assertWellFormed(scene.box.textContent);
+    if (event.kind === 'send') assertWellFormed(String(timeline.narrator.plainWords(event, true)));
+  }
+
+  // A topic that stumbles over a missing field leaves its cards empty.
+  assert(scene.box.querySelector('.chip'), 'the last cards have no chips');
+}
+
+/**
+ * Checks that labels hide at most half of each cut link.
+ * @param {HTMLElement} network
+ */
+function assertCutsVisible(network) {
+  const origin = network.getBoundingClientRect();
+  /** @param {string} selector */
+  const coveredBy = (selector) => {
+    const boxes = findAll(network, selector).map((shape) => shape.getBoundingClientRect());
+    return (/** @type {Point} */ { x, y }) =>
+      boxes.some(({ left, right, top, bottom }) => left < x && x < right && top < y && y < bottom);
+  };
+  const isUnderDisc = coveredBy('.disc');
+
+  for (const { style } of findAll(network, '.cut')) {
+    const [x, y] = style.translate.split(' ').map(Number.parseFloat);
+    const angle = Number.parseFloat(style.rotate);
+    const pixels = range(Number.parseInt(style.width, 10)).map((distance) => ({
+      x: origin.x + x + distance * Math.cos(angle),
+      y: origin.y + y + distance * Math.sin(angle),
+    }));
+
+    const exposed = pixels.filter((pixel) => !isUnderDisc(pixel));
+    const hidden = exposed.filter(coveredBy('.label'));
+    assert(
+      hidden.length <= exposed.length / 2,
+      `labels hide ${hidden.length} of ${exposed.length} pixels of a cut`,
+    );
+  }
+}
+
+/** @param {Player} player */
+function checkElection(player) {
+  const { box, cards, network } = player.scene;
+  /** @param {number} number */
+  const ringAtCaption = (number) => {
+    player.goTo(player.stops[number]);
+    return Math.round(100 * Number(network.discs[0].style.getPropertyValue('--left')));
+  };
+
+  check('4a shows a timer running out, and then the votes coming in', () => {
+    const [first, second, third] = [1, 2, 3].map(ringAtCaption);
+    assert(first > second && second > 0 && third === 0, `the ring is at ${[first, second, third]}`);
+
+    player.goTo(player.stops[5]);
+    assertEqual(findAll(cards[0].box, '.chip.good').length, 3);
+  });
+
+  check('4a shows two leaders, one of them behind four cut links', () => {
+    player.goTo(player.stops[5]);
+    assertEqual(textsOf('.disc.notable', box), ['S2', 'S37']);
+    assertEqual(findAll(box, '.cut').length, 4);
+    assertEqual(textsOf('.card .fault', box), ['isolated']);
+  });
+}
+
+/** @param {Player} player */
+function checkStore(player) {
+  check('4d shows followers that have logged the call but not applied it', () => {
+    const counts = [1, 2, 4].map((number) => {
+      player.goTo(player.stops[number]);
+      return textsOf('.card', player.scene.box).filter((text) => /unset.*logged/.test(text)).length;
+    });
+    assertEqual(counts, [0, 4, 0]);
+  });
+}

@@ -1,138 +1,251 @@
-// Game logic, driven by the transition table described in tools/student/play/table.h. A position
-// consists of each node's host, the in-flight packets in the order sent, and the remaining budgets.
+// The rules of a game, which looks up the effect of every move in its table.
 
-class Game {
+/** @import {Payload} from '../text/summaries.js' */
+/** @import {Entry, Table} from './table.js' */
+import { range } from '../util/lists.js';
+import { compilePatterns, parseMoveName } from './move_names.js';
+
+/**
+ * One copy of a message in flight. Packets are compared by identity.
+ * @typedef {{message: number, copyOf?: Packet}} Packet
+ */
+
+/**
+ * @typedef {object} Position
+ * @property {number[]} hosts each node's state, as an index into the table's hosts
+ * @property {Packet[]} flight in the order in which they were sent
+ * @property {number[]} left what remains of each budget
+ */
+
+/**
+ * @typedef {object} Move
+ * @property {string} name see move_names.js
+ * @property {string} verb the first word of the name, such as "deliver" or "crash"
+ * @property {number[]} costs the budgets that it is charged to
+ * @property {number} [node] the position of the affected node in the table's nodes
+ * @property {Packet} [packet] what it delivers, loses or duplicates
+ * @property {Payload} [payload] its message, timer or input
+ * @property {string} [row] the key of its row, if it runs a handler or crashes a node
+ * @property {number} [entry] the only entry of any other move
+ */
+
+/**
+ * A move that has been made.
+ * @typedef {object} Turn
+ * @property {Move} move
+ * @property {Entry[]} entries
+ * @property {Packet[]} sent
+ * @property {Position} position the position afterward
+ */
+
+/** @template {Table} [T=Table] */
+export class Game {
+  /** @type {Map<string, number[]>} by the name of the move */
+  #costs = new Map();
+  #budgetPatterns;
+
+  /** @param {T} table */
   constructor(table) {
     this.table = table;
-    const pattern = text => text.replace(/\./g, '\\.').replace(/\*/g, '.*').replace(/\?/g, '.');
-    this.patterns = table.budgets.map(({patterns}) => new RegExp('^(' + patterns.map(pattern).join('|') + ')(\\.\\d+)?$'));
-    this.budgetOf = new Map();
-    this.ids = table.nodes.map(([id]) => id);
-    this.hasCrashes = this.ids.some(id => !this.isForbidden('crash.' + id));
-    const first = {hosts: table.nodes.map((unused, index) => index), flight: [], left: table.budgets.map(({count}) => count)};
-    this.prelude = this.follow(first, table.begin, true);
-    this.start = this.prelude.at(-1).position;
+    this.nodes = table.nodes.map(({ id }) => id);
+    this.#budgetPatterns = table.budgets.map(({ patterns }) => compilePatterns(patterns));
+    this.hasCrashes = this.nodes.some((id) => !this.isForbidden(`crash.${id}`));
+
+    // The opening moves cost nothing, so we make them with unlimited budgets.
+    const hosts = range(this.nodes.length);
+    const unlimited = table.budgets.map(() => Infinity);
+    this.prelude = this.follow({ hosts, flight: [], left: unlimited }, table.begin);
+
+    const left = table.budgets.map(({ count }) => count);
+    /** @type {Position} */
+    this.start = { ...this.prelude[this.prelude.length - 1].position, left };
   }
 
-  // Returns the index of the budget that a move is charged to, or -1 if the move is free.
-  budget(name) {
-    if (!this.budgetOf.has(name)) this.budgetOf.set(name, this.patterns.findIndex(pattern => pattern.test(name)));
-    return this.budgetOf.get(name);
-  }
-
+  /**
+   * Whether the player may never make this move.
+   * @param {string} name
+   */
   isForbidden(name) {
-    return this.table.budgets[this.budget(name)]?.count === 0;
+    return this.#costsOf(name).some((budget) => this.table.budgets[budget].count === 0);
   }
 
-  // Puzzles hide any message that the player isn't allowed to deliver.
-  isHidden(packet) {
-    return this.isForbidden('deliver' + this.table.messages[packet.message].name);
+  /**
+   * A puzzle hides the messages that the player isn't allowed to deliver.
+   * @param {{message?: number}} sent a packet or an entry
+   */
+  isHidden({ message }) {
+    return message !== undefined && this.isForbidden(`deliver${this.table.messages[message].name}`);
   }
 
-  // Returns all moves with their budget costs, named as in tools/student/play/game.h.
-  moves({hosts, flight}) {
-    const {table} = this;
-    const moves = hosts.flatMap((host, index) => table.hosts[host].moves.map(([name, text]) => ({name, text, index, row: host + ' ' + name})));
-    const counts = new Map();
-    for (const packet of flight) {
-      const {to: index, name, text} = table.messages[packet.message];
-      counts.set(name, (counts.get(name) ?? 0) + 1);
-      const rest = name + (counts.get(name) > 1 ? '.' + counts.get(name) : '');
-      if (table.hosts[hosts[index]].is_up) moves.push({name: 'deliver' + rest, text, index, packet, row: hosts[index] + ' ' + packet.message});
-      moves.push({name: 'duplicate' + rest, index, packet}, {name: 'lose' + rest, index, packet});
-    }
-    for (const [name, text, entry] of table.waits ?? []) moves.push({name, text, entry});
-    return moves.map(move => Object.assign(move, {verb: move.name.split('.')[0], costs: [this.budget(move.name)]}));
+  /**
+   * @param {Position} position
+   * @param {Move} move
+   */
+  canAfford({ left }, { costs }) {
+    return costs.every((budget) => left[budget] > 0);
   }
 
-  // Returns the variants of `move` in which the node crashes partway through the handler.
-  crashesIn(move, suffix = '') {
-    const [, entries = [], cuts = []] = this.table.rows[move.row + suffix] ?? [];
-    const crash = this.budget('crash.' + this.table.nodes[move.index]?.[0]);
-    return cuts.map(([effects, line]) => ({
-      ...move, name: move.name + suffix + '!' + effects, row: move.row + suffix + '!' + effects,
-      costs: [...move.costs, crash], next: this.table.entries[entries[line]]}));
+  /**
+   * Returns all moves, whatever they cost.
+   * @param {Position} position
+   * @returns {Move[]}
+   */
+  moves(position) {
+    const { hosts, other_moves: others = [] } = this.table;
+    const ofNodes = position.hosts.flatMap((host, node) =>
+      hosts[host].moves.map(({ name, payload }) =>
+        this.#createMove(name, { node, payload, row: `${host} ${name}` }),
+      ),
+    );
+
+    return [
+      ...ofNodes,
+      ...this.#movesOfPackets(position),
+      ...others.map(({ name, entry }) => this.#createMove(name, { entry })),
+    ];
   }
 
-  isAllowed({left}, move) {
-    return move.costs.every(budget => budget < 0 || left[budget] > 0);
+  /**
+   * Returns the moves that the page offers, although their budgets may be used up.
+   * @param {Position} position
+   */
+  visibleMoves(position) {
+    return this.moves(position).filter(
+      ({ name, packet }) => !this.isForbidden(name) && !(packet && this.isHidden(packet)),
+    );
   }
 
-  // Plays a move and returns the turn: the move, trace entries, sent packets and resulting
-  // position.
-  make({hosts, flight, left}, move, isFree = false) {
-    const {table} = this;
-    const {verb, packet} = move;
-    const [host, numbers] = move.row ? table.rows[move.row] : [hosts[move.index], [move.entry ?? table.messages[packet.message][verb]]];
-    const entries = numbers.map(number => table.entries[number]);
-    const sent = verb === 'duplicate' ? [{message: packet.message, copyOf: packet}]
-      : entries.filter(entry => 'message' in entry).map(({message}) => ({message}));
+  /**
+   * Returns the variants of a move in which the node crashes in the middle of the handler, each
+   * with the effect that the crash prevents.
+   * @param {Move} move
+   */
+  crashesWithin(move) {
+    const row = this.table.rows[move.row ?? ''];
+    if (!row) return [];
+
+    return row.crash_points.map(({ effects, next }) => ({
+      move: this.#withCrash(move, `!${effects}`),
+      prevented: this.table.entries[row.entries[next]],
+    }));
+  }
+
+  /**
+   * Returns the move with this name, or undefined if it isn't possible.
+   * @param {Position} position
+   * @param {string} name
+   */
+  findMove(position, name) {
+    const { time, base, variation, crash } = parseMoveName(name);
+    const plain = this.moves(position).find((move) => move.name === base);
+    if (!plain) return undefined;
+
+    const row = plain.row && plain.row + variation;
+    const varied = { ...plain, name: time + base + variation, row };
+    const move = crash ? this.#withCrash(varied, crash) : varied;
+    return !move.row || move.row in this.table.rows ? move : undefined;
+  }
+
+  /**
+   * @param {Position} position
+   * @param {Move} move
+   * @returns {Turn}
+   */
+  make({ hosts, flight, left }, move) {
+    const { verb, node, packet, costs } = move;
+    const row = move.row ? this.table.rows[move.row] : undefined;
+    const entries = (row?.entries ?? [move.entry ?? 0]).map((entry) => this.table.entries[entry]);
+
+    const isCopy = packet !== undefined && verb === 'duplicate';
+    const sent = isCopy ? [{ message: packet.message, copyOf: packet }] : packetsSentIn(entries);
+    const remaining = isCopy ? flight : flight.filter((other) => other !== packet);
+
     const position = {
-      hosts: hosts.map((old, index) => index === move.index ? host : old),
-      flight: flight.filter(each => each !== packet || verb === 'duplicate').concat(sent),
-      left: left.map((count, budget) => count - (!isFree && move.costs.includes(budget)))};
-    return {move, entries, sent, position};
+      hosts: row && node !== undefined ? hosts.with(node, row.host) : hosts,
+      flight: [...remaining, ...sent],
+      left: left.map((count, budget) => (costs.includes(budget) ? count - 1 : count)),
+    };
+    return { move, entries, sent, position };
   }
 
-  // Plays the named moves and returns the turns, stopping at an impossible move or when the game is
-  // won.
-  follow(position, names, isFree = false) {
+  /**
+   * Makes the named moves, up to the first one that is impossible.
+   * @param {Position} start
+   * @param {string[]} names
+   */
+  follow(start, names) {
+    /** @type {Turn[]} */
     const turns = [];
-    for (const text of names) {
-      const [, time = '', name, suffix, cut = ''] = text.match(/^(\d+:)?([^@~!]*)(.*?)(!\d+)?$/);
-      const plain = this.moves(position).find(move => move.name === name);
-      if (!plain || (!isFree && this.verdict(position))) break;
-      const crash = cut ? [this.budget('crash.' + this.table.nodes[plain.index]?.[0])] : [];
-      const move = {...plain, name: text, row: plain.row && plain.row + suffix + cut, costs: [...plain.costs, ...crash], plain, time, suffix};
-      if ((move.row && !this.table.rows[move.row]) || !(isFree || this.isAllowed(position, move))) break;
-      turns.push(this.make(position, move, isFree));
-      position = turns.at(-1).position;
+    for (const name of names) {
+      const position = turns.at(-1)?.position ?? start;
+      const move = this.findMove(position, name);
+      if (!move || !this.canAfford(position, move)) break;
+      turns.push(this.make(position, move));
     }
     return turns;
   }
 
-  // Translates another game's turns into moves, placing each mid-handler crash before the same
-  // effect.
-  namesLike(turns) {
-    return turns.reduce((names, {move, entries}) => {
-      const last = move.name.includes('!') && this.follow(this.start, [...names, move.plain.name])[names.length];
-      const isAlike = crash => this.table.entries[this.table.rows[crash.row]?.[1].at(-1)]?.words === entries.at(-1).words;
-      return [...names, last && this.crashesIn(last.move).find(isAlike)?.name || move.name];
-    }, []);
+  /** @param {Position} position */
+  #movesOfPackets({ hosts, flight }) {
+    /** @type {Map<string, number>} */
+    const counts = new Map();
+
+    return flight.flatMap((packet) => {
+      const { to: node, name, payload, lose, duplicate } = this.table.messages[packet.message];
+      const count = (counts.get(name) ?? 0) + 1;
+      counts.set(name, count);
+      const suffix = count > 1 ? `${name}.${count}` : name;
+
+      const faults = [
+        this.#createMove(`duplicate${suffix}`, { node, packet, entry: duplicate }),
+        this.#createMove(`lose${suffix}`, { node, packet, entry: lose }),
+      ];
+      if (!this.table.hosts[hosts[node]].is_up) return faults;
+
+      const row = `${hosts[node]} ${packet.message}`;
+      return [this.#createMove(`deliver${suffix}`, { node, packet, payload, row }), ...faults];
+    });
   }
 
-  // Returns the winning verdict, or '' if the puzzle isn't won
-  // (tools/maintainer/puzzles/verdicts.h).
-  verdict({hosts}) {
-    if (!this.table.verdicts) return '';
-    const {branches, words} = this.table.verdicts;
-    return words[hosts.reduce((at, host) => branches[at][this.table.hosts[host].look], branches.length - 1)];
+  /**
+   * @param {string} name
+   * @param {Partial<Move>} details
+   * @returns {Move}
+   */
+  #createMove(name, details) {
+    const [verb] = name.split('.', 1);
+    return { name, verb, costs: this.#costsOf(name), ...details };
   }
 
-  // Returns the first move of a shortest win, null if there is none, or undefined if the search
-  // gives up.
-  search(start, maxPositions = 30000) {
-    const keyOf = ({hosts, flight, left}) => [hosts, left, flight.map(({message}) => message).sort()].join(' ');
-    const seen = new Set([keyOf(start)]);
-    const queue = [{position: start}];
-    for (const {position, first} of queue) {
-      if (queue.length > maxPositions) return undefined;
-      const shown = {...position, flight: position.flight.filter(packet => !this.isHidden(packet))};
-      for (const move of this.moves(shown).flatMap(move => [move, ...this.crashesIn(move)])) {
-        if (move.verb === 'lose' || !this.isAllowed(position, move)) continue;
-        const next = this.make(shown, move).position;
-        if (this.verdict(next)) return first ?? move.name;
-        if (seen.size < seen.add(keyOf(next)).size) queue.push({position: next, first: first ?? move.name});
-      }
-    }
-    return null;
+  /**
+   * @param {Move} move
+   * @param {string} crash
+   * @returns {Move}
+   */
+  #withCrash(move, crash) {
+    const costs = [...move.costs, ...this.#costsOf(`crash.${this.nodes[move.node ?? 0]}`)];
+    return { ...move, name: move.name + crash, row: move.row && move.row + crash, costs };
   }
 
-  // Suggests the next move of the known solution if that still wins, falling back on search().
-  hint(position, made) {
-    const unmatched = [...made];
-    const rest = this.table.solution.filter(name => !unmatched.includes(name) || !unmatched.splice(unmatched.indexOf(name), 1));
-    const end = this.follow(position, rest).at(-1);
-    return end && this.verdict(end.position) ? rest[0] : this.search(position);
+  /**
+   * A move is charged to the first budget that matches its name, and is free if none does.
+   * @param {string} name
+   */
+  #costsOf(name) {
+    const known = this.#costs.get(name);
+    if (known) return known;
+
+    const budget = this.#budgetPatterns.findIndex((pattern) => pattern.test(name));
+    const costs = budget >= 0 ? [budget] : [];
+    this.#costs.set(name, costs);
+    return costs;
   }
+}
+
+/**
+ * @param {Entry[]} entries
+ * @returns {Packet[]}
+ */
+function packetsSentIn(entries) {
+  return entries.flatMap(({ message }) => (message === undefined ? [] : [{ message }]));
 }

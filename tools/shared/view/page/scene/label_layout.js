@@ -1,59 +1,198 @@
-// Finds room for the labels in one frame of the network. A box is given by its center and size.
+// Finds room for the labels in one frame of the network.
 //
-// The cost of a spot is its distance in pixels from the label's subject, plus a penalty for whatever it would hide.
+// The cost of a spot is its distance in pixels from the label's subject, plus a penalty for
+// whatever it would hide.
 
-const acceptableCost = 60;
+/** @import {Point} from '../util/geometry.js' */
+import { clamp, interpolate } from '../util/geometry.js';
+import { range } from '../util/lists.js';
+
+/**
+ * @typedef {{width: number, height: number}} Size
+ * @typedef {Point & Size} Box the point is its center
+ * @typedef {Box & {cost: number}} Spot
+ */
+
+/**
+ * @typedef {object} Wish
+ * @property {Point} subject what the label is about
+ * @property {boolean} isFocus the focused label is placed at any cost
+ * @property {boolean} prefersSide whether it belongs beside its subject, or else above or below
+ */
+
+/** Above this cost, we would rather omit a label. */
+export const acceptableCost = 60;
+const costOfHidingPacket = 500;
+const costOfHidingPointOfCut = 5;
+const costPerPixelOffAxis = 1 / 8;
+
+const packetRadius = 9;
+const marginBetweenBoxes = 3;
+const marginToEdge = 2;
+const minGapToSubject = 10;
+
+/** We sample each cut link at this many points. */
 const pointsPerCut = 10;
 
-class LabelLayout {
-  // Takes the centers of the discs and packets, and the two ends of each cut link.
-  constructor(room, discs, packets, cuts) {
-    const around = ({x, y}, radius) => ({x, y, width: 2 * radius, height: 2 * radius});
-    const between = (p, q, share) => ({x: p.x + share * (q.x - p.x), y: p.y + share * (q.y - p.y)});
-    this.room = room;
-    this.taken = discs.map(at => around(at, discRadius + 5));
-    this.packets = packets.map(at => around(at, 9));
-    this.visibleCuts = cuts.map(ends => Array.from({length: pointsPerCut}, (unused, k) => around(between(...ends, k / (pointsPerCut - 1)), 0)));
+const searchStep = 6;
+const searchWidth = { ordinary: 90, focus: 300 };
+
+export class LabelLayout {
+  #room;
+  #taken;
+  #packets;
+  #visibleCuts;
+
+  /**
+   * @param {Size} room
+   * @param {object} obstacles
+   * @param {Box[]} obstacles.discs
+   * @param {Point[]} obstacles.packets
+   * @param {[Point, Point][]} obstacles.cuts the two ends of each cut link
+   */
+  constructor(room, { discs, packets, cuts }) {
+    this.#room = room;
+    this.#taken = [...discs];
+    this.#packets = packets.map((center) => boxAround(center, packetRadius));
+    this.#visibleCuts = cuts.map(([from, to]) => samplePoints(from, to));
   }
 
-  // Returns the cheapest free box with its `cost`, which is infinite if there is none. Only the focused label may exceed
-  // the acceptable cost. A moving label keeps its `shift` from the subject for as long as that spot is free.
-  bestSpot({at, look, isFocus}, width, height, shift) {
-    const inside = (x, y) => ({width, height,
-      x: clamp(x, width / 2 + 2, this.room.width - width / 2 - 2), y: clamp(y, height / 2 + 2, this.room.height - height / 2 - 2)});
-    const gapTo = ({x, y}) => Math.hypot(Math.max(0, Math.abs(x - at.x) - width / 2), Math.max(0, Math.abs(y - at.y) - height / 2));
-    const isFree = spot => gapTo(spot) >= 10 && !this.taken.some(box => overlap(spot, box));
-    const kept = shift && inside(at.x + shift.x, at.y + shift.y);
-    if (kept && isFree(kept)) return {...kept, cost: 0};
+  /**
+   * Returns the cheapest free spot, or null if there is none.
+   * @param {Wish} wish
+   * @param {Size} size
+   */
+  bestSpot({ subject, isFocus, prefersSide }, size) {
+    const reach = isFocus ? searchWidth.focus : searchWidth.ordinary;
+    const xs = positionsNear(subject.x, size.width + reach);
+    const ys = positionsNear(subject.y, size.height + reach);
+    const axis = prefersSide ? 'y' : 'x';
 
-    const axis = look === 'note' ? 'y' : 'x';  // notes belong beside their node, and other labels above or below
-    const near = (center, size) => Array.from({length: (size + (isFocus ? 300 : 90)) / 6}, (unused, k) => center + (k % 2 ? 3 * k + 3 : -3 * k));
-    const columns = near(at.x, width);
-    let best = {cost: Infinity};
-    for (const y of near(at.y, height)) for (const x of columns) {
-      const spot = inside(x, y), distance = gapTo(spot) + Math.abs(spot[axis] - at[axis]) / 8;
-      const cost = distance < best.cost && isFree(spot) ? distance + this.penaltyAt(spot) : Infinity;
-      if (cost < best.cost && (isFocus || cost < acceptableCost)) best = {...spot, cost};
+    /** @type {Spot | null} */
+    let best = null;
+    let limit = isFocus ? Infinity : acceptableCost;
+    for (const box of ys.flatMap((y) => xs.map((x) => this.#moveInside({ x, y }, size)))) {
+      const offAxis = Math.abs(box[axis] - subject[axis]);
+      const distance = gapBetween(box, subject) + offAxis * costPerPixelOffAxis;
+      if (distance >= limit || !this.#isFree(box, subject)) continue;
+
+      const cost = distance + this.#penaltyAt(box);
+      if (cost >= limit) continue;
+      best = { ...box, cost };
+      limit = cost;
     }
     return best;
   }
 
-  occupy(spot) {
-    this.taken.push(spot);
-    this.visibleCuts = this.visibleCuts.map(points => points.filter(point => !overlap(spot, point)));
+  /**
+   * Returns the spot at this offset from the subject, or null if it is taken.
+   * @param {Point} subject
+   * @param {Point} offset
+   * @param {Size} size
+   */
+  spotAt(subject, offset, size) {
+    const box = this.#moveInside({ x: subject.x + offset.x, y: subject.y + offset.y }, size);
+    return this.#isFree(box, subject) ? { ...box, cost: 0 } : null;
   }
 
-  // A label may cross a cut link, provided that most of the link remains visible.
-  penaltyAt(spot) {
-    let penalty = this.packets.some(box => overlap(spot, box)) ? 500 : 0;
-    for (const points of this.visibleCuts) {
-      const hidden = points.filter(point => overlap(spot, point)).length;
-      penalty += hidden * (points.length - hidden > pointsPerCut / 2 ? 5 : acceptableCost);
+  /** @param {Box} box */
+  occupy(box) {
+    this.#taken.push(box);
+    this.#visibleCuts = this.#visibleCuts.map((points) =>
+      points.filter((point) => !areTooClose(box, point)),
+    );
+  }
+
+  /**
+   * @param {Point} center
+   * @param {Size} size
+   */
+  #moveInside({ x, y }, { width, height }) {
+    const minX = width / 2 + marginToEdge;
+    const minY = height / 2 + marginToEdge;
+    return {
+      x: clamp(x, minX, this.#room.width - minX),
+      y: clamp(y, minY, this.#room.height - minY),
+      width,
+      height,
+    };
+  }
+
+  /**
+   * @param {Box} box
+   * @param {Point} subject
+   */
+  #isFree(box, subject) {
+    if (gapBetween(box, subject) < minGapToSubject) return false;
+    return !this.#taken.some((other) => areTooClose(box, other));
+  }
+
+  /**
+   * A label may cross a cut link, provided that most of the link remains visible.
+   * @param {Box} box
+   */
+  #penaltyAt(box) {
+    const hidesPacket = this.#packets.some((packet) => areTooClose(box, packet));
+    let penalty = hidesPacket ? costOfHidingPacket : 0;
+
+    for (const points of this.#visibleCuts) {
+      const hiddenCount = points.filter((point) => areTooClose(box, point)).length;
+      const staysVisible = points.length - hiddenCount > pointsPerCut / 2;
+      penalty += hiddenCount * (staysVisible ? costOfHidingPointOfCut : acceptableCost);
     }
     return penalty;
   }
 }
 
-// Whether two boxes come too close.
-const overlap = (one, other) =>
-  Math.abs(one.x - other.x) < (one.width + other.width) / 2 + 3 && Math.abs(one.y - other.y) < (one.height + other.height) / 2 + 3;
+/**
+ * @param {Point} center
+ * @param {number} radius
+ * @returns {Box}
+ */
+export function boxAround({ x, y }, radius) {
+  return { x, y, width: 2 * radius, height: 2 * radius };
+}
+
+/**
+ * @param {Point} from
+ * @param {Point} to
+ */
+function samplePoints(from, to) {
+  return range(pointsPerCut).map((k) => {
+    const share = k / (pointsPerCut - 1);
+    const point = { x: interpolate(from.x, to.x, share), y: interpolate(from.y, to.y, share) };
+    return boxAround(point, 0);
+  });
+}
+
+/**
+ * Returns positions that alternate around the center, with the nearest first.
+ * @param {number} center
+ * @param {number} width
+ */
+function positionsNear(center, width) {
+  return range(Math.floor(width / searchStep)).map((k) => {
+    const distance = Math.ceil(k / 2) * searchStep;
+    return k % 2 === 1 ? center + distance : center - distance;
+  });
+}
+
+/**
+ * @param {Box} box
+ * @param {Point} point
+ */
+function gapBetween(box, point) {
+  const horizontal = Math.max(0, Math.abs(box.x - point.x) - box.width / 2);
+  const vertical = Math.max(0, Math.abs(box.y - point.y) - box.height / 2);
+  return Math.hypot(horizontal, vertical);
+}
+
+/**
+ * @param {Box} one
+ * @param {Box} other
+ */
+function areTooClose(one, other) {
+  const horizontalGap = Math.abs(one.x - other.x) - (one.width + other.width) / 2;
+  const verticalGap = Math.abs(one.y - other.y) - (one.height + other.height) / 2;
+  return horizontalGap < marginBetweenBoxes && verticalGap < marginBetweenBoxes;
+}

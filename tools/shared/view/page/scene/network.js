@@ -1,160 +1,264 @@
-// Draws the center of a scene: nodes, links, in-flight messages and labels. This is hidden from
-// screen readers, since the player and the games provide the same information as text.
+// Draws the center of a scene: nodes, links, and messages in flight. Screen readers skip it, since
+// the player and the games provide the same information as text.
+//
+// A node is identified here by its position in the scene's list of parties.
+
+/** @import {Link} from '../run/cuts.js' */
+/** @import {Point} from '../util/geometry.js' */
+/** @import {Label} from './network_labels.js' */
+/** @import {Party, Tiers} from './tiers.js' */
+import { hasLink } from '../run/cuts.js';
+import { classNames, element, span } from '../util/dom.js';
+import { clamp, direction, distance } from '../util/geometry.js';
+import { range } from '../util/lists.js';
+import { boxAround, LabelLayout } from './label_layout.js';
+import { NetworkLabels } from './network_labels.js';
+import { Sprites } from './sprites.js';
+
+/**
+ * @typedef {object} Packet
+ * @property {string} key identifies it from one frame to the next
+ * @property {number} from
+ * @property {number} to
+ * @property {number} share how much of the way it has traveled, from 0 to 1
+ * @property {string} text
+ * @property {'' | 'lost' | 'copy'} look
+ * @property {boolean} [isFocus]
+ * @property {(() => unknown) | null} [onclick]
+ */
+
+/** @typedef {{node: number, text: string, isFocus?: boolean}} Note what has just happened there */
+
+/**
+ * @typedef {object} NetworkFrame
+ * @property {Packet[]} packets
+ * @property {Note[]} notes
+ * @property {Link[]} cuts
+ * @property {(number | undefined)[]} rings for each node, the share that is left of its timer
+ * @property {Link[]} [links] the links to draw, by default all
+ */
 
 const discRadius = 21;
+const maxShortTagLength = 3;
 
-class Network {
-  // Takes a {tag, isClient} for each disc.
+/** The height for one, two, ... parties. */
+const heights = [130, 150, 190, 200, 220, 260];
+
+/** How far the outer discs of a row move inward, so that no link passes through a third disc. */
+const rowCurvature = 44;
+
+/** The distance from a disc's center at which a packet starts and ends. */
+const packetMargin = discRadius + 14;
+
+/** Packets keep to the right of their link, so that the two directions don't collide. */
+const laneOffset = 7;
+const minPacketSpacing = 16;
+
+export class Network {
+  /** @type {Point[]} */
+  #centers = [];
+  #tiers;
+  #cards;
+  #sprites;
+  #labels;
+
+  /**
+   * @param {Party[]} parties
+   * @param {Tiers} tiers
+   * @param {HTMLElement[]} cards
+   */
   constructor(parties, tiers, cards) {
-    Object.assign(this, {tiers, cards, parts: new Map()});
-    this.discs = parties.map(({tag, isClient}) => shape(['disc', isClient && 'client', tag.length > 3 && 'long'], tag.replace(/^0x(....).*/, '$1')));
-    this.height = [130, 150, 190, 200, 220][parties.length - 1] ?? 260;
-    this.box = element('div', {class: 'network', 'aria-hidden': 'true', style: `height: ${this.height}px`}, ...this.discs);
+    this.discs = parties.map(createDisc);
+    this.naturalHeight = heights[Math.min(parties.length, heights.length) - 1];
+    this.box = element('div', { class: 'network', 'aria-hidden': 'true' }, ...this.discs);
+    this.box.style.height = `${this.naturalHeight}px`;
+
+    this.#tiers = tiers;
+    this.#cards = cards;
+    this.#sprites = new Sprites(this.box);
+    this.#labels = new NetworkLabels(this.#sprites);
   }
 
-  // Nodes are identified by index.
-  //   links    set of 'from,to' links to draw; all by default
-  //   cuts     [sender, receiver] pairs
-  //   packets  {key, from, to, share, text, look, isFocus, onclick}; `share` is the fraction traveled
-  //   notes    {node, lines, isFocus}, describing recent events at a node
-  //   rings    for each node, the fraction that remains of its timer, if any
-  draw({links, cuts = [], packets, notes = [], rings = []}, isMoving = false) {
-    this.unused = new Set(this.parts.keys());
-    this.room = this.box.getBoundingClientRect();
-    this.placeDiscs();
-    const cutLines = this.drawLinks(links, new Set(cuts.map(String)));
-    this.discs.forEach((disc, index) => {
-      disc.classList.toggle('focus', notes.some(({node, isFocus}) => node === index && isFocus));
-      disc.classList.toggle('timed', rings[index] !== undefined);
-      disc.style.setProperty('--left', rings[index] ?? 0);
+  /**
+   * @param {NetworkFrame} frame
+   * @param {{isMoving: boolean}} options
+   */
+  draw({ packets, notes, cuts, rings, links }, { isMoving }) {
+    const room = this.box.getBoundingClientRect();
+    this.#sprites.beginFrame();
+
+    this.#placeDiscs(room);
+    this.#markDiscs(notes, rings);
+    const cutLines = this.#drawLinks(links, cuts);
+    const packetLabels = this.#spaceOut(packets).map((packet) => this.#drawPacket(packet));
+
+    // Avoiding moving packets would make the labels jitter.
+    const layout = new LabelLayout(room, {
+      discs: this.#centers.map((center) => boxAround(center, discRadius + 5)),
+      packets: isMoving ? [] : packetLabels.map(({ subject }) => subject),
+      cuts: cutLines,
     });
-    const darts = this.spaced(packets).map(packet => ({...packet, at: this.drawPacket(packet)}));
-    // Avoiding moving packets would make labels jitter.
-    const layout = new LabelLayout(this.room, this.places, isMoving ? [] : darts.map(({at}) => at), cutLines);
-    const labels = [...notes.map(({node, lines, isFocus}) => ({key: 'note ' + node, at: this.places[node], text: lines.join('\n'), look: 'note', isFocus})), ...darts];
-    const rank = ({isFocus, look}) => !isFocus ? 2 : look === 'note' ? 1 : 0;
-    const said = new Set();  // label a broadcast just once
-    for (const label of labels.filter(({text}) => text).sort((one, other) => rank(one) - rank(other))) {
-      const gist = [label.from ?? label.key, label.text].join();
-      if (said.size < this.room.width / 100 && said.size < said.add(gist).size) this.drawLabel(label, layout, isMoving);
-    }
-    for (const key of this.unused) {
-      this.parts.get(key).remove();
-      this.parts.delete(key);
-    }
+    const labels = [...notes.map((note) => this.#labelOfNote(note)), ...packetLabels];
+    this.#labels.draw(labels, layout, { width: room.width, isMoving });
+
+    this.#sprites.endFrame();
   }
 
-  // Returns the cached element for `key`, which is removed after any frame that doesn't request it.
-  part(key, className) {
-    if (!this.parts.has(key)) this.parts.set(key, this.box.appendChild(element('span')));
-    this.unused.delete(key);
-    return Object.assign(this.parts.get(key), {className});
-  }
+  /**
+   * Puts each disc next to its card, and connects the two.
+   * @param {DOMRect} room
+   */
+  #placeDiscs(room) {
+    const cardBoxes = this.#cards.map((card) => card.getBoundingClientRect());
 
-  line(key, look, from, to) {
-    this.part(key, 'wire ' + look).style.cssText =
-      `translate: ${from.x}px ${from.y}px; width: ${Math.hypot(to.x - from.x, to.y - from.y)}px; rotate: ${Math.atan2(to.y - from.y, to.x - from.x)}rad`;
-  }
+    this.#centers = cardBoxes.map(({ left, width }, node) => {
+      const isUpper = this.#tiers.upper.includes(node);
+      const tier = isUpper ? this.#tiers.upper : this.#tiers.lower;
+      const fromMiddle = tier.length > 2 ? (2 * tier.indexOf(node)) / (tier.length - 1) - 1 : 0;
+      const inset = discRadius + 8 + rowCurvature * fromMiddle ** 2;
 
-  // Aligns each disc with its card, curving each row so that no link passes through a third node.
-  placeDiscs() {
-    const boxes = this.cards.map(card => card.getBoundingClientRect());
-    this.places = boxes.map(({left, width}, index) => {
-      const isUpper = this.tiers[0].includes(index), tier = this.tiers[isUpper ? 0 : 1];
-      const inset = discRadius + 8 + (tier.length > 2 ? 44 * (2 * tier.indexOf(index) / (tier.length - 1) - 1) ** 2 : 0);
-      const at = {x: left + width / 2 - this.room.left, y: isUpper ? inset : this.room.height - inset};
-      this.discs[index].style.translate = `${at.x}px ${at.y}px`;
-      this.line('stalk ' + index, 'stalk', at, {x: at.x, y: isUpper ? 0 : this.room.height});
-      return at;
+      const center = { x: left + width / 2 - room.left, y: isUpper ? inset : room.height - inset };
+      const cardEdge = { x: center.x, y: isUpper ? 0 : room.height };
+      this.discs[node].style.translate = `${center.x}px ${center.y}px`;
+      this.#sprites.line(`stalk ${node}`, 'stalk', center, cardEdge);
+      return center;
     });
   }
 
-  // Interpolates between two discs, offset to the right of the link. Self-messages circle the disc.
-  along(from, to, share, offset = 7) {
-    const [p, q] = [this.places[from], this.places[to]], margin = discRadius + 14;
-    const angle = from === to ? 2 * Math.PI * share : Math.atan2(q.y - p.y, q.x - p.x);
-    const [ahead, aside] = from === to ? [0, -margin] : [margin + share * (Math.hypot(q.x - p.x, q.y - p.y) - 2 * margin), offset];
-    return {x: p.x + ahead * Math.cos(angle) - aside * Math.sin(angle), y: p.y + ahead * Math.sin(angle) + aside * Math.cos(angle), angle};
+  /**
+   * @param {Note[]} notes
+   * @param {NetworkFrame['rings']} rings
+   */
+  #markDiscs(notes, rings) {
+    const focused = notes.find(({ isFocus }) => isFocus);
+
+    for (const [node, disc] of this.discs.entries()) {
+      disc.classList.toggle('focus', node === focused?.node);
+      disc.classList.toggle('timed', rings[node] !== undefined);
+      disc.style.setProperty('--left', String(rings[node] ?? 0));
+    }
   }
 
-  // Returns the ends of each line that marks a cut.
-  drawLinks(links, cuts) {
+  /**
+   * Returns the ends of each line that marks a cut.
+   * @param {Link[] | undefined} links
+   * @param {Link[]} cuts
+   */
+  #drawLinks(links, cuts) {
     const cutLines = [];
-    this.places.forEach((p, from) => this.places.forEach((q, to) => {
-      if (links && !links.has(from + ',' + to) && !links.has(to + ',' + from)) return;
-      const [there, back] = [cuts.has(from + ',' + to), cuts.has(to + ',' + from)];
-      if (from < to) this.line(`link ${from} ${to}`, there && back ? 'cut' : '', p, q);
-      if (!there || (back && from >= to)) return;
-      const ends = back ? [0, 1].map(share => this.along(from, to, share, 0)) : [0, 0.5].map(share => this.along(from, to, share));
-      if (!back) this.line(`cut ${from} ${to}`, 'cut one-way', ...ends);
-      cutLines.push(ends);
-    }));
+    for (const one of range(this.discs.length)) {
+      for (const other of range(one)) {
+        const isUsed = !links || hasLink(links, one, other) || hasLink(links, other, one);
+        if (isUsed) cutLines.push(...this.#drawLink(other, one, cuts));
+      }
+    }
     return cutLines;
   }
 
-  // Keeps the messages on a link apart, so that a reader can count them.
-  spaced(packets) {
-    const limits = {};
-    return [...packets].sort((one, other) => other.share - one.share).map(packet => {
-      const link = [packet.from, packet.to], [p, q] = [0, 1].map(share => this.along(...link, share));
-      const share = packet.look === 'lost' ? packet.share : clamp(packet.share, 0, limits[link] ?? 1);
-      limits[link] = share - Math.min(0.25, 16 / Math.hypot(q.x - p.x, q.y - p.y));
-      return {...packet, share};
+  /**
+   * @param {number} one
+   * @param {number} other
+   * @param {Link[]} cuts
+   * @returns {[Point, Point][]}
+   */
+  #drawLink(one, other, cuts) {
+    const isCutThere = hasLink(cuts, one, other);
+    const isCutBack = hasLink(cuts, other, one);
+    const look = isCutThere && isCutBack ? 'cut' : '';
+    this.#sprites.line(`link ${one} ${other}`, look, this.#centers[one], this.#centers[other]);
+
+    if (!isCutThere && !isCutBack) return [];
+    if (isCutThere && isCutBack) {
+      return [[this.#pointOnLink(one, other, 0, 0), this.#pointOnLink(one, other, 1, 0)]];
+    }
+
+    // A one-way cut leads from the sender to a bar halfway.
+    const [from, to] = isCutThere ? [one, other] : [other, one];
+    const start = this.#pointOnLink(from, to, 0);
+    const bar = this.#pointOnLink(from, to, 0.5);
+    this.#sprites.line(`cut ${from} ${to}`, 'cut one-way', start, bar);
+    return [[start, bar]];
+  }
+
+  /**
+   * Returns a point on the way between two discs, with the direction of travel there. A message to
+   * the sender itself circles its disc.
+   * @param {number} from
+   * @param {number} to
+   * @param {number} share
+   * @param {number} offset to the right of the link
+   */
+  #pointOnLink(from, to, share, offset = laneOffset) {
+    const start = this.#centers[from];
+    const end = this.#centers[to];
+    const isLoop = from === to;
+
+    const angle = isLoop ? 2 * Math.PI * share : direction(start, end);
+    const ahead = isLoop ? 0 : packetMargin + share * (distance(start, end) - 2 * packetMargin);
+    const aside = isLoop ? -packetMargin : offset;
+    return {
+      x: start.x + ahead * Math.cos(angle) - aside * Math.sin(angle),
+      y: start.y + ahead * Math.sin(angle) + aside * Math.cos(angle),
+      angle,
+    };
+  }
+
+  /**
+   * Holds back the packets that are too close behind another, so that a reader can count them.
+   * @param {Packet[]} packets
+   */
+  #spaceOut(packets) {
+    /** @type {Map<string, number>} how far the next packet on each link may be */
+    const limits = new Map();
+    const leadersFirst = packets.toSorted((one, other) => other.share - one.share);
+
+    return leadersFirst.map((packet) => {
+      const { from, to, look } = packet;
+      const link = `${from} ${to}`;
+      const share = look === 'lost' ? packet.share : clamp(packet.share, 0, limits.get(link) ?? 1);
+
+      const length = distance(this.#pointOnLink(from, to, 0), this.#pointOnLink(from, to, 1));
+      limits.set(link, share - Math.min(0.25, minPacketSpacing / length));
+      return { ...packet, share };
     });
   }
 
-  drawPacket({key, from, to, share, text, look = '', onclick = null}) {
-    const at = this.along(from, to, share);
-    if (from !== to) this.line('trail ' + key, 'trail ' + look, this.along(from, to, 0), at);
-    Object.assign(this.part('dart ' + key, `dart ${look} ${onclick ? 'clickable' : ''}`),
-      {onclick, title: text, style: `translate: ${at.x}px ${at.y}px; rotate: ${look === 'lost' ? 0 : at.angle}rad`});
-    return at;
-  }
-
-  // Draws a label, unless there is no room for it. If the focused label would hide something, we try other widths.
-  drawLabel(details, layout, isMoving) {
-    const {key, at, text, look = '', isFocus, onclick = null} = details;
-    const label = this.part('label ' + key, `label ${look} ${isFocus ? 'focus' : ''} ${onclick ? 'clickable' : ''}`);
-    Object.assign(label, {textContent: text, onclick});
-    let spot = {cost: Infinity};
-    for (const maxWidth of isFocus ? ['', '98%', '38%', '26%'] : ['']) {
-      label.style.maxWidth = maxWidth;
-      const found = layout.bestSpot(details, label.offsetWidth, label.offsetHeight, isMoving && label.shift);
-      if (found.cost < spot.cost) spot = {...found, maxWidth};
-      if (spot.cost < (isMoving ? Infinity : acceptableCost)) break;
+  /**
+   * Draws a packet with its trail, and returns its label.
+   * @param {Packet} packet
+   * @returns {Label}
+   */
+  #drawPacket({ key, from, to, share, text, look, isFocus = false, onclick = null }) {
+    const at = this.#pointOnLink(from, to, share);
+    if (from !== to) {
+      this.#sprites.line(`trail ${key}`, `trail ${look}`, this.#pointOnLink(from, to, 0), at);
     }
-    if (spot.cost === Infinity) return this.unused.add('label ' + key);
-    const {width, height} = spot;
-    layout.occupy(spot);
-    label.shift = {x: spot.x - at.x, y: spot.y - at.y};
-    label.style.maxWidth = spot.maxWidth;
-    label.style.translate = `${Math.round(spot.x - width / 2)}px ${Math.round(spot.y - height / 2)}px`;
-    this.line('pointer ' + key, 'pointer ' + look, at, {x: clamp(at.x, spot.x - width / 2 + 8, spot.x + width / 2 - 8), y: spot.y});
+
+    const dart = this.#sprites.use(`dart ${key}`, classNames('dart', look, onclick && 'clickable'));
+    dart.title = text;
+    dart.onclick = onclick;
+    dart.style.translate = `${at.x}px ${at.y}px`;
+    dart.style.rotate = look === 'lost' ? '0rad' : `${at.angle}rad`;
+
+    // All copies of a broadcast have the same speaker, so only one of them gets a label.
+    return { key, speaker: `sender ${from}`, subject: at, text, look, isFocus, onclick };
+  }
+
+  /**
+   * @param {Note} note
+   * @returns {Label}
+   */
+  #labelOfNote({ node, text, isFocus = false }) {
+    const key = `note ${node}`;
+    const subject = this.#centers[node];
+    return { key, speaker: key, subject, text, look: 'note', isFocus, onclick: null };
   }
 }
 
-const clamp = (value, least, most) => Math.max(least, Math.min(most, value));
-
-let nextFrame = 0;
-const prefersStillness = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
-
-// Cancels any running animation, then calls `draw` with progress from 0 to 1 (or just with 1, if
-// the reader prefers reduced motion).
-function animate(seconds, draw) {
-  cancelAnimationFrame(nextFrame);
-  if (!seconds || prefersStillness()) return draw(1);
-  const begun = performance.now();
-  (function frame(now) {
-    const progress = clamp((now - begun) / 1000 / seconds, 0, 1);
-    if (progress < 1) nextFrame = requestAnimationFrame(frame);
-    draw(progress);
-  })(begun);
-}
-
-function onNewWidth(box, action) {
-  let width = box.clientWidth;
-  addEventListener('resize', () => {
-    if (box.clientWidth && box.clientWidth !== width) action();
-    width = box.clientWidth;
-  });
+/** @param {Party} party */
+function createDisc({ tag, isClient }) {
+  // The first four digits of a hexadecimal id are all that fits.
+  const text = tag.startsWith('0x') ? tag.slice(2, 6) : tag;
+  const isLong = text.length > maxShortTagLength;
+  return span(classNames('disc', isClient && 'client', isLong && 'long'), text);
 }

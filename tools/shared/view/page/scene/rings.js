@@ -1,17 +1,47 @@
-// Timers as rings that run down. A span {lane, name, set, end, due} is one run of a timer, as in tools/shared/view/timers.h.
+// Shows timers as rings that run down around the nodes.
 
-class Rings {
-  // Keeps the timer that the part's topic is about, or all of them if the solution has none by that name.
-  constructor(spans) {
-    const named = spans.filter(({name}) => name === topic().timer?.name);
-    this.spans = named.length ? named : spans;
-    const names = [...new Set(spans.map(({name}) => name))], subject = names.length > 1 ? 'the next timeout' : names[0];
-    this.legend = spans.length ? 'ring: ' + (named.length ? topic().timer.legend : 'time until ' + subject) : '';
+/** @import {Topic} from '../topics/topic.js' */
+import { clamp } from '../util/geometry.js';
+import { unique } from '../util/lists.js';
+
+/**
+ * One run of a timer, as in tools/shared/view/timers.h.
+ * @typedef {object} TimerSpan
+ * @property {number} node
+ * @property {string} name
+ * @property {number} set
+ * @property {number} due
+ * @property {number} end when it fires, is canceled or is set again
+ */
+
+export class Rings {
+  #spans;
+
+  /**
+   * Keeps the timer that the topic is about, or all timers if the solution has none of that name.
+   * @param {TimerSpan[]} spans
+   * @param {Topic} topic
+   */
+  constructor(spans, { timer }) {
+    const topical = spans.filter(({ name }) => name === timer?.name);
+    this.#spans = topical.length > 0 ? topical : spans;
+
+    const names = unique(spans.map(({ name }) => name));
+    const fallback = `time until ${names.length === 1 ? names[0] : 'the next timeout'}`;
+    const meaning = timer && topical.length > 0 ? timer.legend : fallback;
+    this.legend = spans.length > 0 ? `ring: ${meaning}` : '';
   }
 
-  // Returns the fraction that remains of the node's earliest timer, or undefined if none is running.
-  leftAt(lane, now) {
-    const [next] = this.spans.filter(span => span.lane === lane && span.set <= now && now < span.end).sort((one, other) => one.due - other.due);
+  /**
+   * Returns the share that is left of the node's earliest timer, or undefined if none is running.
+   * @param {number} node
+   * @param {number} now
+   */
+  leftAt(node, now) {
+    const running = this.#spans.filter(
+      (span) => span.node === node && span.set <= now && now < span.end,
+    );
+    const next = running.sort((one, other) => one.due - other.due).at(0);
     return next && clamp((next.due - now) / (next.due - next.set || 1), 0, 1);
   }
 }

@@ -14,10 +14,10 @@ import { expect } from './problems.js';
  *
  * @typedef {object} Puzzle
  * @property {{table: {solution: unknown[]}}} game
- * @property {unknown[]} games the second one, if any, has the correct protocol
- * @property {(moves: unknown[]) => Promise<void>} go
- * @property {() => Promise<void>} hint
- * @property {() => Promise<void>} compare
+ * @property {unknown} [correctGame]
+ * @property {(moves: unknown[]) => void} go
+ * @property {() => void} hint
+ * @property {() => void} compare
  */
 
 /**
@@ -60,15 +60,15 @@ export async function checkEmbeddedTour(frame) {
 async function checkPuzzle(window, puzzle) {
   const { solution } = puzzle.game.table;
 
-  await puzzle.go(solution.slice(0, -1));
-  await puzzle.hint();
+  puzzle.go(solution.slice(0, -1));
+  puzzle.hint();
   await audit(window);
 
-  await puzzle.go(solution);
+  puzzle.go(solution);
   await audit(window);
 
-  if (puzzle.games[1]) {
-    await puzzle.compare();
+  if (puzzle.correctGame) {
+    puzzle.compare();
     await audit(window);
   }
 }

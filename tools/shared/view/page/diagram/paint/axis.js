@@ -1,0 +1,69 @@
+// Paints the time axis, which stays in place when the diagram scrolls sideways.
+
+/** @import {Run} from '../../run/run.js' */
+/** @import {Frame} from './paint.js' */
+import { durationText, nanosecondsPerSecond } from '../../text/format.js';
+import { breakHeight, rowHeight } from '../layout/rows.js';
+import { visibleBreaks } from './background.js';
+
+const minLabelSpacing = 13;
+
+/** @param {Frame} frame */
+export function paintAxis(frame) {
+  const { pen, pane, layout, top, bottom } = frame;
+  const { scrollLeft } = pane.scroller;
+
+  pen.temporarily(() => {
+    pen.context.translate(scrollLeft, 0);
+    if (scrollLeft > 0) pen.fillRect('paper', 0, top, layout.lanes.axisWidth - 1, bottom - top);
+
+    labelBreaks(frame);
+    labelInstants(frame);
+  });
+}
+
+/** @param {Frame} frame */
+function labelBreaks(frame) {
+  // A tour omits events, so we don't know that the nodes were idle.
+  const suffix = frame.run.isTour ? '' : ' idle';
+
+  for (const { y, duration } of visibleBreaks(frame)) {
+    const at = { x: 8, y: y + breakHeight / 2 };
+    frame.pen.write(durationText(duration) + suffix, at, { color: 'quiet' });
+  }
+}
+
+/** @param {Frame} frame */
+function labelInstants({ pen, run, layout: { lanes, rows }, top, bottom }) {
+  /**
+   * @param {string} text
+   * @param {number} y
+   */
+  const write = (text, y) => {
+    pen.write(text, { x: lanes.axisWidth - 10, y }, { color: 'quiet', align: 'right' });
+  };
+
+  let previousY = -Infinity;
+  for (const instant of rows.instantsBetween(top, bottom)) {
+    pen.fillRect('line', lanes.axisWidth - 5, instant.y + 2, 3, instant.rowCount * rowHeight - 4);
+
+    const y = instant.y + rowHeight / 2;
+    if (y - previousY < minLabelSpacing) continue;
+    write(timeLabel(run, instant.at), y);
+    previousY = y;
+  }
+
+  if (!run.isGame) write(`end, ${durationText(run.head.end)}`, rows.endY + 8);
+}
+
+/**
+ * @param {Run} run
+ * @param {number} at
+ */
+function timeLabel(run, at) {
+  if (run.isGame) return at >= 1 ? String(at) : '';
+
+  // After the first second, neighboring labels need more digits to differ.
+  const seconds = at / nanosecondsPerSecond;
+  return seconds >= 1 ? `${seconds.toFixed(4)} s` : durationText(at);
+}

@@ -1,0 +1,91 @@
+// Paints each event's symbol, its label, and the rings that mark it.
+
+/** @import {RunEvent} from '../../run/events.js' */
+/** @import {Run} from '../../run/run.js' */
+/** @import {Point} from '../../util/geometry.js' */
+/** @import {GlyphName} from './glyphs.js' */
+/** @import {Frame} from './paint.js' */
+import { isLinkChange } from '../../run/events.js';
+import { paintLabel } from './event_labels.js';
+import { paintGlyph } from './glyphs.js';
+import { circle, fonts, line } from './pen.js';
+
+const rings = {
+  unmatched: { radius: 8, color: 'yellow', width: 2.5 },
+  found: { radius: 8, color: 'purple', width: 2 },
+  witness: { radius: 10, color: 'red', width: 3 },
+  captioned: { radius: 10, color: 'purple', width: 3 },
+  chosen: { radius: 12, color: 'ink', width: 2 },
+};
+
+const targetRadius = 8;
+
+/** @param {Frame} frame */
+export function paintEvents(frame) {
+  const { layout, top, bottom } = frame;
+
+  for (const instant of layout.rows.instantsBetween(top, bottom)) {
+    for (const event of instant.events) {
+      const x = layout.eventX(event);
+      const y = layout.rows.y(event);
+      if (x !== null && top <= y && y <= bottom) paintEvent(frame, event, instant.events, { x, y });
+    }
+  }
+}
+
+/**
+ * @param {Frame} frame
+ * @param {RunEvent} event
+ * @param {RunEvent[]} simultaneous
+ * @param {Point} center
+ */
+function paintEvent(frame, event, simultaneous, center) {
+  const { pen, pane, run, targets } = frame;
+  const { x, y } = center;
+
+  // A cut already has its band, and a loss the cross at the end of its arrow.
+  const needsSymbol = !isLinkChange(event) && event.kind !== 'lose';
+  pen.withOpacity(pane.opacityOf(event), () => {
+    if (needsSymbol) {
+      paintGlyph(pen, glyphNameOf(run, event), center);
+      paintLabel(frame, event, simultaneous, center);
+    }
+    paintRings(frame, event, center);
+  });
+
+  if (isLinkChange(event)) return;
+  targets.push({ event, path: line({ x: x - targetRadius, y }, { x: x + targetRadius, y }) });
+}
+
+/**
+ * @param {Run} run
+ * @param {RunEvent} event
+ * @returns {GlyphName}
+ */
+function glyphNameOf(run, event) {
+  if (event.kind !== 'result') return event.kind;
+
+  const outcome = run.operationOf.get(event)?.outcome;
+  return outcome === 'ok' || outcome === 'failed' ? outcome : 'unknown';
+}
+
+/**
+ * @param {Frame} frame
+ * @param {RunEvent} event
+ * @param {Point} center
+ */
+function paintRings({ pen, pane, run }, event, center) {
+  /** @param {typeof rings.chosen} ring */
+  const paintRing = (ring) => pen.stroke(circle(center, ring.radius), ring);
+
+  if (pane.unmatched.has(event)) paintRing(rings.unmatched);
+  if (run.witnesses.includes(event)) paintRing(run.isTour ? rings.captioned : rings.witness);
+  if (pane.found.has(event)) paintRing(rings.found);
+  if (pane.chosen === event) paintRing(rings.chosen);
+
+  const captionNumber = run.isTour ? run.witnesses.indexOf(event) + 1 : 0;
+  if (captionNumber === 0) return;
+  const badge = { x: center.x - 24, y: center.y };
+  pen.fill(circle(badge, 9), 'purple');
+  pen.write(String(captionNumber), badge, { color: 'paper', font: fonts.bold, align: 'center' });
+}

@@ -1,0 +1,29 @@
+// Paints the symbols of events, which tools/shared/view/picture/glyphs.cc defines.
+
+/** @import {Point} from '../../util/geometry.js' */
+/** @import {Pen} from './pen.js' */
+import { glyphs } from './glyph_table.js';
+
+/** @typedef {keyof typeof glyphs} GlyphName the kind of an event, or the outcome of a result */
+
+/**
+ * @param {Pen} pen
+ * @param {GlyphName} name
+ * @param {Point} center
+ */
+export function paintGlyph(pen, name, { x, y }) {
+  const { color, outline, area, lines, lineWidth } = glyphs[name];
+
+  pen.temporarily(() => {
+    pen.context.translate(x, y);
+    pen.context.lineCap = 'round';
+    pen.fill(new Path2D(outline), 'paper');
+    pen.fill(new Path2D(area), color);
+    pen.stroke(new Path2D(outline + lines), { color, width: lineWidth });
+  });
+}
+
+/** @param {GlyphName} name */
+export function labelColorOf(name) {
+  return glyphs[name].labelColor;
+}

@@ -1,0 +1,67 @@
+// Paints the nodes' roles as colored bands on their lines, with a tag at each change.
+
+/** @import {Point} from '../../util/geometry.js' */
+/** @import {Frame} from './paint.js' */
+/** @import {Pen} from './pen.js' */
+import { isNotable, roleText, strongColor } from '../../run/roles.js';
+import { rowHeight } from '../layout/rows.js';
+import { overlapping } from '../layout/spans.js';
+import { fonts } from './pen.js';
+
+/** The widths tell the roles apart for readers who can't rely on color. */
+const bandWidth = { notable: 7, ordinary: 3 };
+
+const tag = { height: 15, padding: 4, cornerRadius: 4, minRoom: 76 };
+
+/** @param {Frame} frame */
+export function paintRoles(frame) {
+  const { pen, layout } = frame;
+
+  for (const role of overlapping(layout.spans.roles, frame)) {
+    const x = layout.nodeX(role.node);
+    if (x === null || role.name === '') continue;
+
+    const width = isNotable(role) ? bandWidth.notable : bandWidth.ordinary;
+    const top = Math.max(role.top, frame.top);
+    const height = Math.min(role.bottom, frame.bottom) - top;
+    pen.withOpacity(0.6, () => pen.fillRect(role.color, x - width / 2, top, width, height));
+  }
+}
+
+/** @param {Frame} frame */
+export function paintRoleChanges(frame) {
+  const { pen, run, layout } = frame;
+  const { lanes, rows } = layout;
+  const room = Math.max(lanes.nodeWidth - 36, tag.minRoom);
+
+  for (const role of overlapping(layout.spans.roles, frame)) {
+    const edges = lanes.edgesOf(run.laneOfNode(role.node));
+    if (!edges || !rows.isShown(run.events[role.from])) continue;
+
+    const at = { x: Math.min(edges.right + 10, lanes.width - room), y: role.top + rowHeight };
+    paintTag(pen, { text: roleText(role), color: role.color }, at, room);
+  }
+}
+
+/**
+ * @param {Pen} pen
+ * @param {{text: string, color: string}} content
+ * @param {Point} at the middle of the left edge
+ * @param {number} room
+ */
+export function paintTag(pen, { text, color }, { x, y }, room) {
+  const maxWidth = Math.min(pen.measure(text, fonts.small), room - 2 * tag.padding);
+
+  const outline = new Path2D();
+  outline.roundRect(
+    x,
+    y - tag.height / 2,
+    maxWidth + 2 * tag.padding,
+    tag.height,
+    tag.cornerRadius,
+  );
+  pen.fill(outline, strongColor(color));
+
+  const start = { x: x + tag.padding, y: y + 0.5 };
+  pen.write(text, start, { color: 'paper', font: fonts.small, maxWidth });
+}

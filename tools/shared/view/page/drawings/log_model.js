@@ -1,0 +1,124 @@
+// Reads a replicated log from a view, and chooses which of its indexes are worth drawing.
+
+/** @import {Json} from '../json/parse.js' */
+/** @import {Setting} from './fields.js' */
+import { unquoted } from '../json/format.js';
+import { findField, stringIn } from '../json/inspect.js';
+import { readable } from '../text/format.js';
+import { ascending, present, range, unique } from '../util/lists.js';
+
+/** @typedef {{term: string, text: string}} LogEntry either string may be empty */
+
+/**
+ * Indexes start at 1 here, whatever the protocol's base is.
+ * @typedef {object} Log
+ * @property {number} first
+ * @property {number} last
+ * @property {number} committed
+ * @property {Map<number, LogEntry> | null} entries null if the view has only the last index
+ */
+
+const maxColumns = 8;
+
+/** A log that must be shortened needs some of its width for the gaps. */
+const maxColumnsWithGaps = 6;
+
+/**
+ * @param {Json | undefined} field either the entries or the last index
+ * @param {Json} view
+ * @param {Setting} setting
+ * @returns {Log | null}
+ */
+export function readLog(field, view, { options }) {
+  const base = options.base ?? 1;
+  const first = numberIn(view, options.first, base) + 1 - base;
+  const committed = numberIn(view, options.committed, 0);
+
+  const lastIndex = Number(field?.text);
+  if (Number.isSafeInteger(lastIndex)) return { first, last: lastIndex, committed, entries: null };
+  if (!field?.items) return null;
+
+  const entries = new Map();
+  let last = first - 1;
+  for (const [position, item] of field.items.entries()) {
+    const index = numberIn(item, options.index, first + position);
+    const label = item.fields ? findField(item, options.text) : item;
+    const text = readable(stringIn(label) ?? unquoted(label));
+    entries.set(index, { term: findField(item, options.term)?.text ?? '', text });
+    last = Math.max(last, index);
+  }
+  return { first, last, committed, entries };
+}
+
+/**
+ * Returns what to draw at an index, or null if the log has nothing there.
+ * @param {Log} log
+ * @param {number} index
+ */
+export function slotAt({ first, last, committed, entries }, index) {
+  const isCommitted = index <= committed;
+  const isStored = entries ? entries.has(index) : first <= index && index <= last;
+  const { term = '', text = '' } = entries?.get(index) ?? {};
+  if (isStored) return { term, text, isCommitted, isCompacted: false };
+
+  const isCompacted = index < first || (entries !== null && isCommitted);
+  return isCompacted ? { term, text, isCommitted: true, isCompacted } : null;
+}
+
+/**
+ * Returns the indexes to draw, with null wherever some are left out.
+ * @param {Log[]} logs
+ * @param {Setting} setting
+ */
+export function chooseColumns(logs, setting) {
+  const last = Math.max(0, ...logs.map((log) => log.last));
+  const cited = citedIndexes(logs, setting);
+  const byImportance = [
+    ...cited,
+    last,
+    ...present(logs.map((log) => firstConflict(log, logs))),
+    ...logs.flatMap((log) => [log.last, log.committed]),
+    ...cited.flatMap((index) => [index - 1, index + 1]),
+    ...range(maxColumns).map((back) => last - back),
+  ];
+
+  const existing = unique(byImportance).filter((index) => index > 0 && index <= last);
+  const chosen = ascending(existing.slice(0, last > maxColumns ? maxColumnsWithGaps : maxColumns));
+  return chosen.flatMap((index, position) => {
+    const previous = chosen[position - 1] ?? 0;
+    return index > previous + 1 ? [null, index] : [index];
+  });
+}
+
+/**
+ * @param {Log[]} logs
+ * @param {Setting} setting
+ */
+function citedIndexes(logs, { options, display: { cited } }) {
+  const named = cited.indexes.map((index) => index + 1 - (options.base ?? 1));
+  const entries = logs.flatMap((log) => [...(log.entries ?? [])]);
+  const quoted = entries.filter(([, { text }]) => cited.quotes(text));
+  return [...named, ...quoted.map(([index]) => index)];
+}
+
+/**
+ * Returns the first index at which another log has a different entry, if there is one.
+ * @param {Log} log
+ * @param {Log[]} logs
+ */
+function firstConflict(log, logs) {
+  for (const [index, entry] of log.entries ?? []) {
+    const rivals = present(logs.map((other) => other.entries?.get(index)));
+    if (rivals.some(({ term, text }) => term !== entry.term || text !== entry.text)) return index;
+  }
+  return undefined;
+}
+
+/**
+ * @param {Json} value
+ * @param {string | undefined} name
+ * @param {number} fallback
+ */
+function numberIn(value, name, fallback) {
+  return Number(findField(value, name)?.text ?? fallback);
+}

@@ -1,0 +1,133 @@
+// Draws sets of nodes, such as the members of a cluster, as rows of pills.
+
+/** @import {Json} from '../json/parse.js' */
+/** @import {Comparison, Drawing, Setting} from './fields.js' */
+import { unquoted } from '../json/format.js';
+import { childrenOf, findField, stringIn } from '../json/inspect.js';
+import { idText } from '../text/names.js';
+import { classNames, span } from '../util/dom.js';
+import { present, range } from '../util/lists.js';
+
+/**
+ * @typedef {{id: string, status: string}} Member
+ * @typedef {{title: string, members: Member[]}} MemberSet the title is '' for a single set
+ */
+
+const usualStatuses = ['', 'alive', 'true'];
+
+/** runtime/codec/ encodes counts and ids in little-endian order, with this many bytes. */
+const bytesPerNumber = 4;
+
+/** @type {Drawing<MemberSet[]>} */
+export const membersDrawing = { read, draw };
+
+/**
+ * @param {Json | undefined} field
+ * @param {Json} view
+ * @param {Setting} setting
+ * @returns {MemberSet[] | null}
+ */
+function read(field, view, { options, nodes, display }) {
+  if (options.encoded_in) {
+    const initialIds = display.page === 'puzzle' ? options.in_puzzles : undefined;
+    const ids = lastEncodedSet(findField(view, options.encoded_in), nodes) ?? initialIds;
+    return ids ? [plainSet('', ids.map(idText))] : null;
+  }
+
+  if (field?.items) return [plainSet('', field.items.map(unquoted))];
+  if (!field?.fields) return null;
+  if (!options.status) {
+    return field.fields.map(([key, { items = [] }]) => plainSet(`${key}: `, items.map(unquoted)));
+  }
+
+  const members = field.fields.map(([id, state]) => {
+    return { id, status: unquoted(findField(state, options.status)) };
+  });
+  return [{ title: '', members }];
+}
+
+/**
+ * @param {MemberSet[]} sets
+ * @param {Comparison<MemberSet[]>} comparison
+ * @param {Setting} setting
+ */
+function draw(sets, { old }, { options }) {
+  if (sets.every(({ members }) => members.length === 0)) return { words: 'none', shapes: ['none'] };
+
+  const descriptions = [];
+  const shapes = [];
+  for (const { title, members } of sets) {
+    const majority = Math.floor(members.length / 2) + 1;
+    const note = options.majority ? ` majority: ${majority} of ${members.length}` : '';
+    const texts = members.map(({ id, status }) => `${id} ${status}`.trim());
+    descriptions.push(title + texts.join(', ') + note);
+
+    const oldMembers = old.find((set) => set.title === title)?.members ?? [];
+    shapes.push(span('set', title, ...members.map((member) => pill(member, oldMembers)), note));
+  }
+  return { words: descriptions.join('; '), shapes };
+}
+
+/**
+ * @param {Member} member
+ * @param {Member[]} oldMembers
+ */
+function pill({ id, status }, oldMembers) {
+  const isUnusual = !usualStatuses.includes(status);
+  const hasChanged = !oldMembers.some((old) => old.id === id && old.status === status);
+
+  const className = classNames('member', isUnusual && 'unusual', hasChanged && 'changed');
+  const shownStatus = status === 'false' ? 'off' : status;
+  return span(className, isUnusual ? `${id} ${shownStatus}` : id);
+}
+
+/**
+ * @param {string} title
+ * @param {string[]} ids
+ */
+function plainSet(title, ids) {
+  return { title, members: ids.map((id) => ({ id, status: '' })) };
+}
+
+/**
+ * Returns the ids in the last entry of the log that contains an encoded set of nodes.
+ * @param {Json | undefined} log
+ * @param {number[]} nodes
+ */
+function lastEncodedSet(log, nodes) {
+  const fields = (log?.items ?? []).flatMap(childrenOf);
+  const strings = present(fields.map(([, value]) => stringIn(value)));
+
+  for (const bytes of strings.toReversed()) {
+    for (const offset of range(bytes.length)) {
+      const ids = decodeSet(bytes, offset, nodes);
+      if (ids) return ids;
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Reads a count followed by that many ids. Returns null unless they are all among `nodes`.
+ * @param {string} bytes
+ * @param {number} offset
+ * @param {number[]} nodes
+ */
+function decodeSet(bytes, offset, nodes) {
+  const count = decodeNumber(bytes, offset);
+  if (!(count > 0 && count <= nodes.length)) return null;
+
+  const ids = range(count).map((k) => decodeNumber(bytes, offset + bytesPerNumber * (k + 1)));
+  return ids.every((id) => nodes.includes(id)) ? ids : null;
+}
+
+/**
+ * Returns NaN if the bytes end too early.
+ * @param {string} bytes
+ * @param {number} offset
+ */
+function decodeNumber(bytes, offset) {
+  let number = 0;
+  for (const k of range(bytesPerNumber)) number += bytes.charCodeAt(offset + k) * 256 ** k;
+  return number;
+}

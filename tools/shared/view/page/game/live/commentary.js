@@ -1,0 +1,57 @@
+// The texts and tools around a live game.
+
+/** @import {Display} from '../../display.js' */
+/** @import {Commentary} from '../game_view.js' */
+/** @import {LiveTable} from '../table.js' */
+/** @import {Snapshot} from './session.js' */
+import { withTags } from '../../text/prose.js';
+import { element } from '../../util/dom.js';
+import { button } from '../../util/widgets.js';
+
+const adviceOnControls =
+  ' If it is too fast, use Step. While the clock is stopped, you can also fire timers, and ' +
+  'deliver messages in any order.';
+
+/**
+ * @param {Snapshot} snapshot
+ * @param {Display} display
+ * @param {{taskList: HTMLElement, play: (name: string) => unknown}} page
+ * @returns {Commentary}
+ */
+export function commentOn({ game: { table }, verdict }, { names }, { taskList, play }) {
+  const isOver = verdict !== '';
+  const waits = (table.other_moves ?? []).filter(({ name }) => name.startsWith('wait.'));
+
+  return {
+    introduction: [
+      element('p', {}, withTags(table.story, names)),
+      taskList,
+      element('p', {}, element('b', {}, 'Click a message to drop it.'), adviceOnControls),
+      linksToOtherGames(table),
+    ],
+    tools: isOver ? [] : waits.map(({ name, label }) => button(label, () => play(name))),
+    facts: [],
+    outcome: [
+      isOver ? element('p', { class: 'verdict bad' }, `✕ ${verdict}`) : pruningNotice(table),
+    ],
+    isOver,
+    offersOtherEndings: true,
+  };
+}
+
+/** @param {LiveTable} table */
+function linksToOtherGames({ models, model }) {
+  const others = models.filter((name) => name !== model);
+  if (others.length === 0) return null;
+
+  const links = others.flatMap((name) => [', ', element('a', { href: name }, name)]);
+  return element('p', { class: 'quiet' }, 'Other games: ', ...links.slice(1));
+}
+
+/** @param {LiveTable} table */
+function pruningNotice({ pruned_by: condition }) {
+  if (!condition) return null;
+
+  const notice = 'Nothing is checked anymore, because this run has left the model’s bounds';
+  return element('p', {}, `${notice}: ${condition}.`);
+}

@@ -1,0 +1,314 @@
+// A live game, which runs real nodes and can play by itself.
+//
+// While it runs, the server plays a few dozen moves ahead (tools/student/play/live.h), and we
+// reveal the moves of that *plan* as their time comes. When the player interferes, we discard the
+// rest and ask for a new plan.
+
+/** @import {Part} from '../../part.js' */
+/** @import {Packet} from '../game.js' */
+/** @import {Snapshot} from './session.js' */
+import { prefersReducedMotion } from '../../util/animation.js';
+import { setShowingScene } from '../../viewer/mode.js';
+import { displayOfGame, GameView } from '../game_view.js';
+import { Match } from '../match.js';
+import { movesInAddress, storeMovesInAddress } from '../move_names.js';
+import { ClockControls } from './clock_controls.js';
+import { commentOn } from './commentary.js';
+import { Session } from './session.js';
+import { TaskList } from './task_list.js';
+import { Traffic } from './traffic.js';
+
+/** A request lists all moves, and the server accepts a megabyte. */
+const maxMoves = 20_000;
+
+/** We ask for this much of the game's time, and ask again when both of the minimums are reached. */
+const planning = { ms: 10_000, minMs: 5000, minMoves: 30 };
+
+/** A hidden tab gets no frames, and shouldn't catch up afterward. */
+const maxFrameMs = 100;
+
+/** The game slows down while the pointer is on a message, so that the player can click it. */
+const hoverSlowdown = 8;
+
+/** @param {Part} part */
+export async function startLiveGame(part) {
+  const session = new Session();
+  const first = await session.play([]);
+  if (!first) throw new Error('the first request was canceled');
+
+  const page = new LivePage(session, first, part);
+  addEventListener('hashchange', () => page.go(movesInAddress() ?? []));
+
+  const { opening } = first.game.table;
+  const moves = movesInAddress() ?? (opening.length > 0 ? opening : null);
+  if (moves) await page.go(moves);
+  else if (!first.verdict && !prefersReducedMotion()) await page.run([]);
+  return page;
+}
+
+export class LivePage {
+  isRunning = false;
+  /** The moves that the player wants. They are ahead of the match while a request is pending. */
+  #names = /** @type {string[]} */ ([]);
+  #isPlanning = false;
+  #isOver = false;
+  #tasks = new TaskList();
+
+  /**
+   * @param {Session} session
+   * @param {Snapshot} first
+   * @param {Part} part
+   */
+  constructor(session, first, part) {
+    const display = displayOfGame(first.game, part, 'live game');
+    this.session = session;
+    this.traffic = new Traffic(first, display);
+    this.match = new Match(first.game);
+
+    this.controls = new ClockControls({
+      toggle: () => (this.isRunning ? this.stop() : this.run(this.#names)),
+      step: () => this.step(),
+      heal: () => this.play(...this.#isolatedNodes.map((id) => `reconnect.${id}`)),
+    });
+
+    document.body.classList.add('live');
+    this.view = new GameView(this.match, display, {
+      go: (names) => this.go(names),
+      play: (name) => this.play(name),
+      startAgain: () => this.startAgain(),
+      clickVerb: 'lose',
+      shortcuts: [],
+      controls: this.controls.box,
+    });
+    this.#showStopped(first, 0);
+  }
+
+  /** The game's time in milliseconds. */
+  get now() {
+    return this.view.stage.now;
+  }
+
+  /**
+   * Shows the game after the named moves, with its clock stopped.
+   * @param {string[]} names
+   * @param {number} now the clock stops at this time, unless the last move is later
+   */
+  async go(names, now = 0) {
+    this.#halt();
+    this.#want(names);
+
+    const snapshot = await this.#request(names);
+    if (!snapshot) return;
+    this.#showStopped(snapshot, now);
+    this.view.reportImpossibleMove(names);
+  }
+
+  /**
+   * Makes moves at the current time.
+   * @param {...string} moves
+   */
+  play(...moves) {
+    const hasTimePassed = this.isRunning || this.now > this.traffic.plan.end;
+    const prefix = hasTimePassed ? `${Math.floor(this.now)}:` : '';
+    const names = [...this.#names, ...moves.map((name) => prefix + name)];
+    return this.isRunning ? this.run(names) : this.go(names);
+  }
+
+  /**
+   * Lets the game continue by itself after the named moves.
+   * @param {string[]} names
+   */
+  async run(names) {
+    this.#halt();
+    this.#want(names);
+    this.#setRunning(true);
+    setShowingScene(true);
+
+    if (!(await this.#planAfter(names))) return;
+    this.view.stage.showCards({ isOver: false, isRunning: true });
+    this.view.stage.animator.loop((elapsedMs) => {
+      this.advance(Math.min(elapsedMs, maxFrameMs) * this.#pace());
+    });
+  }
+
+  stop() {
+    return this.go(this.#names, this.now);
+  }
+
+  /** Plays up to the next instant at which a message leaves or arrives, and stops there. */
+  async step() {
+    const madeCount = this.#names.length;
+    this.#halt();
+    if (!(await this.#planAfter(this.#names))) return;
+
+    const { turns, times, end } = this.traffic.plan;
+    const next = turns.findIndex(
+      ({ move, sent }, index) => index >= madeCount && (move.packet || sent.length > 0),
+    );
+    const time = times[next] ?? end;
+    const made = turns.slice(0, this.traffic.turnCountAt(time));
+    await this.go(
+      made.map(({ move }) => move.name),
+      time,
+    );
+  }
+
+  async startAgain() {
+    const wasRunning = this.isRunning;
+    await this.go([]);
+    if (wasRunning) await this.run([]);
+  }
+
+  /**
+   * Advances a running game, but not past the next send, at which the pace may change.
+   * @param {number} elapsedMs in the game's time
+   */
+  async advance(elapsedMs) {
+    const { traffic, view } = this;
+    const { turns, end, verdict } = traffic.plan;
+    const now = Math.min(this.now + elapsedMs, traffic.nextSendAfter(this.now), end);
+    const count = traffic.turnCountAt(now);
+
+    view.stage.now = now;
+    this.#reveal(count);
+    const packets = traffic.packetsAt(this.match, now, (packet) => this.#drop(packet));
+    view.stage.drawNetwork(packets, view.stage.notesOn(traffic.recentTurns(now)), {
+      isMoving: true,
+    });
+    this.#showControls();
+
+    const isFinalPlan = verdict !== '' || turns.length >= maxMoves;
+    const isRunningOut = turns.length - count < planning.minMoves && end - now < planning.minMs;
+    if (isFinalPlan && count === turns.length) {
+      await this.stop();
+      if (!verdict)
+        view.say(`A game runs by itself for ${maxMoves} moves. Continue by hand, or start again.`);
+    } else if (!isFinalPlan && isRunningOut && !this.#isPlanning) {
+      await this.#planAfter(turns.map(({ move }) => move.name));
+    }
+  }
+
+  get #isolatedNodes() {
+    return this.match.game.nodes.filter((id) => this.match.isIsolated(id));
+  }
+
+  /** Returns the game's milliseconds per real one. */
+  #pace() {
+    const { box } = this.view.stage.scene;
+    if (box.querySelector('.clickable:active')) return 0;
+
+    const slowdown = box.querySelector('.clickable:hover') ? hoverSlowdown : 1;
+    const pace = this.traffic.paceAt(this.match.position.flight, this.now);
+    return (this.controls.speed * pace) / slowdown;
+  }
+
+  /** @param {Packet} packet */
+  #drop(packet) {
+    // A move's name refers to the position on the screen, which a pending move is about to change.
+    const isUpToDate = this.#names.length === this.match.turns.length;
+    const move = this.view.moveForClickOn(packet);
+    if (move && isUpToDate) this.play(move.name);
+  }
+
+  /** @param {string[]} names */
+  #want(names) {
+    this.#names = names;
+    storeMovesInAddress(names);
+  }
+
+  #halt() {
+    this.view.stage.animator.stop();
+    this.session.cancel();
+    this.isRunning = false;
+  }
+
+  /** @param {boolean} isRunning while it runs, the page hides what describes a single position */
+  #setRunning(isRunning) {
+    this.isRunning = isRunning;
+    document.body.classList.toggle('running', isRunning);
+    this.#showControls();
+  }
+
+  /**
+   * Returns null if the request has failed or has become obsolete.
+   * @param {string[]} names
+   */
+  async #request(names) {
+    try {
+      const snapshot = await this.session.play(names);
+      if (snapshot) this.traffic.setPlan(snapshot);
+      return snapshot;
+    } catch (error) {
+      this.#halt();
+      this.#setRunning(false);
+      this.view.say(error instanceof Error ? error.message : String(error));
+      return null;
+    }
+  }
+
+  /**
+   * Returns whether there is a new plan.
+   * @param {string[]} names
+   */
+  async #planAfter(names) {
+    this.#isPlanning = true;
+    const plan = await this.#request([...names, `run.${Math.ceil(this.now + planning.ms)}`]);
+    this.#isPlanning = false;
+    return plan !== null;
+  }
+
+  /**
+   * Makes the match reflect the plan's first turns. Returns whether that has changed anything.
+   * @param {number} count
+   */
+  #adoptTurns(count) {
+    const { game, turns } = this.traffic.plan;
+    if (this.match.game === game && this.match.turns.at(-1) === turns[count - 1]) return false;
+
+    // The game is a new one if the server has been restarted.
+    if (this.match.game !== game) this.match = new Match(game);
+    this.match.setTurns(turns.slice(0, count));
+    this.view.stage.match = this.match;
+    return true;
+  }
+
+  /** @param {number} count */
+  #reveal(count) {
+    if (!this.#adoptTurns(count)) return;
+
+    this.#names = this.match.names;
+    this.view.stage.showCards({ isOver: false, isRunning: true });
+    this.#showTask();
+  }
+
+  /**
+   * @param {Snapshot} snapshot
+   * @param {number} now
+   */
+  #showStopped(snapshot, now) {
+    this.#adoptTurns(snapshot.turns.length);
+    this.#names = this.match.names;
+    this.#isOver = snapshot.verdict !== '';
+    this.view.stage.now = Math.max(now, snapshot.end);
+
+    this.#setRunning(false);
+    this.#showTask();
+    const page = { taskList: this.#tasks.box, play: this.play.bind(this) };
+    this.view.show(this.match, commentOn(snapshot, this.view.display, page));
+  }
+
+  #showTask() {
+    if (this.traffic.plan.game.table.model !== 'sandbox') return;
+    this.#tasks.show(this.match, this.view.display, { hasFailed: this.#isOver });
+  }
+
+  #showControls() {
+    const canHeal = this.#isolatedNodes.length > 0;
+    this.controls.show({
+      nowMs: this.now,
+      isRunning: this.isRunning,
+      isOver: this.#isOver,
+      canHeal,
+    });
+  }
+}

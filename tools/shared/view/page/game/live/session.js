@@ -1,0 +1,89 @@
+// Keeps the table of a live game up to date. A response usually supplements the previous one, so a
+// move costs the same however long the game has been going on.
+
+/** @import {Turn} from '../game.js' */
+/** @import {LiveTable} from '../table.js' */
+import { Game } from '../game.js';
+import { requestTable } from './transport.js';
+
+/**
+ * The state of the game after one response. Later responses don't change it.
+ * @typedef {object} Snapshot
+ * @property {Game<LiveTable>} game
+ * @property {Turn[]} turns
+ * @property {number[]} times the time of each turn, in the game's milliseconds
+ * @property {number} end the time up to which the game has been played
+ * @property {string} verdict
+ */
+
+export class Session {
+  /** @type {Snapshot | null} */
+  latest = null;
+
+  /** @type {Promise<unknown>} settles when all requests so far have been handled */
+  idle = Promise.resolve();
+  #requestCount = 0;
+
+  /**
+   * Plays the named moves. Requests go out one at a time, and only the newest one matters.
+   * @param {string[]} names
+   * @returns {Promise<Snapshot | null>} null if the request has become obsolete in the meantime
+   */
+  play(names) {
+    this.cancel();
+    const number = this.#requestCount;
+    const isObsolete = () => number !== this.#requestCount;
+
+    const result = this.idle.then(async () => {
+      if (isObsolete()) return null;
+
+      const table = await requestTable(names, this.latest?.game.table.version ?? '');
+      this.latest = this.#merge(table, names);
+      return isObsolete() ? null : this.latest;
+    });
+
+    // The caller handles a failure, which must not keep later requests from going out.
+    this.idle = result.catch(() => null);
+    return result;
+  }
+
+  /** Makes all pending requests obsolete. */
+  cancel() {
+    this.#requestCount += 1;
+  }
+
+  /**
+   * @param {LiveTable} table
+   * @param {string[]} names
+   * @returns {Snapshot}
+   */
+  #merge(table, names) {
+    const previous = table.is_supplement ? this.latest : null;
+    if (previous) addSupplement(previous.game.table, table);
+    const game = previous?.game ?? new Game(table);
+
+    // The server keeps the turns that we have named again. All later ones have new hosts, even if
+    // it has made the same moves once more.
+    const oldTurns = previous?.turns ?? [];
+    const firstChange = oldTurns.findIndex(({ move }, index) => move.name !== names[index]);
+    const kept = firstChange < 0 ? oldTurns : oldTurns.slice(0, firstChange);
+    const added = game.follow(kept.at(-1)?.position ?? game.start, table.moves.slice(kept.length));
+
+    const { times, now_ms: end, verdict } = table;
+    return { game, turns: [...kept, ...added], times, end, verdict };
+  }
+}
+
+/**
+ * @param {LiveTable} table
+ * @param {Partial<LiveTable>} supplement
+ */
+function addSupplement(table, { hosts = [], entries = [], messages, rows, ...replaced }) {
+  for (const host of hosts) table.hosts.push(host);
+  for (const entry of entries) table.entries.push(entry);
+
+  // A table has no messages until the first one is sent.
+  table.messages = Object.assign(table.messages ?? {}, messages);
+  Object.assign(table.rows, rows);
+  Object.assign(table, replaced);
+}

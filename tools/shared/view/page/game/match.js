@@ -1,0 +1,129 @@
+// A game in progress: the turns so far, and the events that they have produced.
+
+/** @import {Display} from '../display.js' */
+/** @import {RunEvent} from '../run/events.js' */
+/** @import {Fault} from '../scene/card_content.js' */
+/** @import {Game, Turn} from './game.js' */
+import { EventLog } from '../run/event_log.js';
+import { Moment } from '../topics/moment.js';
+import { eventOfEntry } from './table.js';
+
+export class Match {
+  /** @type {Turn[]} the player's turns */
+  turns = [];
+  /** @type {{turn: Turn, firstEvent: number}[]} what the log reflects, including the prelude */
+  #logged = [];
+
+  /** @param {Game} game */
+  constructor(game) {
+    this.game = game;
+    this.log = new EventLog(game.nodes);
+    this.setTurns([]);
+  }
+
+  get names() {
+    return this.turns.map(({ move }) => move.name);
+  }
+
+  get position() {
+    return this.positionBefore(this.turns.length);
+  }
+
+  /** The log's last event, and the last one before the latest turn. */
+  get period() {
+    const last = this.log.events.length - 1;
+    const latest = this.turns.length > 0 ? this.#logged.at(-1) : undefined;
+    return { last, since: latest ? latest.firstEvent - 1 : last };
+  }
+
+  /**
+   * Updates only the end of the log, so that a move costs the same in a long game as in a short.
+   * @param {Turn[]} turns
+   */
+  setTurns(turns) {
+    this.turns = turns;
+    const all = [...this.game.prelude, ...turns];
+
+    const keptCount = this.#logged.findLastIndex(({ turn }, k) => turn === all[k]) + 1;
+    const [firstDropped] = this.#logged.splice(keptCount);
+    if (firstDropped) this.log.truncate(firstDropped.firstEvent);
+
+    for (const turn of all.slice(keptCount)) this.#record(turn);
+  }
+
+  /** @param {number} turnIndex */
+  positionBefore(turnIndex) {
+    return this.turns[turnIndex - 1]?.position ?? this.game.start;
+  }
+
+  /** @param {number} node its position in the table's nodes */
+  hostOf(node) {
+    return this.game.table.hosts[this.position.hosts[node]];
+  }
+
+  /**
+   * @param {number} node
+   * @returns {Fault}
+   */
+  faultOf(node) {
+    const id = this.game.nodes[node];
+    if (!this.hostOf(node).is_up) return 'down';
+    if (this.isPaused(id)) return 'paused';
+    return this.isIsolated(id) ? 'isolated' : '';
+  }
+
+  /** @param {number} id */
+  isIsolated(id) {
+    return this.#isSwitchedOn(id, 'isolate', 'reconnect');
+  }
+
+  /** @param {number} id */
+  isPaused(id) {
+    return this.#isSwitchedOn(id, 'pause', 'resume');
+  }
+
+  /** @param {Display} display */
+  moment(display) {
+    return new Moment(this.log, display, this.period.last, 0);
+  }
+
+  /**
+   * @param {number} id
+   * @param {string} on
+   * @param {string} off
+   */
+  #isSwitchedOn(id, on, off) {
+    const switches = this.log.find([`note ${on}`, `note ${off}`], Infinity);
+    return switches.findLast(({ node }) => node === id)?.name === on;
+  }
+
+  /** @param {Turn} turn */
+  #record(turn) {
+    const firstEvent = this.log.events.length;
+    this.#logged.push({ turn, firstEvent });
+
+    for (const event of eventsOfTurn(this.game, turn)) {
+      event.index = this.log.events.length;
+
+      // Topics look for the start of a write, which in a game is also its end.
+      if (event.kind === 'durable') event.kind = 'persist';
+      this.log.append(event);
+    }
+  }
+}
+
+/**
+ * Returns an event for each of the turn's entries. They have no index or time yet.
+ * @param {Game} game
+ * @param {Turn} turn
+ * @returns {RunEvent[]}
+ */
+export function eventsOfTurn({ table }, { move, entries, position }) {
+  const { row, node, packet } = move;
+  const [first, ...effects] = entries;
+
+  const view = row && node !== undefined ? table.hosts[position.hosts[node]].view : '';
+  const name = packet ? table.messages[packet.message].payload.name : first.name;
+  const cause = eventOfEntry(first, { name }, view);
+  return [cause, ...effects.map((effect) => eventOfEntry(effect, { cause }))];
+}

@@ -1,0 +1,166 @@
+// Converts a match into a run that the space-time diagram can draw, with one move per unit of time.
+
+/** @import {RunEvent} from '../run/events.js' */
+/** @import {NodeInterval, RecordedOutage, RecordedRole} from '../run/recording.js' */
+/** @import {Game, Packet, Turn} from './game.js' */
+/** @import {Match} from './match.js' */
+import { roleText } from '../run/roles.js';
+import { Run } from '../run/run.js';
+import { createHead } from '../run/trace.js';
+import { eventsOfTurn } from './match.js';
+
+/** @param {Match} match */
+export function matchAsRun({ game, turns }) {
+  const all = [...game.prelude, ...turns];
+  const builder = new RunBuilder(game, all);
+
+  // The player's first move is at time 1. All nodes start at the same time, before the prelude.
+  const lastStart = game.nodes.length - 1;
+  for (const [index, turn] of all.entries()) {
+    builder.addTurn(turn, Math.max(index, lastStart) - game.prelude.length + 1);
+  }
+
+  const head = createHead({ world: 'game', nodes: game.nodes, end: turns.length + 1 });
+  const { events, clocks, outages, roles } = builder;
+  const marks = { effects: [], unexplained: 0, why: '', tour: [] };
+  const data = {
+    exports: {},
+    clocks,
+    outages,
+    roles,
+    timers: [],
+    internal: [],
+    decisive: 0,
+    marks,
+  };
+  return new Run({ head, events }, data);
+}
+
+class RunBuilder {
+  /** @type {RunEvent[]} */
+  events = [];
+  /** @type {number[][]} */
+  clocks = [];
+  /** @type {RecordedOutage[]} */
+  outages = [];
+  /** @type {RecordedRole[]} */
+  roles = [];
+
+  /** @type {Map<Packet, RunEvent>} */
+  #sends = new Map();
+  /** @type {Map<number, number[]>} */
+  #latestClocks = new Map();
+  #game;
+  #usedPackets;
+
+  /**
+   * @param {Game} game
+   * @param {Turn[]} turns
+   */
+  constructor(game, turns) {
+    this.#game = game;
+    const uses = turns.filter(({ move }) => move.verb !== 'lose');
+    this.#usedPackets = new Set(uses.map(({ move }) => move.packet));
+  }
+
+  /**
+   * @param {Turn} turn
+   * @param {number} at
+   */
+  addTurn(turn, at) {
+    const { move, entries, sent } = turn;
+    const send = move.packet && this.#sends.get(originalOf(move.packet));
+    if (move.packet && !send) return; // the message is hidden
+
+    const [handler, ...effects] = eventsOfTurn(this.#game, turn);
+    handler.id = send?.id ?? 0;
+    this.#add(handler, at, send);
+
+    const packets = [...sent];
+    for (const [position, effect] of effects.entries()) {
+      const packet = entries[position + 1].message === undefined ? undefined : packets.shift();
+      if (packet) this.#addSend(effect, at, packet);
+      else this.#add(effect, at);
+    }
+
+    this.#updateIntervals(turn, handler);
+  }
+
+  /**
+   * @param {RunEvent} send
+   * @param {number} at
+   * @param {Packet} packet
+   */
+  #addSend(send, at, packet) {
+    if (this.#game.isHidden(packet) && !this.#usedPackets.has(packet)) return;
+
+    send.id = this.#sends.size + 1;
+    this.#sends.set(packet, send);
+    this.#add(send, at);
+  }
+
+  /**
+   * @param {RunEvent} event
+   * @param {number} at
+   * @param {RunEvent} [send] the send of the message that the event is about
+   */
+  #add(event, at, send) {
+    event.index = this.events.length;
+    event.at = at;
+    this.events.push(event);
+
+    const { nodes } = this.#game;
+    const zeros = nodes.map(() => 0);
+    if (!nodes.includes(event.node) || event.kind === 'lose' || event.kind === 'duplicate') {
+      this.clocks.push(zeros);
+      return;
+    }
+
+    const own = this.#latestClocks.get(event.node) ?? zeros;
+    const heard = send ? this.clocks[send.index] : zeros;
+    const clock = nodes.map((id, lane) =>
+      id === event.node ? own[lane] + 1 : Math.max(own[lane], heard[lane]),
+    );
+    this.#latestClocks.set(event.node, clock);
+    this.clocks.push(clock);
+  }
+
+  /**
+   * Ends the node's role or outage if the turn has changed it, and begins the next one.
+   * @param {Turn} turn
+   * @param {RunEvent} handler
+   */
+  #updateIntervals({ move, position }, handler) {
+    if (!move.row || move.node === undefined) return;
+
+    const { role, is_up: isUp } = this.#game.table.hosts[position.hosts[move.node]];
+    const number = isUp ? handler.index + 1 : this.events.length;
+    const interval = { node: handler.node, from: number, to: Infinity };
+
+    const outage = openInterval(this.outages, handler.node);
+    if (outage && isUp) outage.to = number;
+    if (!outage && !isUp) this.outages.push({ ...interval, is_down: true });
+
+    const oldRole = openInterval(this.roles, handler.node);
+    if (oldRole && role && roleText(oldRole) === roleText(role)) return;
+    if (oldRole) oldRole.to = number;
+    if (role) this.roles.push({ ...interval, ...role });
+  }
+}
+
+/**
+ * @template {NodeInterval} Interval
+ * @param {Interval[]} intervals
+ * @param {number} id
+ */
+function openInterval(intervals, id) {
+  return intervals.findLast(({ node, to }) => node === id && to === Infinity);
+}
+
+/**
+ * @param {Packet} packet
+ * @returns {Packet}
+ */
+function originalOf(packet) {
+  return packet.copyOf ? originalOf(packet.copyOf) : packet;
+}

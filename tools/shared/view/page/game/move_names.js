@@ -1,0 +1,57 @@
+// The names of moves, which are also what a page stores in its address and sends to the server.
+//
+// tools/student/play/live.h has the grammar. In "250:fire.4.Tick~1!2", for example, the move
+// "fire.4.Tick" happens at 250 ms, draws other random numbers, and crashes after two effects.
+
+/**
+ * @typedef {object} MoveName
+ * @property {string} time such as "250:", or ''
+ * @property {string} base
+ * @property {string} variation the suffixes that select clocks and random numbers, or ''
+ * @property {string} crash such as "!2", or ''
+ */
+
+const grammar = /^(?<time>\d+:)?(?<base>[^@~!]*)(?<variation>.*?)(?<crash>!\d+)?$/s;
+
+/**
+ * @param {string} name
+ * @returns {MoveName}
+ */
+export function parseMoveName(name) {
+  const { time = '', base = '', variation = '', crash = '' } = name.match(grammar)?.groups ?? {};
+  return { time, base, variation, crash };
+}
+
+/**
+ * Returns the same move with the next set of random numbers.
+ * @param {string} name
+ */
+export function withNextDraw(name) {
+  const { time, base, variation } = parseMoveName(name);
+  const [, draw = '0'] = variation.split('~');
+  return `${time}${base}~${Number(draw) + 1}`;
+}
+
+/**
+ * Compiles the patterns of a budget. They also match the ".2" that tells equal names apart.
+ * @param {string[]} patterns
+ */
+export function compilePatterns(patterns) {
+  const alternatives = patterns.map((pattern) =>
+    pattern.replaceAll('.', '\\.').replaceAll('*', '.*').replaceAll('?', '.'),
+  );
+  return new RegExp(`^(${alternatives.join('|')})(\\.\\d+)?$`);
+}
+
+/** Returns the moves in the page's address, or null if it has none. */
+export function movesInAddress() {
+  if (!location.hash) return null;
+
+  const [, ...names] = decodeURIComponent(location.hash).split('/');
+  return names.filter(Boolean);
+}
+
+/** @param {string[]} names */
+export function storeMovesInAddress(names) {
+  history.replaceState(null, '', `#moves/${names.join('/')}`);
+}

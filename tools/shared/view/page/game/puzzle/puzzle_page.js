@@ -1,0 +1,198 @@
+// A puzzle, in which the player must make a buggy protocol fail. Its table has every position, so
+// the page needs no server. Many puzzles have a second table for the correct protocol.
+
+/** @import {Part} from '../../part.js' */
+/** @import {PuzzleTable} from '../table.js' */
+import { withRuleLinks, withTags } from '../../text/prose.js';
+import { element, findAll } from '../../util/dom.js';
+import { present } from '../../util/lists.js';
+import { button } from '../../util/widgets.js';
+import { Game } from '../game.js';
+import { displayOfGame, GameView } from '../game_view.js';
+import { Match } from '../match.js';
+import { movesInAddress, parseMoveName, storeMovesInAddress } from '../move_names.js';
+import { describeDivergence, translateMoves } from './divergence.js';
+import { followUntilWon, searchWin, suggestMove, verdictOf } from './solver.js';
+
+/** After every move, we search this far to warn a player who can no longer win. */
+const maxPositionsPerMove = 1000;
+
+const advice = {
+  lost: 'You can no longer win from this position. Undo some moves.',
+  unknown: 'There is no short win from this position. Undo some moves.',
+  crashes:
+    ' A node can also crash within a handler: make the move first, and the page offers that.',
+  correct: 'Now the nodes run the correct protocol. No sequence of moves can achieve this goal: ',
+};
+
+/**
+ * @param {PuzzleTable[]} tables
+ * @param {Part} part
+ */
+export function startPuzzle(tables, part) {
+  const page = new PuzzlePage(tables, part);
+  const followAddress = () => page.show(movesInAddress() ?? []);
+
+  addEventListener('hashchange', followAddress);
+  followAddress();
+  return page;
+}
+
+export class PuzzlePage {
+  /** @type {string[]} the moves that won, while the player tries the correct protocol */
+  #winningMoves = [];
+
+  /**
+   * @param {PuzzleTable[]} tables
+   * @param {Part} part
+   */
+  constructor(tables, part) {
+    const games = tables.map((table) => new Game(table));
+    this.buggyGame = games[0];
+    this.correctGame = games.at(1);
+    this.game = this.buggyGame;
+    this.match = new Match(this.game);
+
+    this.view = new GameView(this.match, displayOfGame(this.game, part, 'puzzle'), {
+      go: (names) => this.go(names),
+      play: (name) => this.go([...this.match.names, name]),
+      startAgain: () => this.go([]),
+      clickVerb: 'deliver',
+      shortcuts: [{ label: 'h', meaning: 'a hint', actions: { h: () => this.hint() } }],
+    });
+  }
+
+  /** What the player has achieved, or '' if she hasn't won. */
+  get verdict() {
+    return verdictOf(this.game, this.match.position);
+  }
+
+  /** @param {string[]} names */
+  go(names) {
+    storeMovesInAddress(names);
+    this.show(names);
+  }
+
+  /** @param {string[]} names */
+  show(names) {
+    const { game } = this;
+    if (this.match.game !== game) this.match = new Match(game);
+    this.match.setTurns(followUntilWon(game, game.start, names));
+
+    const isWon = this.verdict !== '';
+    this.view.show(this.match, {
+      introduction: this.#introduction(),
+      tools: [this.#mainTool()],
+      facts: this.#facts(),
+      outcome: isWon ? this.#congratulation() : [this.#warning()],
+      isOver: isWon,
+      offersOtherEndings: !isWon,
+    });
+    this.view.reportImpossibleMove(names);
+  }
+
+  /** Marks the button of a move that leads to a win. */
+  hint() {
+    const { game, match, view } = this;
+    if (game !== this.buggyGame || this.verdict) return;
+
+    const prospect = suggestMove(game, match.position, match.names);
+    if (prospect.outcome !== 'won') {
+      view.say(advice[prospect.outcome]);
+      return;
+    }
+
+    const { base, crash } = parseMoveName(prospect.move);
+    view.say(
+      'Try the marked move',
+      crash ? ', and then let the node crash within that handler.' : '.',
+    );
+    this.#markButton(base)?.focus();
+
+    // The button for the crash appears only after the player has made the move.
+    if (crash)
+      view.board.addEventListener('click', () => this.#markButton(prospect.move), { once: true });
+  }
+
+  /** Replays the winning moves on the correct protocol, and explains where it resists. */
+  compare() {
+    if (!this.correctGame) return;
+
+    const buggy = this.match;
+    this.#winningMoves = buggy.names;
+    this.game = this.correctGame;
+    this.go(translateMoves(buggy.turns, this.game));
+
+    this.view.say(...describeDivergence({ buggy, correct: this.match }, this.view.display));
+    this.view.remark.focus();
+  }
+
+  backToPuzzle() {
+    this.game = this.buggyGame;
+    this.go(this.#winningMoves);
+  }
+
+  #introduction() {
+    const { story, task, rows } = this.game.table;
+    const { names } = this.view.display;
+    if (this.game === this.correctGame) {
+      return [element('p', { class: 'verdict' }, advice.correct + withTags(task, names))];
+    }
+
+    const canCrashWithinHandler = Object.keys(rows).some((key) => key.includes('!'));
+    return [
+      element('p', {}, withTags(story, names), canCrashWithinHandler && advice.crashes),
+      element('p', { class: 'verdict' }, withTags(task, names)),
+    ];
+  }
+
+  #mainTool() {
+    if (this.game === this.buggyGame) return button('hint ( h )', () => this.hint());
+    return button('back to the puzzle', () => this.backToPuzzle());
+  }
+
+  #facts() {
+    const { solution, budgets } = this.game.table;
+    const { left } = this.match.position;
+    const { names } = this.view.display;
+
+    return present([
+      solution && `the shortest solution has ${solution.length}`,
+      ...budgets.map(
+        ({ count, noun }, k) => count > 0 && `${withTags(noun, names)} left: ${left[k]}`,
+      ),
+    ]);
+  }
+
+  #congratulation() {
+    const { part, names } = this.view.display;
+    const opening = `✓ You have won in ${this.match.turns.length} moves: `;
+    const lesson = withTags(this.game.table.lesson ?? '', names);
+
+    return [
+      element('p', { class: 'verdict good' }, opening, ...withRuleLinks(this.verdict, part)),
+      element('p', {}, ...withRuleLinks(lesson, part)),
+      this.correctGame &&
+        button('Try the same moves on the correct protocol', () => this.compare()),
+    ];
+  }
+
+  #warning() {
+    const { game, match } = this;
+    const lastMove = match.turns.at(-1)?.move;
+
+    // As long as the last move can still end in a crash, there is hope.
+    if (game !== this.buggyGame || !lastMove || game.crashesWithin(lastMove).length > 0)
+      return null;
+
+    const { outcome } = searchWin(game, match.position, maxPositionsPerMove);
+    return outcome === 'lost' ? element('p', {}, advice.lost) : null;
+  }
+
+  /** @param {string} name */
+  #markButton(name) {
+    const found = findAll(this.view.board, '.move').find(({ dataset }) => dataset.move === name);
+    found?.classList.add('hinted');
+    return found;
+  }
+}

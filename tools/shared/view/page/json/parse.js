@@ -1,0 +1,96 @@
+// Parses JSON for display. JSON.parse() won't do for that, because it rounds 64-bit integers and
+// reorders fields whose names are numbers.
+
+/**
+ * A value has exactly one of these properties.
+ * @typedef {object} Json
+ * @property {string} [text] the source of a number, string, Boolean or null, with any quotes
+ * @property {Json[]} [items] the elements of an array
+ * @property {Field[]} [fields] the fields of an object, in their original order
+ */
+
+/** @typedef {[name: string, value: Json]} Field */
+
+export const stringLiteral = /"[^"\\]*(?:\\.[^"\\]*)*"/;
+
+/** Splits JSON into strings, brackets and other literals, skipping the commas and colons. */
+class Tokens {
+  #pattern = new RegExp(`${stringLiteral.source}|[[\\]{}]|[^\\s,:[\\]{}"]+`, 'g');
+  #source;
+
+  /** The next token, or '' at the end. */
+  next = '';
+  /** The position at which the next token starts. */
+  start = 0;
+  /** The position at which the last token that was taken ends. */
+  end = 0;
+
+  /** @param {string} source */
+  constructor(source) {
+    this.#source = source;
+    this.#advance();
+  }
+
+  take() {
+    const token = this.next;
+    if (token === '') throw new SyntaxError('the JSON ends too early');
+
+    this.end = this.start + token.length;
+    this.#advance();
+    return token;
+  }
+
+  #advance() {
+    const match = this.#pattern.exec(this.#source);
+    this.next = match?.[0] ?? '';
+    this.start = match?.index ?? this.#source.length;
+  }
+}
+
+/** @param {string} source */
+export function parseJson(source) {
+  return readValue(new Tokens(source));
+}
+
+/**
+ * Returns the source of one field of an object, or '' if it has no such field.
+ * @param {string} objectSource
+ * @param {string} name
+ */
+export function sourceOfField(objectSource, name) {
+  const tokens = new Tokens(objectSource);
+  tokens.take(); // the opening brace
+
+  while (tokens.next !== '}') {
+    const isWanted = JSON.parse(tokens.take()) === name;
+    const { start } = tokens;
+    readValue(tokens);
+    if (isWanted) return objectSource.slice(start, tokens.end);
+  }
+  return '';
+}
+
+/**
+ * @param {Tokens} tokens
+ * @returns {Json}
+ */
+function readValue(tokens) {
+  const token = tokens.take();
+
+  if (token === '[') {
+    const items = [];
+    while (tokens.next !== ']') items.push(readValue(tokens));
+    tokens.take();
+    return { items };
+  }
+
+  if (token === '{') {
+    /** @type {Field[]} */
+    const fields = [];
+    while (tokens.next !== '}') fields.push([JSON.parse(tokens.take()), readValue(tokens)]);
+    tokens.take();
+    return { fields };
+  }
+
+  return { text: token };
+}

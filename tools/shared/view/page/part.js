@@ -1,0 +1,58 @@
+// What the page knows about the part of the course that it is showing.
+
+/** @import {DrawingOptions} from './drawings/fields.js' */
+/** @import {Topic} from './topics/topic.js' */
+import { topics } from './topics/index.js';
+
+/**
+ * The contents of a lesson's drawings.json, which docs/VIEW.md describes.
+ * @typedef {object} Drawings
+ * @property {string} [topic] a key of topics/index.js
+ * @property {Record<string, string>} [names] nouns by node id or class, with "*" as the default
+ * @property {Record<string, DrawingOptions>} [fields] how to draw the fields of a view, by name
+ */
+
+/**
+ * What the page's assembler assigns to `window.part`.
+ * @typedef {object} PartDeclaration
+ * @property {Drawings} drawings
+ * @property {string} [id] such as "4a"; given only for a tour or puzzle
+ * @property {string[]} [lessons] the addresses of all lessons; likewise
+ */
+
+export class Part {
+  #lessons;
+
+  /** @param {PartDeclaration} declaration */
+  constructor({ drawings, id = '', lessons = [] }) {
+    this.id = id;
+    this.nouns = drawings.names ?? {};
+    this.fields = drawings.fields ?? {};
+    /** @type {Topic} */
+    this.topic = topics[drawings.topic ?? ''] ?? {};
+    this.#lessons = lessons;
+  }
+
+  /**
+   * Returns the noun for a node of a tour or game.
+   * @param {number} id
+   * @param {string} className the name of the node's C++ class, if known
+   */
+  nounOf(id, className = '') {
+    return this.nouns[id] ?? this.nouns[className] ?? this.nouns['*'] ?? 'node';
+  }
+
+  /** The noun that fits every node in every run of this part. */
+  get commonNoun() {
+    const hasOneNoun = Object.keys(this.nouns).length === 1;
+    return (hasOneNoun && this.nouns['*']) || 'node';
+  }
+
+  /**
+   * Returns undefined if this tree doesn't have the lesson.
+   * @param {string} partId
+   */
+  lessonAddress(partId) {
+    return this.#lessons.find((address) => address.includes(`/lessons/${partId}-`));
+  }
+}

@@ -1,0 +1,66 @@
+// The caption of a stop: what a tour says there, or else a description of the focused event.
+
+/** @import {Display} from '../display.js' */
+/** @import {RunEvent} from '../run/events.js' */
+/** @import {Run} from '../run/run.js' */
+/** @import {Stop} from './stops.js' */
+import { handlerOf } from '../run/events.js';
+import { witnessKind } from '../run/failure.js';
+import { clipped, countOf, durationText } from '../text/format.js';
+import { withTags } from '../text/prose.js';
+import { taggedSentence } from '../text/sentences.js';
+import { classNames, span } from '../util/dom.js';
+
+const maxSentenceLength = 240;
+
+/**
+ * @param {Run} run
+ * @param {Stop} stop
+ * @param {Display} display
+ */
+export function captionOf(run, { focus, caption }, display) {
+  if (caption !== undefined) {
+    const number = run.captions.indexOf(caption) + 1;
+    const badge = focus ? `${number} of ${run.captions.length}` : 'End';
+    return [number > 0 && span('step', badge), ' ', withTags(caption, display.names)];
+  }
+  if (!focus) return [];
+
+  const kind = witnessKind(run, focus);
+  const sentences = [`Event ${focus.index + 1}: ${describe(focus, display)}.`];
+
+  // An effect can't be understood without the event whose handler has had it.
+  const handler = kind && handlerOf(focus);
+  if (handler) {
+    sentences.push(`The cause is event ${handler.index + 1}: ${describe(handler, display)}.`);
+  }
+  if (kind === 'Last change') sentences.push(describeWait(run, focus, display));
+
+  const badge = kind && span(classNames('step', focus === run.failure && 'violation'), kind);
+  return [badge, ' ', sentences.join(' ')];
+}
+
+/**
+ * @param {RunEvent} event
+ * @param {Display} display
+ */
+export function describe(event, { names }) {
+  return clipped(taggedSentence(event, names), maxSentenceLength);
+}
+
+/**
+ * Says what the node has done between its last change and the deadline.
+ * @param {Run} run
+ * @param {RunEvent} lastChange
+ * @param {Display} display
+ */
+function describeWait({ head, log }, { node, index, at }, { names }) {
+  if (at === head.end) return 'The test gives up at this moment.';
+
+  const sends = log
+    .find(['send'], Infinity)
+    .filter((send) => send.node === node && send.index > index);
+  const traffic = sends.length > 0 ? countOf(sends.length, 'more message') : 'no more messages';
+  const wait = durationText(head.end - at);
+  return `The test gives up ${wait} later, and until then ${names.tag(node)} sends ${traffic}.`;
+}

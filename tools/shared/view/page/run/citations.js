@@ -1,0 +1,43 @@
+// What a verdict refers to. Wherever the page has to leave something out, it keeps these.
+
+/** @import {Run} from './run.js' */
+
+export class Citations {
+  /**
+   * @param {object} cited
+   * @param {number[]} [cited.nodes]
+   * @param {string[]} [cited.values] strings, without their quotes
+   * @param {number[]} [cited.indexes] positions in a replicated log
+   * @param {number} [cited.failure] the index of the event that violates a safety rule
+   */
+  constructor({ nodes = [], values = [], indexes = [], failure = -1 } = {}) {
+    this.failure = failure;
+    this.nodes = nodes;
+    this.values = values.filter((value) => value !== '');
+    this.indexes = indexes;
+  }
+
+  /** @param {Run} run */
+  static of({ head, witnesses, failure }) {
+    if (!head.violation) return new Citations();
+
+    const indexes = witnesses.map(({ content }) => content?.index ?? content?.offset);
+    return new Citations({
+      nodes: head.violation_nodes,
+      values: head.violation_values,
+      indexes: indexes.filter(Number.isInteger),
+      failure: head.kind === 'safety' ? failure?.index : undefined,
+    });
+  }
+
+  /**
+   * Whether the verdict quotes this string, or any string inside this array or object.
+   * @param {unknown} value
+   * @returns {boolean}
+   */
+  quotes(value) {
+    if (typeof value === 'string') return this.values.includes(value);
+    if (this.values.length === 0 || !value || typeof value !== 'object') return false;
+    return Object.values(value).some((inner) => this.quotes(inner));
+  }
+}

@@ -1,0 +1,178 @@
+// The card that shows a node's state.
+
+/** @import {Display} from '../display.js' */
+/** @import {DrawnField, Subject} from '../drawings/fields.js' */
+/** @import {Field, Json} from '../json/parse.js' */
+/** @import {Role} from '../run/recording.js' */
+/** @import {Child} from '../util/dom.js' */
+/** @import {CardContent} from './card_content.js' */
+/** @import {Party} from './tiers.js' */
+import { fieldsOfView, undrawnFields } from '../drawings/fields.js';
+import { formatJson, printable, unquoted } from '../json/format.js';
+import { childrenOf } from '../json/inspect.js';
+import { payloadOf } from '../run/events.js';
+import { clipped } from '../text/format.js';
+import { tagInField } from '../text/phrases.js';
+import { fittedSummary } from '../text/summaries.js';
+import { element, markedIf, setChildren, span } from '../util/dom.js';
+
+const maxValueLength = 160;
+const maxOutputLength = 60;
+
+export class Card {
+  /** @type {string[]} the fields that aren't worth listing */
+  hiddenFields = [];
+
+  #heading = element('p', { class: 'heading' });
+  #state = element('ul', { class: 'state' });
+  #party;
+  #display;
+  #showsKind;
+
+  /**
+   * @param {Party} party
+   * @param {Display} display
+   * @param {{showsKind: boolean}} options
+   */
+  constructor(party, display, { showsKind }) {
+    this.#party = party;
+    this.#display = display;
+    this.#showsKind = showsKind;
+
+    const attributes = { class: 'card', role: 'group', 'aria-label': party.name };
+    this.box = element('div', attributes, this.#heading, this.#state);
+    this.box.classList.toggle('accused', display.cited.nodes.includes(Number(party.id)));
+  }
+
+  /**
+   * @param {CardContent} content
+   * @param {DrawnField[]} drawn the declared fields of all nodes
+   */
+  show(content, drawn) {
+    const { rows, diskRows, subject, listsFields, role, fault } = content;
+    this.#showHeading(content);
+
+    const memory = [
+      ...rows,
+      ...(subject && listsFields ? this.#fieldRows(subject, role, drawn) : []),
+      ...(subject ? drawingRows(subject, drawn) : []),
+      ...this.#outputRows(content),
+    ];
+
+    if (fault === 'down' && memory.length > 0) {
+      const notice = element('li', { class: 'quiet' }, 'just before the crash:');
+      setChildren(this.#state, ...diskRows, notice, ...memory);
+    } else {
+      setChildren(this.#state, ...rows, ...diskRows, ...memory.slice(rows.length));
+    }
+  }
+
+  /** @param {CardContent} content */
+  #showHeading({ role, fault }) {
+    const { id, name, tag, kind } = this.#party;
+    const isOutsider = typeof id === 'string';
+    const noun = isOutsider ? '' : this.#display.names.noun(id);
+    const facts = [this.#showsKind && (noun === 'node' ? kind : noun), role?.name, role?.term];
+
+    setChildren(
+      this.#heading,
+      element('b', {}, isOutsider ? name : tag),
+      ...facts.map((fact) => fact && fact !== 'node' && span('role', fact)),
+      fault && span('fault', fault),
+    );
+  }
+
+  /**
+   * Lists the fields that appear nowhere else, highlighting those that have changed.
+   * @param {Subject} subject
+   * @param {Role | undefined} role
+   * @param {DrawnField[]} drawn
+   */
+  #fieldRows({ view, before }, role, drawn) {
+    const oldValues = new Map(fieldsOfView(before ?? view));
+    const fields = undrawnFields(view, drawn).filter(
+      (field) => !isInHeading(field, role) && !this.hiddenFields.includes(field[0]),
+    );
+
+    return fields.map(([name, value]) => {
+      const text = tagInField(name, value, this.#display.names) ?? this.#shorten(valueText(value));
+      const hasChanged = formatJson(value) !== formatJson(oldValues.get(name));
+      return stateRow(name, markedIf(text, hasChanged));
+    });
+  }
+
+  /**
+   * Drops the beginning of a long text if a value that the verdict quotes would be cut off.
+   * @param {string} text
+   */
+  #shorten(text) {
+    const { cited, page } = this.#display;
+    if (text.length <= maxValueLength || page === 'puzzle' || page === 'live game') return text;
+
+    const positions = cited.values.map((value) => text.indexOf(`"${value}"`));
+    const start = Math.max(...positions) - maxValueLength / 2;
+    return clipped(start > 0 ? `…${text.slice(start)}` : text, maxValueLength);
+  }
+
+  /** @param {CardContent} content */
+  #outputRows({ outputs }) {
+    if (outputs.length === 0) return [];
+
+    const rows = outputs.map(({ event, isNew }) => {
+      const text = fittedSummary(payloadOf(event), this.#display.names, maxOutputLength);
+      return element('li', { class: 'output' }, markedIf(text, isNew));
+    });
+    return [stateRow('latest outputs'), ...rows];
+  }
+}
+
+/**
+ * Formats a value without its outer brackets, and without the entries of a map that are empty.
+ * @param {Json} value
+ */
+export function valueText(value) {
+  if (value.text !== undefined) return value.text === 'null' ? 'none' : value.text;
+
+  const entries = childrenOf(value).filter(([, inner]) => inner.fields?.length !== 0);
+  const text = formatJson(value.fields ? { fields: entries } : value);
+  const hasBrackets = text.startsWith('{') || text.startsWith('[');
+  return (hasBrackets ? text.slice(1, -1) : text) || 'none';
+}
+
+/**
+ * @param {Field} field
+ * @param {Role | undefined} role
+ */
+function isInHeading([name, value], role) {
+  if (name === 'leads') return true;
+  if (!role) return false;
+  return (
+    (role.name !== '' && unquoted(value) === role.name) || `${name} ${value.text}` === role.term
+  );
+}
+
+/**
+ * @param {Subject} subject
+ * @param {DrawnField[]} drawn
+ */
+function drawingRows(subject, drawn) {
+  return drawn.flatMap(({ title, rows, ruler }) => {
+    const row = rows.find((each) => each.subject === subject);
+    if (!row) return [];
+    if (row.words === 'empty' || row.words === 'none') return stateRow(title, row.words);
+    if (!ruler) return stateRow(title, row.picture);
+
+    const headings = ruler.map((heading) => heading.cloneNode(true));
+    const attributes = { class: 'drawing ruler', 'aria-hidden': 'true' };
+    return element('li', {}, element('span', attributes, ...headings), row.picture);
+  });
+}
+
+/**
+ * @param {string} name
+ * @param {Child} [value]
+ */
+function stateRow(name, value) {
+  const title = printable(name).replaceAll('_', ' ');
+  return element('li', {}, span('quiet', `${title} `), value);
+}

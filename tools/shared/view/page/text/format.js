@@ -1,0 +1,79 @@
+// Formats counts, times and arbitrary strings. All times in a run are in nanoseconds.
+
+export const nanosecondsPerSecond = 1e9;
+
+const timeUnits = [
+  { symbol: 's', size: nanosecondsPerSecond },
+  { symbol: 'ms', size: 1e6 },
+  { symbol: 'µs', size: 1e3 },
+  { symbol: 'ns', size: 1 },
+];
+
+const maxQuotedLength = 24;
+
+/** What we show in place of a string that isn't text. */
+export const binaryPlaceholder = 'bytes';
+
+/**
+ * Returns "1 event" or "2 events".
+ * @param {number} count
+ * @param {string} noun
+ * @param {string} plural
+ */
+export function countOf(count, noun, plural = `${noun}s`) {
+  return `${count} ${count === 1 ? noun : plural}`;
+}
+
+/**
+ * Returns "a", "a and b" or "a, b and c".
+ * @param {string[]} items
+ */
+export function listOf(items) {
+  if (items.length < 2) return items.join('');
+  return `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+}
+
+/**
+ * Returns a time such as "0.001500 s", as in a test's report.
+ * @param {number} nanoseconds
+ */
+export function timeText(nanoseconds) {
+  const microseconds = Math.floor(nanoseconds / 1e3);
+  return `${(microseconds / 1e6).toFixed(6)} s`;
+}
+
+/**
+ * Returns a duration such as "148 ms", with up to four significant digits.
+ * @param {number} nanoseconds
+ */
+export function durationText(nanoseconds) {
+  const unit = timeUnits.find(({ size }) => nanoseconds >= size);
+  if (!unit) return '0';
+
+  const rounded = Number((nanoseconds / unit.size).toPrecision(4));
+  return `${rounded} ${unit.symbol}`;
+}
+
+/**
+ * @param {string} text
+ * @param {number} maxLength including the ellipsis
+ */
+export function clipped(text, maxLength) {
+  return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+}
+
+/**
+ * Replaces a string with a placeholder if it contains control characters.
+ * @param {string} text
+ */
+export function readable(text) {
+  return /[^\P{Cc}\n\t]/u.test(text) ? binaryPlaceholder : text;
+}
+
+/**
+ * Quotes the beginning of a string.
+ * @param {string} text
+ */
+export function quoted(text) {
+  return `"${clipped(readable(text), maxQuotedLength)}"`;
+}

@@ -1,0 +1,114 @@
+// Flattens the content of a message into phrases, from which summaries.js picks a few.
+
+/** @import {Json} from '../json/parse.js' */
+/** @import {Names} from './names.js' */
+import { formatJson, printable, shortDigest, unquoted } from '../json/format.js';
+import { stringIn } from '../json/inspect.js';
+import { binaryPlaceholder } from './format.js';
+
+/**
+ * @typedef {object} Phrase
+ * @property {string} text such as 'term 1', 'granted', '"x=1"' or '3 entries'
+ * @property {boolean} [isNumeric] numbers are the first to go when a label must be short
+ * @property {boolean} [isNoise] binary data or a random id, which tells a reader nothing
+ */
+
+const fieldsWithNodeIds = [
+  'voted_for',
+  'leader',
+  'primary',
+  'coordinator',
+  'worker',
+  'target',
+  'prober',
+  'member',
+  'process',
+  'node',
+];
+
+/** In these fields, even an empty string is worth showing. */
+const fieldsWithUserData = ['value', 'text'];
+
+const maxListedObjects = 2;
+
+/**
+ * Returns the tag of the node that a field refers to, or undefined if it holds something else.
+ * @param {string} name
+ * @param {Json} value
+ * @param {Names} names
+ */
+export function tagInField(name, value, names) {
+  const id = unquoted(value);
+  return fieldsWithNodeIds.includes(name) && names.has(id) ? names.tag(id) : undefined;
+}
+
+/**
+ * @param {Json} value
+ * @param {Names} names
+ * @param {string} name the field that holds the value, if any
+ * @returns {Phrase[]}
+ */
+export function phrasesOf(value, names, name = '') {
+  const { fields, items } = value;
+
+  if (fields && !isMapWithNumericKeys(value) && !shortDigest(value)) {
+    const phrases = fields.flatMap(([inner, each]) => phrasesOf(each, names, printable(inner)));
+    const isTypeInVariant = /^[A-Z]/.test(name);
+    return isTypeInVariant ? [{ text: name }, ...phrases] : phrases;
+  }
+
+  if (items && items.length > maxListedObjects && items[0].fields) {
+    return [{ text: `${items.length} ${name}` }];
+  }
+  if (items && !items.every(({ text }) => startsWithDigit(text))) {
+    return items.flatMap((item) => phrasesOf(item, names, name));
+  }
+
+  const phrase = singlePhrase(value, names, name);
+  return phrase ? [phrase] : [];
+}
+
+/**
+ * Returns null for an empty value.
+ * @param {Json} value
+ * @param {Names} names
+ * @param {string} name
+ * @returns {Phrase | null}
+ */
+function singlePhrase(value, names, name) {
+  const text = formatJson(value);
+  if (text === '[]' || text === 'null') return null;
+  if (text === '""') return fieldsWithUserData.includes(name) ? { text } : null;
+  if (text === 'true') return { text: name };
+  if (text === 'false') return { text: `${name} false` };
+
+  const tag = tagInField(name, value, names);
+  if (tag) return { text: `${name} ${tag}`, isNumeric: true };
+
+  const string = stringIn(value);
+  if (string === undefined || isIdOrDuration(string)) {
+    const isRandomId = /\d{9}/.test(text);
+    return { text: `${name} ${unquoted(value)}`, isNumeric: true, isNoise: isRandomId };
+  }
+
+  const isBinary = text.includes('\\u00');
+  return isBinary ? { text: binaryPlaceholder, isNoise: true } : { text };
+}
+
+/**
+ * JSON has large ids and durations as strings, such as "0x1dbc7a41" and "1.5ms".
+ * @param {string} string
+ */
+function isIdOrDuration(string) {
+  return string.startsWith('0x') || /^[\d.]+[nuµm]?s$/.test(string);
+}
+
+/** @param {Json} value */
+function isMapWithNumericKeys({ fields }) {
+  return startsWithDigit(fields?.[0]?.[0]);
+}
+
+/** @param {string | undefined} text */
+function startsWithDigit(text) {
+  return /^\d/.test(text ?? '');
+}

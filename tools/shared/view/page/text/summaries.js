@@ -1,0 +1,131 @@
+// Summarizes messages, timers, inputs and outputs at several levels of detail.
+
+/** @import {Names} from './names.js' */
+/** @import {Phrase} from './phrases.js' */
+import { formatJson, printable } from '../json/format.js';
+import { parseJson } from '../json/parse.js';
+import { binaryPlaceholder, clipped } from './format.js';
+import { phrasesOf } from './phrases.js';
+
+/**
+ * A message, timer, record, input or output.
+ * @typedef {object} Payload
+ * @property {string} name its type, such as "RequestVote"
+ * @property {string} content its fields as JSON, or ''
+ */
+
+/** A short summary keeps all phrases if they have at most this many characters together. */
+const maxUnabridgedLength = 30;
+const maxShortPhrases = 4;
+
+/** @param {Payload} payload */
+export function hasFields({ content }) {
+  return content !== '' && content !== '{}';
+}
+
+/**
+ * Returns everything, as in 'Vote {term: 1, granted: true}'.
+ * @param {Payload} payload
+ */
+export function fullText(payload) {
+  const name = printable(payload.name);
+  return hasFields(payload) ? `${name} ${formatJson(parseJson(payload.content))}` : name;
+}
+
+/**
+ * Returns every field that means something to a reader, as in 'Vote: term 1, granted'.
+ * @param {Payload} payload
+ * @param {Names} names
+ */
+export function detailedSummary(payload, names) {
+  const meaningful = phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
+  return joinPhrases(payload, meaningful);
+}
+
+/**
+ * Like detailedSummary(), but for use inside a sentence, as in 'Vote (term 1, granted)'.
+ * @param {Payload} payload
+ * @param {Names} names
+ */
+export function parenthesizedSummary(payload, names) {
+  const meaningful = phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
+  const texts = meaningful.map(({ text }) => text.trim());
+  return printable(payload.name) + (texts.length > 0 ? ` (${texts.join(', ')})` : '');
+}
+
+/**
+ * Keeps the first value of a long content and a few of its strings and flags, as in
+ * 'AppendEntries: term 3, "x=1"…'.
+ * @param {Payload} payload
+ * @param {Names} names
+ * @param {Payload[]} rivals payloads from which the summary must distinguish this one
+ */
+export function shortSummary(payload, names, rivals = []) {
+  const all = phrasesIn(payload, names);
+  const kept = new Set(mainPhrases(all));
+  const mainText = joinPhrases(payload, [...kept]);
+
+  for (const rival of rivals) {
+    const theirs = phrasesIn(rival, names);
+    if (joinPhrases(rival, mainPhrases(theirs)) !== mainText) continue;
+
+    const difference = all.find(({ text }, position) => text !== theirs[position]?.text);
+    if (difference) kept.add(difference);
+  }
+
+  const shown = all.filter((phrase) => kept.has(phrase));
+  return joinPhrases(payload, shown) + (shown.length < all.length ? '…' : '');
+}
+
+/**
+ * Keeps as much as fits into about `room` characters.
+ * @param {Payload} payload
+ * @param {Names} names
+ * @param {number} room
+ */
+export function fittedSummary(payload, names, room) {
+  const all = phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
+  const byImportance = new Set([
+    ...all.slice(0, 1),
+    ...all.filter(({ isNumeric }) => !isNumeric),
+    ...(all.length <= maxShortPhrases ? all : []),
+  ]);
+
+  /** @type {Phrase[]} */
+  const kept = [];
+  for (const phrase of byImportance) {
+    if (joinPhrases(payload, [...kept, phrase]).length > room) break;
+    if (!kept.some(({ text }) => text === phrase.text)) kept.push(phrase);
+  }
+
+  const shown = all.filter((phrase) => kept.includes(phrase));
+  const isAbridged = shown.length > 0 && shown.length < all.length;
+  return clipped(joinPhrases(payload, shown), room) + (isAbridged ? '…' : '');
+}
+
+/**
+ * @param {Payload} payload
+ * @param {Names} names
+ */
+function phrasesIn(payload, names) {
+  return hasFields(payload) ? phrasesOf(parseJson(payload.content), names) : [];
+}
+
+/** @param {Phrase[]} phrases */
+function mainPhrases(phrases) {
+  const legible = phrases.filter(({ text }) => text !== binaryPlaceholder);
+  const length = legible.reduce((sum, { text }) => sum + text.length, 0);
+  if (length <= maxUnabridgedLength) return legible;
+
+  const important = legible.filter(({ isNumeric }, position) => position === 0 || !isNumeric);
+  return important.slice(0, maxShortPhrases);
+}
+
+/**
+ * @param {Payload} payload
+ * @param {Phrase[]} phrases
+ */
+function joinPhrases({ name }, phrases) {
+  const texts = phrases.map(({ text }) => text.trim());
+  return printable(name) + (texts.length > 0 ? `: ${texts.join(', ')}` : '');
+}

@@ -1,0 +1,91 @@
+// What topics make their cards of: rows, each with a title and some colored chips.
+
+import { classNames, element, span } from '../util/dom.js';
+import { present, range } from '../util/lists.js';
+
+/**
+ * A look is a tone, a size, or one of each, as in "large good". styles/cards.css defines them.
+ * @typedef {'good' | 'busy' | 'bad' | 'vacant'} Tone
+ * @typedef {'large' | 'tile' | 'cell'} Size
+ * @typedef {'' | Tone | Size | `${Size} ${Tone}`} Look
+ *
+ * @typedef {{text: string, look: Look}} Chip
+ * @typedef {{title: string, chips: Chip[]}} Row
+ */
+
+/**
+ * Null, undefined and false are skipped, which lets a topic write `hasVoted && row(...)`.
+ * @template T
+ * @typedef {T | null | undefined | false} Optional
+ */
+
+/** @typedef {Optional<Row>[]} Rows */
+
+/**
+ * @param {string | number} text
+ * @param {Look} look
+ * @returns {Chip}
+ */
+export function chip(text, look = '') {
+  return { text: String(text), look };
+}
+
+/**
+ * @param {string} title may be empty
+ * @param {...Optional<Chip>} chips
+ * @returns {Row}
+ */
+export function row(title, ...chips) {
+  return { title, chips: present(chips) };
+}
+
+/**
+ * Like row(), but a vacant chip with the placeholder stands in for an empty list.
+ * @param {string} title
+ * @param {Chip[]} chips
+ * @param {string} placeholder
+ */
+export function listRow(title, chips, placeholder) {
+  return row(title, ...(chips.length > 0 ? chips : [chip(placeholder, 'vacant')]));
+}
+
+/**
+ * Returns `size` chips, of which the first have the tags. They are green if they are a majority.
+ * @param {string[]} tags
+ * @param {number} size
+ */
+export function tally(tags, size) {
+  const tone = tags.length > size / 2 ? 'good' : 'busy';
+  return range(size).map((k) => (k < tags.length ? chip(tags[k], tone) : chip('', 'vacant')));
+}
+
+/**
+ * Keeps the last `count` items, but gives priority to those that are wanted.
+ * @template T
+ * @param {T[]} items
+ * @param {number} count
+ * @param {(item: T) => boolean} isWanted
+ */
+export function latest(items, count, isWanted) {
+  const byPriority = [...items.filter((item) => !isWanted(item)), ...items.filter(isWanted)];
+  const kept = byPriority.slice(-count);
+  return items.filter((item) => kept.includes(item));
+}
+
+/**
+ * Draws rows as list items, outlining the chips that `oldRows` didn't have.
+ * @param {Rows} rows
+ * @param {Rows} oldRows
+ */
+export function drawRows(rows, oldRows) {
+  return present(rows).map(({ title, chips }) => {
+    const sameRows = present(oldRows).filter((old) => old.title === title);
+    const oldChips = sameRows.flatMap((old) => old.chips);
+
+    const shapes = chips.map(({ text, look }) => {
+      const isNew = !oldChips.some((old) => old.text === text && old.look === look);
+      return span(classNames('chip', look, isNew && 'fresh'), text);
+    });
+    return element('li', { class: 'chips' }, title && span('quiet', title), ...shapes);
+  });
+}

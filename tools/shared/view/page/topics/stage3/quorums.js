@@ -1,0 +1,249 @@
+// Part 3e: leaderless replication, in which any node coordinates a read or write with a quorum.
+
+/** @import {RunEvent} from '../../run/events.js' */
+/** @import {Moment} from '../moment.js' */
+/** @import {Request} from '../requests.js' */
+/** @import {Progress, Topic} from '../topic.js' */
+import { clipped, listOf, quoted, readable } from '../../text/format.js';
+import { between } from '../progress.js';
+import {
+  eventsOf,
+  keyText,
+  recentRequests,
+  requestsAt,
+  responseChip,
+  unsuccessfulChip,
+} from '../requests.js';
+import { chip, listRow, row } from '../rows.js';
+
+const maxShownRequests = 3;
+const maxValueLength = 16;
+
+/** @type {Topic} */
+export const quorums = {
+  words: {
+    Get: ({ key }) => `read ${keyText(key)}`,
+    Put: putWords,
+    Delete: ({ key }) => `delete ${keyText(key)}`,
+    GetResult: ({ values }) => `the read returns ${valueWords(values)}`,
+    Stored: () => 'the write succeeds',
+    ReadReplica: ({ key }) => `what is ${keyText(key)}?`,
+    ReadReplicaReply: ({ copy }) => `I have ${siblingWords(copy)}`,
+    WriteReplica: ({ copy }) => `store ${siblingWords(copy)}`,
+    WriteReplicaReply: () => 'stored',
+    CompareSubtrees: () => 'do our copies match?',
+    CompareKeys: () => 'these are my keys',
+    Exchange: () => 'here is what you lack',
+    RepairTimeout: () => 'time for a repair',
+  },
+
+  cards: {
+    node: (at) => [...copyRows(at), ...requestRows(at)],
+    covers: ['slots', 'outputs'],
+  },
+  evidence,
+
+  sandbox: {
+    steps: [
+      'Isolate one of the three replicas, other than N21.',
+      'Write x at both N9 and N21. Then read it, and look at the siblings.',
+      'At the node that has read, replace the siblings with a capital letter, and read again.',
+    ],
+    progress,
+    lesson:
+      'Two of three replicas make a quorum, so one may be missing. Writes that know nothing of ' +
+      'each other are all kept, until a write that has seen them replaces them.',
+  },
+
+  tour: {
+    hidesRoles: true,
+    tiers: { upper: [9], lower: [4, 21, 37] },
+    words: { Put: ({ key, value }) => `write ${key} = ${quoted(value)}` },
+    cards: { node: rowsInTour },
+  },
+};
+
+/**
+ * Describes the versions in one of our solution's copies.
+ * @param {[unknown, {value: string}[]]} copy
+ */
+export function siblingWords([, versions]) {
+  return valueWords(versions.map(({ value }) => value));
+}
+
+/** @param {string[]} values */
+function valueWords(values) {
+  return listOf(values.map(quoted)) || 'nothing';
+}
+
+/**
+ * A write with a context replaces the values of the read from which that context came. A puzzle
+ * may hide the field.
+ * @param {{context?: string}} put
+ */
+function isBlind(put) {
+  return !('context' in put) || put.context === '';
+}
+
+/** @param {{key: string, value: string, context?: string}} put */
+function putWords(put) {
+  const key = keyText(put.key);
+  const value = quoted(put.value);
+  return isBlind(put) ? `write ${key} = ${value}` : `replace what was read of ${key} with ${value}`;
+}
+
+/** @param {Moment} at */
+function requestsOf(at) {
+  return requestsAt(at, {
+    inputs: ['input Get', 'input Put', 'input Delete'],
+    responses: ['emit GetResult', 'emit Stored', 'emit Failed', 'emit Unknown'],
+    // A puzzle that has one request at a time hides its number.
+    idOf: (content) => 'number' in content && content.number,
+  });
+}
+
+/**
+ * Returns the key of the request that has begun or ended last, anywhere.
+ * @param {Moment} at
+ * @returns {string | undefined}
+ */
+function currentKey(at) {
+  const requests = at.nodes.flatMap((id) => requestsOf(at.of(id)));
+  const [latest] = recentRequests(at, requests, 1);
+  return latest?.input.content.key;
+}
+
+/**
+ * Returns the node's values of each key, whichever slot has them.
+ * @param {Record<string, Record<string, string[]>>} slots
+ */
+function copiesIn(slots) {
+  return new Map(Object.values(slots).flatMap((keys) => Object.entries(keys)));
+}
+
+/**
+ * @param {string} title
+ * @param {string[]} values
+ */
+function valueRows(title, values) {
+  const chips = values.map((value) => chip(clipped(readable(value), maxValueLength), 'large'));
+  return [listRow(title, chips, 'no copy'), values.length > 1 && row('siblings')];
+}
+
+/** @param {Moment} at */
+function copyRows(at) {
+  const slotCount = Object.keys(at.view.slots).length;
+  if (slotCount === 0) return [row('', chip('not a replica: it only coordinates', 'vacant'))];
+
+  const key = currentKey(at);
+  if (key === undefined) return [row('', chip('replica, still empty'))];
+
+  // With several partitions, we can't tell whether this node ought to have the key.
+  const values = copiesIn(at.view.slots).get(key) ?? [];
+  const isEveryKeyOurs = at.nodes.every((id) => Object.keys(at.of(id).view.slots).length <= 2);
+  return valueRows(`${isEveryKeyOurs ? 'replica: ' : ''}${keyText(key)} =`, values);
+}
+
+/** @param {Moment} at */
+function requestRows(at) {
+  const key = currentKey(at);
+  const requests = requestsOf(at).filter(({ input }) => input.content.key === key);
+  return recentRequests(at, requests, maxShownRequests).map((request) =>
+    row(requestTitle(request), outcomeChip(at, request)),
+  );
+}
+
+/** @param {Request} request */
+function requestTitle({ input: { name, content } }) {
+  if (name !== 'Put') return name === 'Get' ? 'read' : 'delete';
+  return `${isBlind(content) ? 'write' : 'replace with'} ${quoted(content.value)}`;
+}
+
+/**
+ * @param {Moment} at
+ * @param {Request} request
+ */
+function outcomeChip(at, request) {
+  const { end } = request;
+  if (end?.name === 'GetResult')
+    return responseChip(at, end, `returns ${valueWords(end.content.values)}`);
+  return end?.name === 'Stored' ? responseChip(at, end, 'stored') : unsuccessfulChip(request);
+}
+
+/** @param {Moment} failure */
+function evidence(failure) {
+  const key = currentKey(failure);
+  const requests = failure.nodes.flatMap((id) => requestsOf(failure.of(id)));
+  const onKey = requests.filter(({ input }) => input.content.key === key);
+  return recentRequests(failure, onKey, maxShownRequests).flatMap(eventsOf);
+}
+
+/**
+ * @param {Moment} at
+ * @returns {Progress}
+ */
+function progress(at) {
+  const isolation = at
+    .all('note isolate')
+    .find(({ node }) => Object.keys(at.of(node).view.slots).length > 0);
+  if (!isolation) return { doneCount: 0 };
+
+  const reads = between(at.all('emit GetResult'), isolation);
+  const withSiblings = reads.find(({ content }) => content.values.length > 1);
+  if (!withSiblings) return { doneCount: 1 };
+
+  const siblings = [...withSiblings.content.values];
+  /** @param {RunEvent} read */
+  const hasReplaced = ({ content }) => !siblings.some((value) => content.values.includes(value));
+  const final = between(reads, withSiblings).find(hasReplaced);
+  if (!final) return { doneCount: 2 };
+
+  const outcome =
+    `Although ${at.tag(isolation.node)} was isolated, the writes succeeded. A read returned the ` +
+    `siblings ${valueWords(siblings)}, and after they were replaced, only ` +
+    `${valueWords(final.content.values)}.`;
+  return { doneCount: 3, outcome };
+}
+
+/** @param {Moment} at */
+function rowsInTour(at) {
+  const request = requestsOf(at).at(-1);
+  if (request) return coordinatorRowsInTour(at, request);
+  return [...copiesIn(at.view.slots)].flatMap(([key, values]) => valueRows(`${key} =`, values));
+}
+
+/**
+ * @param {Moment} at
+ * @param {Request} request
+ */
+function coordinatorRowsInTour(at, { input, end }) {
+  const sends = at.own('send ReadReplica', 'send WriteReplica');
+  const asked = sends.filter(({ cause }) => cause?.index === input.index);
+  const replies = between(at.own('deliver ReadReplicaReply', 'deliver WriteReplicaReply'), input);
+
+  const replyChips = asked.map(({ peer }) => {
+    const reply = replies.find((each) => each.peer === peer);
+    if (!reply) return chip(at.tag(peer), 'vacant');
+
+    const answer = reply.name === 'ReadReplicaReply' ? siblingWords(reply.content.copy) : 'stored';
+    return chip(`${at.tag(peer)}: ${answer}`, 'good');
+  });
+
+  return [
+    row('', chip(requestWordsInTour(at, input), end ? 'good' : 'busy')),
+    row(`${replies.length} of ${asked.length} replies${end ? ': a quorum' : ''}`),
+    row('', ...replyChips),
+  ];
+}
+
+/**
+ * @param {Moment} at
+ * @param {RunEvent} input
+ */
+function requestWordsInTour(at, { name, content }) {
+  if (name === 'Get') return `read ${content.key}`;
+
+  const write = `write ${content.key} = ${quoted(content.value)}`;
+  const read = at.own('emit GetResult').find((each) => each.content.context === content.context);
+  return read ? `${write}, replacing ${valueWords(read.content.values)}` : write;
+}

@@ -1,0 +1,260 @@
+// Part 3b: servers that hand slots over to each other whenever the map changes.
+
+/** @import {RunEvent} from '../../run/events.js' */
+/** @import {Moment} from '../moment.js' */
+/** @import {Request} from '../requests.js' */
+/** @import {Progress, Topic} from '../topic.js' */
+import { countOf, quoted } from '../../text/format.js';
+import { present } from '../../util/lists.js';
+import { bestOf, between } from '../progress.js';
+import {
+  alternativeOf,
+  eventsOf,
+  operationWords,
+  recentRequests,
+  requestsAt,
+  responseChip,
+  resultWords,
+  unsuccessfulChip,
+} from '../requests.js';
+import { chip, listRow, row } from '../rows.js';
+
+/** @typedef {{slot: number, serves: boolean, keys: number}} HeldSlot */
+
+/** With more slots, a card has room only for small chips. */
+const maxLargeSlots = 2;
+const maxShownRequests = 2;
+const maxRequestsInEvidence = 4;
+const maxSlotsOnBoard = 16;
+
+/** @type {Topic} */
+export const shards = {
+  words: {
+    Request: ({ operation }) => operationWords(operation),
+    Done: ({ result }) => versionedWords(result),
+    NotOwner: ({ map }) => `not mine: see map ${map.epoch}`,
+    NewMap: ({ map }) => `learn of map ${map.epoch}`,
+    Offer: ({ slot }) => `want slot ${slot}?`,
+    Pull: ({ slot }) => `send me slot ${slot}`,
+    Transfer: ({ slot }) => `here is the data of slot ${slot}`,
+    TransferAck: ({ slot }) => `slot ${slot} is safe on my disk`,
+  },
+
+  cards: {
+    node: (at) => [...slotRows(at), ...requestRows(at)],
+    board: boardRows,
+    covers: ['held', 'epoch', 'outputs'],
+  },
+  evidence,
+
+  sandbox: {
+    steps: [
+      'Append to x at the server that owns the slot.',
+      'Let it learn of the next map. While the slot is moving, drop a message or crash a server.',
+      'Restart any crashed server, wait until the slot has arrived, and read x at its new owner.',
+    ],
+    progress,
+    lesson:
+      'The old owner stops serving the slot, but keeps a frozen copy and keeps retrying until the ' +
+      'new owner has it on disk. A fault can therefore delay a move, but can’t lose the data.',
+  },
+
+  tour: {
+    words: { Done: ({ result }) => resultWords(result) },
+    hidesRoles: true,
+    outsiders: { clients: 'app' },
+    peerOf: ({ name }) => (name === 'NewMap' ? undefined : 'clients'),
+    cards: { node: rowsInTour, disk: diskRowsInTour },
+  },
+};
+
+/** @param {Record<string, any>} result */
+function versionedWords(result) {
+  return `${resultWords(result)}, version ${alternativeOf(result).fields.version}`;
+}
+
+/**
+ * @param {Moment} at
+ * @returns {HeldSlot[]}
+ */
+function heldSlots(at) {
+  return Object.entries(at.view.held).map(([slot, held]) => ({ ...held, slot: Number(slot) }));
+}
+
+/**
+ * Returns the newest map that any server has been given, or undefined.
+ * @param {Moment} at
+ */
+function newestMap(at) {
+  const maps = at.all('input NewMap').map(({ content }) => content.map);
+  return maps.sort((one, other) => one.epoch - other.epoch).at(-1);
+}
+
+/** @param {HeldSlot} held */
+function largeSlotChip({ slot, serves, keys }) {
+  const content = keys > 0 ? countOf(keys, 'key') : 'empty';
+  const text = `slot ${slot}: ${content}\n${serves ? 'owner' : 'frozen copy'}`;
+  return chip(text, serves ? 'large good' : 'large busy');
+}
+
+/** @param {Moment} at */
+function slotRows(at) {
+  const held = heldSlots(at);
+  const owners = newestMap(at)?.owners ?? [];
+
+  const misplaced = held.filter(({ slot }) => slot in owners && Number(owners[slot]) !== at.id);
+  const notices = misplaced.map(({ slot }) =>
+    chip(`slot ${slot} to ${at.tag(owners[slot])}`, 'bad'),
+  );
+  const awaited = [...owners.keys()].filter(
+    (slot) => Number(owners[slot]) === at.id && !held.some((each) => each.slot === slot),
+  );
+
+  return [
+    ...holdingRows(held),
+    notices.length > 0 && row('has yet to hand over', ...notices),
+    awaited.length > 0 &&
+      row('has yet to receive', ...awaited.map((slot) => chip(`slot ${slot}`, 'bad'))),
+  ];
+}
+
+/** @param {HeldSlot[]} held */
+function holdingRows(held) {
+  if (held.length <= maxLargeSlots) return [listRow('', held.map(largeSlotChip), 'no slot')];
+
+  const served = held.filter(({ serves }) => serves).map(({ slot }) => chip(slot, 'good'));
+  const frozen = held.filter(({ serves }) => !serves).map(({ slot }) => chip(slot, 'busy'));
+  return [
+    listRow('serves slots', served, 'none'),
+    frozen.length > 0 && row('frozen copies', ...frozen),
+  ];
+}
+
+/** @param {Moment} at */
+function requestsOf(at) {
+  return requestsAt(at, {
+    inputs: ['input Request'],
+    responses: ['emit Done', 'emit NotOwner'],
+    idOf: ({ id }) => `${id.client} ${id.number}`,
+  });
+}
+
+/** @param {Moment} at */
+function requestRows(at) {
+  return recentRequests(at, requestsOf(at), maxShownRequests).map((request) => {
+    const { input, end } = request;
+    const state =
+      end?.name === 'Done'
+        ? responseChip(at, end, versionedWords(end.content.result))
+        : unsuccessfulChip(request);
+    return row(operationWords(input.content.operation), state);
+  });
+}
+
+/**
+ * @param {Moment} at
+ * @param {{epoch: number, owners: number[]}} map
+ */
+function mapChips(at, { owners }) {
+  return owners
+    .slice(0, maxSlotsOnBoard)
+    .map((owner, slot) => chip(`slot ${slot} → ${at.tag(owner)}`));
+}
+
+/** @param {Moment} at */
+function boardRows(at) {
+  const map = newestMap(at);
+  return map ? [row(`the newest map, epoch ${map.epoch}`, ...mapChips(at, map))] : [];
+}
+
+/**
+ * After a wrong response, returns the latest requests for its key. Otherwise it returns the last
+ * map that each accused server was given, and the last message that it sent.
+ * @param {Moment} failure
+ */
+function evidence(failure) {
+  /** @param {Request} request */
+  const keyOf = ({ input }) => alternativeOf(input.content.operation).fields.key;
+  const requests = failure.nodes.flatMap((id) => requestsOf(failure.of(id)));
+  const wrong = requests.find(({ end }) => end?.index === failure.last);
+  if (wrong) {
+    const sameKey = requests.filter((request) => keyOf(request) === keyOf(wrong));
+    return recentRequests(failure, sameKey, maxRequestsInEvidence).flatMap(eventsOf);
+  }
+
+  const accused = failure.cited.nodes.map((id) => failure.of(id));
+  return present(accused.flatMap((at) => [at.own('input NewMap').at(-1), at.own('send').at(-1)]));
+}
+
+/**
+ * @param {Moment} at
+ * @returns {Progress}
+ */
+function progress(at) {
+  const requests = at.nodes.flatMap((id) => requestsOf(at.of(id)));
+  const done = requests.filter(({ end }) => end?.name === 'Done');
+  const reads = done.filter(({ input }) => 'Get' in input.content.operation);
+  const appends = done.filter(({ input }) => 'Append' in input.content.operation);
+  return bestOf(appends.map(({ input }) => progressAfter(at, input, reads)));
+}
+
+/**
+ * @param {Moment} at
+ * @param {RunEvent} append
+ * @param {Request[]} reads
+ * @returns {Progress}
+ */
+function progressAfter(at, append, reads) {
+  const [newMap] = between(at.all('input NewMap'), append);
+  const faults = newMap ? between(at.all('lose', 'crash'), newMap) : [];
+  const fault = faults.find((event) => isMoving(at.after(event)));
+  if (!fault) return { doneCount: 1 };
+
+  const read = reads.find(({ input }) => input.index > fault.index && input.node !== append.node);
+  if (!read?.end) return { doneCount: 2 };
+
+  const value = read.end.content.result.Found.value ?? '';
+  const mishap = fault.kind === 'crash' ? `${at.tag(fault.node)} crashed` : 'a message was lost';
+  const outcome =
+    `The slot moved from ${at.tag(append.node)} to ${at.tag(read.input.node)} although ${mishap} ` +
+    `along the way. Its new owner reads x = ${quoted(value)}.`;
+  return { doneCount: 3, outcome };
+}
+
+/**
+ * Whether some server has a frozen copy.
+ * @param {Moment} at
+ */
+function isMoving(at) {
+  return at.nodes.some((id) => heldSlots(at.of(id)).some(({ serves }) => !serves));
+}
+
+/** @param {Moment} at */
+function rowsInTour(at) {
+  if (at.noun === 'clients') {
+    const request = at.all('input Request').at(-1);
+    return [request && row('last request', chip(operationWords(request.content.operation)))];
+  }
+
+  const slots = heldSlots(at).map(largeSlotChip);
+  const map = at.own('input NewMap').at(-1)?.content.map;
+  return [
+    row('', ...(slots.length > 0 ? slots : [chip('no slot', 'large vacant')])),
+    row(`map ${at.view.epoch}`, ...(map ? mapChips(at, map) : [])),
+  ];
+}
+
+/** @param {Moment} at */
+function diskRowsInTour(at) {
+  if (at.noun === 'clients') return [];
+
+  const write = at.own('persist KeyStored', 'persist SlotInstalled', 'persist SlotDropped').at(-1);
+  const fate = write && at.fateOf(write);
+  if (!write || write.name === 'SlotDropped') {
+    return [row('disk', chip(fate === 'in flight' ? 'deleting…' : 'no data', 'vacant'))];
+  }
+
+  if (fate === 'in flight') return [row('disk', chip('still writing…', 'busy'))];
+  if (fate === 'lost') return [row('disk', chip('write lost', 'bad'))];
+  return [row('disk', chip(`slot ${write.content.slot}`, 'good'))];
+}

@@ -1,0 +1,79 @@
+// What all topics about Raft share: its words, its election timer, and the rows about votes.
+
+/** @import {Moment} from '../moment.js' */
+/** @import {Look} from '../rows.js' */
+/** @import {Topic} from '../topic.js' */
+import { quoted } from '../../text/format.js';
+import { unique } from '../../util/lists.js';
+import { unlessFieldsDiffer } from '../moment.js';
+import { chip, row, tally } from '../rows.js';
+
+/** @type {Topic} */
+export const raft = {
+  timer: { name: 'ElectionTimeout', legend: 'election timer' },
+  words: {
+    ElectionTimeout: () => 'election timeout',
+    RequestVote: ({ term }) => `vote for me in term ${term}?`,
+    VoteReply: ({ term, granted }) =>
+      `${granted ? 'you have my vote' : 'no vote for you'} in term ${term}`,
+    AppendEntries: appendEntriesWords,
+    AppendReply: ({ term, success }) => (success ? 'accepted' : `rejected; my term is ${term}`),
+    Propose: ({ command }) => `propose ${quoted(command)}`,
+    NotLeader: () => 'not the leader',
+    Committed: ({ index, command }) =>
+      `entry ${index}${command ? `, ${quoted(command)},` : ''} is committed`,
+  },
+};
+
+/** @param {{term: number, prev_log_index: number, entries: unknown[]}} message */
+function appendEntriesWords({ term, prev_log_index: previous, entries: { length } }) {
+  if (length === 0) return `heartbeat, term ${term}`;
+  if (length === 1) return `store entry ${previous + 1}`;
+  return `store entries ${previous + 1}–${previous + length}`;
+}
+
+/**
+ * @param {Moment} at
+ * @param {number | null | undefined} votedFor
+ * @param {Look} look
+ */
+export function voteChip(at, votedFor, look = '') {
+  return votedFor ? chip(`voted for ${at.tag(votedFor)}`, look) : chip('no vote', 'vacant');
+}
+
+/**
+ * Returns null if a puzzle hides the vote.
+ * @param {Moment} at
+ */
+export function voteRow(at) {
+  return 'voted_for' in at.view ? row('', voteChip(at, at.view.voted_for)) : null;
+}
+
+/**
+ * Shows a candidate's or leader's votes if we know them, and otherwise the server's own vote.
+ * @param {Moment} at
+ */
+export function electionRows(at) {
+  const hasVotedForItself = Number(at.view.voted_for) === at.id;
+  return (hasVotedForItself && tallyRows(at)) || [voteRow(at)];
+}
+
+/**
+ * Returns the votes that a candidate or leader has received. We know them only if the run includes
+ * its election, and if the solution uses our messages.
+ * @param {Moment} at
+ */
+export function tallyRows(at) {
+  return unlessFieldsDiffer(() => {
+    const { role, term } = at.view;
+    const hasAsked = at.own('send RequestVote').some(({ content }) => content.term === term);
+    const replies = at.own('deliver VoteReply');
+    if (role === 'follower' || !hasAsked || (role === 'leader' && replies.length === 0))
+      return null;
+
+    const granted = replies.filter(({ content }) => content.granted && content.term === term);
+    const voters = unique([at.id, ...granted.map(({ peer }) => peer)]).map((id) => at.tag(id));
+    const size = at.nodes.length;
+    return [row(`${voters.length} of ${size} votes`), row('', ...tally(voters, size))];
+  });
+}

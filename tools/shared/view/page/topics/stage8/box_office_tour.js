@@ -1,0 +1,126 @@
+// The tour of 8k, which follows one purchase from the customer to the store and back.
+
+/** @import {RunEvent} from '../../run/events.js' */
+/** @import {Moment} from '../moment.js' */
+/** @import {Rows} from '../rows.js' */
+/** @import {TourSettings} from '../topic.js' */
+import { resultWords } from '../requests.js';
+import { chip, row } from '../rows.js';
+
+/** @type {Record<string, string>} the outsider at the other end of each input or output */
+const outsidersByType = {
+  Request: 'customer',
+  Response: 'customer',
+  Charge: 'payment provider',
+  Charged: 'payment provider',
+};
+
+/** @type {Record<string, (at: Moment) => Rows>} */
+const rowsByNoun = {
+  customer: (at) => [
+    stepRow('ticket', count(at, 'input Request') > 0, count(at, 'emit Response') > 0),
+  ],
+  gateway: (at) => [row('open requests', chip(at.view.open_requests))],
+  server: serverRows,
+  'payment provider': (at) => [row('charges', chip(count(at, 'input Charged')))],
+  replica: replicaRows,
+};
+
+/** @type {TourSettings} */
+export const boxOfficeTour = {
+  words: {
+    Request: ({ operation }) =>
+      'Buy' in operation ? purchaseWords(operation) : storeCallWords(operation),
+    Forward: ({ request }) => purchaseWords(request.operation),
+    Work: () => 'admits the order',
+    Call: ({ operation }) => storeCallWords(operation),
+    AppendEntries: () => 'replicate',
+    AppendReply: ({ success }) => (success ? 'replicated' : 'rejected'),
+    Reply: (reply) => storeResultWords('response' in reply ? reply.response.result : reply.result),
+    Done: ({ result }) => storeResultWords(result),
+    Charge: ({ order }) => `charge order ${order}, only once`,
+    Charged: () => 'paid',
+    Response: ({ result }) => resultWords(result),
+  },
+  hidesRoles: true,
+  outsiders: { customer: 'user', 'payment provider': '$' },
+  tiers: { upper: ['customer', 2, 12, 'payment provider'], lower: [33, 32, 31, 30] },
+  peerOf,
+  cards: { node: (at) => rowsByNoun[at.noun]?.(at) ?? [] },
+};
+
+/**
+ * The server and the store's client talk through inputs and outputs, like the outsiders.
+ * @param {RunEvent} event
+ * @param {Moment} at
+ */
+function peerOf({ kind, name }, at) {
+  const isRelayed = kind === 'input' && (name === 'Call' || name === 'Done');
+  return isRelayed ? at.all(`emit ${name}`).at(-1)?.node : outsidersByType[name];
+}
+
+/** @param {{Buy: {seat: number, order: number}}} operation */
+function purchaseWords({ Buy: { seat, order } }) {
+  return `order ${order}: buy seat ${seat}`;
+}
+
+/**
+ * Our solution stores a claim as the seat and the order, each followed by a space.
+ * @param {string} claim
+ */
+function claimWords(claim) {
+  const [seat, order] = claim.split(' ');
+  return `seat ${seat}: order ${order}`;
+}
+
+/** @param {Record<string, any>} operation */
+function storeCallWords(operation) {
+  return 'Append' in operation
+    ? `claim ${claimWords(operation.Append.value)}`
+    : 'who claimed first?';
+}
+
+/** @param {Record<string, any>} result */
+function storeResultWords(result) {
+  return 'Value' in result
+    ? `first claim on ${claimWords(result.Value.value)}`
+    : resultWords(result);
+}
+
+/**
+ * The server makes two calls to the store: one to claim the seat, and one to see who was first.
+ * @param {Moment} at
+ */
+function serverRows(at) {
+  const answerCount = count(at, 'input Done');
+  return [
+    stepRow('claim', count(at, 'emit Call') > 0, answerCount >= 1),
+    stepRow('verify', answerCount >= 1, answerCount >= 2),
+    stepRow('charge', answerCount >= 2, count(at, 'input Charged') > 0),
+  ];
+}
+
+/** @param {Moment} at */
+function replicaRows({ view }) {
+  const [claim] = Object.values(view.values);
+  if (claim) return [row('', chip(claimWords(claim), 'good'))];
+  return [row('', view.log.last_index > view.applied && chip('claim is in the log', 'busy'))];
+}
+
+/**
+ * @param {string} text
+ * @param {boolean} isBegun
+ * @param {boolean} isDone
+ */
+function stepRow(text, isBegun, isDone) {
+  if (isDone) return row('', chip(`✓ ${text}`, 'good'));
+  return row('', chip(text, isBegun ? 'busy' : 'vacant'));
+}
+
+/**
+ * @param {Moment} at
+ * @param {string} pattern
+ */
+function count(at, pattern) {
+  return at.all(pattern).length;
+}

@@ -1,0 +1,130 @@
+// The top of a run's page: the title, the verdict, and how to repeat the run.
+
+/** @import {Pane} from '../diagram/pane.js' */
+/** @import {RunEvent} from '../run/events.js' */
+/** @import {Run} from '../run/run.js' */
+import { numberOf } from '../run/events.js';
+import { witnessKind } from '../run/failure.js';
+import { countOf, durationText } from '../text/format.js';
+import { linkToLesson } from '../text/prose.js';
+import { actorOf } from '../text/sentences.js';
+import { byId, element, setChildren, span } from '../util/dom.js';
+import { present } from '../util/lists.js';
+import { copyButton } from '../util/widgets.js';
+import { exactQuery } from './load.js';
+
+const maxRolesInLegend = 6;
+
+/** @typedef {(pane: Pane, event: RunEvent) => void} GoTo */
+
+/**
+ * @param {Pane[]} panes
+ * @param {string[]} simplifications see Simplifier.notes
+ * @param {GoTo} goTo
+ */
+export function showHeader(panes, simplifications, goTo) {
+  const [pane] = panes;
+  const { run, display } = pane;
+  const isAlone = panes.length === 1;
+  const title = run.head.title || 'a run';
+  const facts = element('small', {}, isAlone && factsAbout(run).join(' · '));
+
+  document.title = `${title} – space-time view`;
+  setChildren(
+    byId('head'),
+    roleLegend(panes),
+    element('h1', {}, title, ' ', linkToLesson(display.part) ?? facts),
+    isAlone && verdict(pane, goTo),
+    element('div', { id: 'circumstances' }, ...circumstances(run, simplifications)),
+  );
+
+  for (const each of isAlone ? [] : panes) {
+    setChildren(each.caption, nameAmong(each.run, panes), verdict(each, goTo));
+  }
+}
+
+/** @param {Pane[]} panes */
+function roleLegend(panes) {
+  const roles = panes.flatMap(({ run }) => run.roles).filter(({ name }) => name !== '');
+  const colorsByName = new Map(roles.map(({ name, color }) => [name, color]));
+
+  const samples = [...colorsByName].map(([name, color]) =>
+    element('span', { style: `border-color: var(--${color})` }, name),
+  );
+  return span('roles', ...samples.slice(0, maxRolesInLegend));
+}
+
+/** @param {Run} run */
+function factsAbout({ head, events }) {
+  const { world, seed, nodes, clients, end } = head;
+  const isRandom = world !== 'search' && world !== 'history';
+
+  return present([
+    world !== '' && world,
+    isRandom && `seed ${seed}`,
+    nodes.length > 0 && countOf(nodes.length, 'node'),
+    clients.length > 0 && countOf(clients.length, 'client'),
+    countOf(events.length, 'event'),
+    world === 'history' ? 'time counts calls and returns' : durationText(end),
+  ]);
+}
+
+/**
+ * Tells one of two compared runs from the other.
+ * @param {Run} run
+ * @param {Pane[]} panes
+ */
+function nameAmong(run, panes) {
+  const { title } = run.head;
+  const haveSameTitle = panes.every((pane) => pane.run.head.title === title);
+  const [name, ...facts] = haveSameTitle ? factsAbout(run) : [title, ...factsAbout(run)];
+  return element('p', {}, element('b', {}, name), ` · ${facts.join(' · ')}`);
+}
+
+/**
+ * @param {Pane} pane
+ * @param {GoTo} goTo
+ */
+function verdict(pane, goTo) {
+  const { run, display } = pane;
+  if (run.isTour) return null;
+  if (!run.head.violation) {
+    return element('p', { class: 'verdict good' }, '✓ No property was violated in this run.');
+  }
+
+  const buttons = run.witnesses.map((witness) => {
+    const what = `${witnessKind(run, witness)} ${numberOf(witness)}`;
+    const text = `${what} ${actorOf(witness, display.names)}, ${durationText(witness.at)}`;
+    return element('button', { class: 'witness', onclick: () => goTo(pane, witness) }, text);
+  });
+
+  const [firstLine, ...moreLines] = run.head.violation.trim().split('\n');
+  const details = moreLines.length > 0 && span('details', moreLines.join('\n'));
+  return element('p', { class: 'verdict bad' }, `✕ ${firstLine} `, details, ...buttons);
+}
+
+/**
+ * @param {Run} run
+ * @param {string[]} simplifications
+ */
+function circumstances({ head: { setup, plan, replay }, isTour }, simplifications) {
+  const paragraphs = [];
+
+  if (simplifications.length > 0) {
+    const link = element('a', { href: exactQuery }, 'Show the exact run');
+    const text = `On this page, ${simplifications.join(', and ')}. `;
+    paragraphs.push(element('p', { class: 'quiet' }, text, link));
+  }
+
+  if (setup) paragraphs.push(element('p', {}, element('b', {}, 'The setup: '), setup));
+  if (plan.length > 0) {
+    paragraphs.push(element('p', {}, element('b', {}, 'The fault schedule: '), plan.join('; ')));
+  }
+
+  if (replay) {
+    const label = isTour ? 'The whole run, with your solution: ' : 'Run it again: ';
+    const command = [element('code', {}, replay), ' ', copyButton(replay)];
+    paragraphs.push(element('p', { class: 'replay' }, element('b', {}, label), ...command));
+  }
+  return paragraphs;
+}

@@ -1,0 +1,95 @@
+// Does what a user does, and sees what she sees.
+
+/** @import {Scene} from '../../page/scene/scene.js' */
+import { element, findAll } from '../../page/util/dom.js';
+import { assert } from './report.js';
+
+/** @param {string} key */
+export function press(key) {
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+}
+
+/**
+ * @param {string} selector
+ * @param {ParentNode} parent
+ */
+export function find(selector, parent = document) {
+  const [found] = findAll(parent, selector);
+  assert(found, `nothing matches ${selector}`);
+  return found;
+}
+
+/**
+ * @param {string} selector
+ * @param {ParentNode} parent
+ */
+export function textsOf(selector, parent = document) {
+  return findAll(parent, selector).map(({ textContent }) => textContent);
+}
+
+/**
+ * Clicks the enabled button or the checkbox whose text begins like this.
+ * @param {string} text
+ * @param {ParentNode} parent
+ */
+export function click(text, parent = document) {
+  const controls = findAll(parent, 'button:enabled, label');
+  const control = controls.find(({ textContent }) => textContent.trim().startsWith(text));
+  assert(control, `there is no control "${text}"`);
+  control.click();
+}
+
+/**
+ * Adds a frame to the page, and waits until it has loaded.
+ * @param {Record<string, string | number>} attributes
+ */
+export async function openFrame(attributes) {
+  const frame = element('iframe', attributes);
+  await new Promise((resolve) => {
+    frame.addEventListener('load', resolve);
+    document.body.prepend(frame);
+  });
+
+  const { contentWindow } = frame;
+  assert(contentWindow, 'the frame has no window');
+  return { frame, inner: contentWindow };
+}
+
+export function assertNothingHasRun() {
+  assert(!('harmed' in window) && !document.querySelector('img'), 'markup in the trace has run');
+}
+
+/** @param {string} text */
+export function assertWellFormed(text) {
+  assert(!/undefined|NaN|\[object/.test(text), `it shows ${text}`);
+}
+
+/**
+ * Checks that no label, disc or card overlaps another or is cut off.
+ * @param {Scene} scene
+ */
+export function assertNothingHidden({ box, cards }) {
+  const frame = box.getBoundingClientRect();
+  const shapes = findAll(box, '.label, .disc, .card').map((shape) => {
+    return { text: shape.textContent, rect: shape.getBoundingClientRect() };
+  });
+
+  for (const { text, rect } of shapes) {
+    const other = shapes.find((each) => each.rect !== rect && overlap(each.rect, rect));
+    assert(!other, `"${text}" overlaps "${other?.text}"`);
+    assert(rect.left >= frame.left - 1 && rect.right <= frame.right + 1, `"${text}" is cut off`);
+  }
+
+  for (const card of cards) {
+    assert(card.box.scrollWidth <= card.box.clientWidth, `${card.box.ariaLabel} overflows`);
+  }
+}
+
+/**
+ * @param {DOMRect} one
+ * @param {DOMRect} other
+ */
+function overlap(one, other) {
+  const horizontally = one.left < other.right && other.left < one.right;
+  return horizontally && one.top < other.bottom && other.top < one.bottom;
+}
