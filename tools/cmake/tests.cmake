@@ -74,7 +74,7 @@ endfunction()
 
 # add_part_tests(NUMBER ID HAS_NODES)
 function(add_part_tests n id has_nodes)
-  read_part(${id} FOLDER HEADLINE)
+  read_part(${id} FOLDER HEADLINE MAIN_PATH)
   set(labels LABELS ${id} stage${n})
   set(reference grade_${n}_reference.${id})
   set(sealing judge${n} worker${n} octet_judge octet_worker)
@@ -113,8 +113,7 @@ function(add_part_tests n id has_nodes)
               READS ${reference} ${plain} octet_drill */selftest/drills.cc graders/stage${n}-*/${part_folder}/*)
   endif()
 
-  find_files(checkpoints ${grader_folder}/${part_folder}/checkpoints.md)
-  if(checkpoints)
+  if(part_main_path)
     add_suite(checkpoints.${id} checkpoints ${id} ${labels} PROPERTIES COST 60 RUN_SERIAL ON
               READS ${reference} ${plain} octet_drill */selftest/checkpoints.cc graders/stage${n}-*/checkpoints.md
                     graders/stage${n}-*/mutants.md graders/stage${n}-*/plain.md "*/lessons/${id}-*#structure")

@@ -258,7 +258,8 @@ Checks check_checkpoints(const Request& request) {
     for (const lab::Part& part : stage.parts) {
       if (!request.has_part(part.id) || !part.on_main_path) continue;
       if (!exists(stage.grader() / part.folder / variants::checkpoints_file)) {
-        checks.push_back(skipped(fmt::format("part {} has no checkpoints", part.id)));
+        checks.push_back({fmt::format("part {} has checkpoints", part.id),
+                          "every part of the main path needs them; see docs/CHECKPOINTS.md"});
         continue;
       }
 
