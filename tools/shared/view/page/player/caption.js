@@ -5,7 +5,7 @@
 /** @import {Run} from '../run/run.js' */
 /** @import {Stop} from './stops.js' */
 import { handlerOf } from '../run/events.js';
-import { witnessKind } from '../run/failure.js';
+import { hasMissedDeadline, witnessKind } from '../run/failure.js';
 import { clipped, countOf, durationText } from '../text/format.js';
 import { withTags } from '../text/prose.js';
 import { taggedSentence } from '../text/sentences.js';
@@ -34,7 +34,8 @@ export function captionOf(run, { focus, caption }, display) {
   if (handler) {
     sentences.push(`The cause is event ${handler.index + 1}: ${describe(handler, display)}.`);
   }
-  if (kind === 'Last change') sentences.push(describeWait(run, focus, display));
+  if (focus === run.failure && hasMissedDeadline(run))
+    sentences.push(describeWait(run, focus, display));
 
   const badge = kind && span(classNames('step', focus === run.failure && 'violation'), kind);
   return [badge, ' ', sentences.join(' ')];

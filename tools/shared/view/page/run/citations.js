@@ -26,7 +26,7 @@ export class Citations {
       nodes: head.violation_nodes,
       values: head.violation_values,
       indexes: indexes.filter(Number.isInteger),
-      failure: head.kind === 'safety' ? failure?.index : undefined,
+      failure: head.kind === 'safety' && head.witnesses.length > 0 ? failure?.index : undefined,
     });
   }
 

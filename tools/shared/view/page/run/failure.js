@@ -14,7 +14,11 @@
  */
 export function witnessKind(run, event) {
   if (!run.head.violation || !event || !run.witnesses.includes(event)) return null;
-  if (event === run.failure) return hasMissedDeadline(run) ? 'Last change' : 'Violation';
+  if (event === run.failure) {
+    // If the test has marked nothing, we don't know that this event is the wrong one.
+    const isMarkedByTest = run.head.witnesses.length > 0;
+    return isMarkedByTest && !hasMissedDeadline(run) ? 'Violation' : 'Last change';
+  }
 
   // The model checker also marks the faults that it has injected.
   return run.head.world === 'search' ? 'Injected fault' : 'Evidence';
