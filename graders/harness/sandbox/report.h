@@ -24,6 +24,7 @@ inline constexpr const char* location_marker = "\nat ";
 /// Shared memory through which a test process and any forks report to the supervisor. Unlike a
 /// pipe, it can't be closed or written via a descriptor, and it survives however the process dies.
 /// All fields have a fixed size and can be written from signal handlers.
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): a test has only one report
 struct Report {
   /// Bounded list that retains the first `head` and last `tail` entries, along with the total
   /// count.

@@ -50,7 +50,8 @@ model_checker::Model booking(std::size_t participants, bool three_phase = false)
   writes.resize(participants);
   model_checker::Model model = one_transaction(writes, three_phase);
   model.max_duplicates = 1;
-  model.goal("one participant has committed, and the other has aborted (5e.1)", is_split);
+  model.goal("one participant has committed, and the other has aborted" + cite("5e.1").text(),
+             is_split);
   return model.goal("all have voted yes on an aborted transaction, and none of them knows it",
                     is_blocked_after_an_abort);
 }
