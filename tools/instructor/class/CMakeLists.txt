@@ -19,5 +19,5 @@ add_dependencies(octet_classroom octet_jail)
 add_unit_tests(class_test
   tests/handed_in_test.cc tests/similarity_test.cc tests/reports_test.cc tests/repositories_test.cc tests/term_test.cc
   tests/random_terms_test.cc tests/strange_submissions_test.cc tests/unassigned_code_test.cc
-  tests/marks_test.cc tests/places_test.cc tests/progress_test.cc tests/updates_test.cc
+  tests/marks_test.cc tests/places_test.cc tests/progress_test.cc tests/updates_test.cc tests/missing_work_test.cc
   LIBRARIES octet_classroom LibArchive::LibArchive)

@@ -47,6 +47,10 @@ class ClassRun {
         read_class(whole_stage_, job_.sources, !job_.course.file.empty());
     if (lab::DelayedInterrupt::is_pending()) return;
 
+    // A snapshot of repositories doesn't depend on the starter, and can't be made up for later.
+    if (std::ranges::any_of(listed, [](const Student& each) { return !each.attempts.empty(); }))
+      check_starter(stage_);
+
     check_stage(project_, stage_, listed);
     if (job_.course.file.empty() && job_.assignment.has_deadline() &&
         std::ranges::all_of(listed, [](const Student& each) { return each.remotes.empty(); })) {
@@ -76,6 +80,7 @@ class ClassRun {
 
   /// Forms the teams of this shard, and looks up their saved results.
   void open_records() {
+    check_starter(stage_);
     records_ = folder_.read();
     if (!records_.assignments.contains(job_.assignment.name))
       throw lab::Failure("no submissions have been recorded yet; leave out --no-fetch");
@@ -105,13 +110,7 @@ class ClassRun {
     std::erase_if(teams,
                   [&](const TeamGrading* team) { return has_any_of(*team, previous_.slow); });
     if (withholds_tests_ && !context_.feedback.tests.empty()) give_feedback(teams);
-
-    std::vector<Task> tasks = tasks_for(teams);
-    if (needs_starter()) {
-      prepare_grader();
-      tasks.push_back({.students = {"the starter"}, .run = [&] { return grade_starter(); }});
-    }
-    run_tasks(tasks, budgets_, budgets_.turn(), [&] { publish(); });
+    run_tasks(tasks_for(teams), budgets_, budgets_.turn(), [&] { publish(); });
   }
 
   /// Writes everyone else's reports, and then spends the remaining budgets of those who need them.
@@ -146,12 +145,6 @@ class ClassRun {
   /// Writes the reports, then throws Failure if any student is still without a score.
   void report() {
     write_reports();
-    if (const auto grade = results_.find(starter_, job_.grading); grade && grade->total() > 0) {
-      fmt::print(
-          "{0} scores {1} points unmodified, so submissions with missing files do too.\nTo check "
-          "whether a solution was committed there, run: git log -- {0}\n",
-          (stage_.folder.filename() / "starter").string(), grade->total());
-    }
 
     const std::vector<std::string> all = faults();
     if (all.empty()) return;
@@ -258,21 +251,6 @@ class ClassRun {
     return summary;
   }
 
-  /// Files that a submission lacks are taken from the starter, so we warn if it earns any points.
-  bool needs_starter() const {
-    const auto lacks_files = [](const TeamGrading& team) {
-      const std::optional<Attempt>& attempt = team.first_attempt();
-      return attempt && attempt->problem.empty() && attempt->own.size() < attempt->files.size();
-    };
-    return std::ranges::any_of(teams_, lacks_files) && !results_.find(starter_, job_.grading);
-  }
-
-  std::string grade_starter() const {
-    const AttemptResults grade = grader_(starter_, job_.grading);
-    results_.save(starter_, job_.grading, grade);
-    return fmt::format("{} of {}", grade.score(), stage_.points());
-  }
-
   /// Updates the gradebook with the scores so far, and writes the reports of those who are done.
   void publish() {
     if (job_.shard.count > 1) return;
@@ -338,7 +316,6 @@ class ClassRun {
   const Job& job_;
   const lab::StageFolder& stage_ = job_.assignment.stage;
   const lab::StageFolder whole_stage_ = project_.stage(std::to_string(stage_.number));
-  const Attempt starter_{.files = lab::with_starter_files({}, stage_)};
   const std::string why_open_ =
       job_.tests.hidden.empty() ? "" : job_.assignment.why_open(job_.clock());
   const bool withholds_tests_ = !why_open_.empty();

@@ -7,6 +7,7 @@
 
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/instructor/class/submissions/contained.h"
+#include "tools/instructor/class/submissions/missing_work.h"
 #include "tools/instructor/class/submissions/repositories.h"
 #include "tools/shared/system/interrupt.h"
 
@@ -18,6 +19,7 @@ std::string why_review(const Attempt& attempt, const AttemptResults& results,
                        const lab::StageFolder& stage) {
   if (attempt.is_ambiguous)
     return fmt::format("commit {:.10} contains several solutions", attempt.commit);
+  if (std::string doubt = doubt_about(attempt, stage); !doubt.empty()) return doubt;
   if (!results.has_compile_error) return {};
 
   if (is_unassigned(results.broken_folder, stage))
@@ -191,6 +193,9 @@ Attempt TeamGrading::open(const Version& version) {
   Attempt attempt = context_.folder.open(version, context_.whole_stage);
   if (lab::DelayedInterrupt::is_pending()) throw lab::Failure("interrupted");
   if (!attempt.is_readable && !attempt.is_ambiguous) throw ReadError(attempt.problem);
+
+  const std::string doubt = doubt_about(attempt, assignment_.stage);
+  if (!doubt.empty() && doubt != attempt.problem) attempt.remarks += doubt + '\n';
 
   if (!first_attempt_) first_attempt_ = attempt;
   return attempt;

@@ -308,9 +308,9 @@ std::vector<std::string> find_leaks(const lab::Project& project, const fs::path&
 }
 
 std::vector<std::string> find_unpushed_leaks(const lab::Project& project, const fs::path& course) {
-  // The last release descends from all others, each of which was checked when it was made.
-  const Range by_hand = {"HEAD", "--not", "--remotes", last_release(course)};
-  return HistoryCheck(project, course, "HEAD", by_hand).leaks();
+  // We include the releases, although each was checked when it was made, because an amend or a
+  // rebase can change their files.
+  return HistoryCheck(project, course, "HEAD", {"HEAD", "--not", "--remotes"}).leaks();
 }
 
 }  // namespace octet::release

@@ -20,7 +20,7 @@ std::vector<std::string> find_leaks(const lab::Project& project,
                                     const std::filesystem::path& course, const std::string& commit,
                                     const std::string& known = "");
 
-/// Like find_leaks(), but only for the instructor's own commits that the next push would publish.
+/// Like find_leaks(), but only for the commits that the next push would publish.
 std::vector<std::string> find_unpushed_leaks(const lab::Project& project,
                                              const std::filesystem::path& course);
 

@@ -153,8 +153,7 @@ class Policy {
 
       // A problem that she had solved by the version that counts can't have cost her anything.
       const bool is_recent = best == nullptr || &version >= best;
-      if (!score->needs_review.empty() && is_recent && standings_.counts(version) &&
-          *days <= assignment_.max_late_days)
+      if (!score->needs_review.empty() && is_recent && *days <= assignment_.max_late_days)
         all.insert(score->needs_review + "; review it and add a correction with points");
 
       const bool is_best_claim = score->points > 0 && standings_.rival_of(version) == &version &&
@@ -173,6 +172,9 @@ class Policy {
     const plan::Timestamp due = work_.cutoffs.front();
     if (work_.known_until >= work_.cutoffs.back()) return {};
 
+    if (work_.is_unlisted)
+      return "missing from the list of repositories; add her to it, or to the course's dropped";
+
     const bool is_due = work_.known_until >= due;
     const char* const before = due > assignment_.due ? "extension" : "open";
     return fmt::format("{} until {}; collect and grade it again after that",
@@ -182,10 +184,11 @@ class Policy {
 
   GradebookEntry with_status(GradebookEntry entry, const Version* best) const {
     // Nothing can improve on full marks in time, so they are final as soon as the class's deadline
-    // has passed, even during an extension.
+    // has passed, even during an extension or if the repository is gone.
     const bool is_due = work_.known_until >= assignment_.due;
+    const bool has_passed = is_due || work_.last_fetch >= assignment_.due;
     entry.status = Status::final;
-    if (is_due && standings_.has_reached(assignment_.max_points(), 0)) return entry;
+    if (has_passed && standings_.has_reached(assignment_.max_points(), 0)) return entry;
 
     if (!work_.problem.empty()) return {.waits_for = work_.problem};
     if (!is_due) return {.waits_for = open_until()};

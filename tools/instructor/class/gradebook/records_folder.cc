@@ -44,7 +44,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Commit, hash, authored, snapshot)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(History, commits, snapshots)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScores, versions, histories, unfinished, slow,
                                                 grader, safety_cap)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Attempt, own, replaced, remarks, signs, problem)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Attempt, own, replaced, remarks, signs, problem,
+                                                doubts)
 
 namespace {
 
@@ -78,6 +79,18 @@ std::map<std::string, Value> load_all(const fs::path& folder) {
     if (file.path().extension() == ".json") all[file.path().stem()] = load<Value>(file);
   }
   return all;
+}
+
+/// True if the folder `copy` holds the same submission. Our remarks on it may differ, because they
+/// depend on the current starter.
+bool is_copy_of(const Attempt& attempt, const fs::path& copy) {
+  if (!fs::exists(copy / "notes.json")) return false;
+  const auto saved = load<Attempt>(copy / "notes.json");
+  const auto is_unchanged = [&](const std::string& file) {
+    return try_read_file(copy / "starter" / file) == attempt.files.at(file);
+  };
+  return saved.own == attempt.own && saved.doubts == attempt.doubts &&
+         std::ranges::all_of(attempt.own, is_unchanged);
 }
 
 }  // namespace
@@ -209,7 +222,7 @@ void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
   std::vector<Upload> uploads;
   for (const Attempt& attempt : student.attempts) {
     if (attempt.is_readable) {
-      uploads.push_back(save_upload(attempt));
+      uploads.push_back(save_upload(attempt, record.uploads));
       record.first_seen.emplace(uploads.back().digest, now);
     } else {
       record.problem = attempt.problem;
@@ -223,11 +236,17 @@ void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
   std::ranges::move(uploads, std::back_inserter(record.uploads));
 }
 
-Upload RecordsFolder::save_upload(const Attempt& attempt) const {
+Upload RecordsFolder::save_upload(const Attempt& attempt,
+                                  const std::vector<Upload>& earlier) const {
   std::string contents = attempt.problem + attempt.remarks + attempt.signs;
   for (const std::string& file : attempt.own) contents += file + hex_digest(attempt.files.at(file));
+  for (const auto& [folder, doubt] : attempt.doubts) contents += folder + doubt;
   Upload upload{hex_digest(contents), attempt.time.value_or(plan::Timestamp()),
                 attempt.is_marked_late};
+
+  for (const Upload& known : earlier) {
+    if (is_copy_of(attempt, folder_ / "uploads" / known.digest)) upload.digest = known.digest;
+  }
 
   const fs::path copy = folder_ / "uploads" / upload.digest;
   if (fs::exists(copy / "notes.json")) return upload;

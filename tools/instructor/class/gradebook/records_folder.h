@@ -55,7 +55,7 @@ class RecordsFolder {
 
  private:
   void add_student(const Student& student, plan::Timestamp now, StudentRecord& record) const;
-  Upload save_upload(const Attempt& attempt) const;
+  Upload save_upload(const Attempt& attempt, const std::vector<Upload>& earlier) const;
   Attempt open_upload(const Upload& upload, const lab::StageFolder& stage) const;
 
   std::filesystem::path folder_;

@@ -167,7 +167,9 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
     work.known_until = plan::Timestamp::max();
   } else if (uploads.empty()) {
     work.known_until = absent_until(student, submitted, records);
+    work.is_unlisted = work.known_until == plan::Timestamp();
   }
+  if (!records.fetches.empty()) work.last_fetch = *records.fetches.rbegin();
   for (const std::string& remote : remotes)
     add_repository(remote, assignment, records, scores, work);
   if (scores.unfinished.contains(student)) work.problem = scores.unfinished.at(student);

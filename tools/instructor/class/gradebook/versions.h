@@ -46,6 +46,8 @@ struct TeamWork {
   plan::Timestamp known_until = {};        // the records might not include work after this time
   std::string problem = {};                // why we could not read or grade all of it
   std::vector<std::string> warnings = {};  // for the staff
+  plan::Timestamp last_fetch = {};         // when we last tried to fetch anyone's repository
+  bool is_unlisted = false;                // we expected a repository, but were given none
 };
 
 /// Collects every upload by `student`'s team for an assignment, which has to be in `records`, and

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <set>
 
+#include "runtime/contains.h"
+#include "tools/shared/project/parts.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/subprocess.h"
 #include "tools/shared/system/tree_files.h"
@@ -46,15 +48,28 @@ void check_tree(const lab::Project& project, const lab::StageFolder& stage) {
     lab::check_reference(project, stage.uses.back());
   }
   lab::check_earlier_references(project, stage);
+}
 
+void check_starter(const lab::StageFolder& stage) {
   const fs::path starter = stage.folder.filename() / "starter";
   const lab::Captured changes =
       lab::capture({"git", "-C", stage.folder, "status", "--porcelain", "--", "starter"});
-  if (changes.status != 0 || changes.output.empty()) return;  // not a repository, or clean
-  throw lab::Failure(
-      fmt::format("{0} has uncommitted changes, which would be graded in place of missing files; "
-                  "stash them first: git stash push -u -- {0}",
-                  starter.string()));
+  if (changes.status == 0 && !changes.output.empty()) {
+    throw lab::Failure(
+        fmt::format("{0} has uncommitted changes, which would be graded in place of missing files; "
+                    "stash them first: git stash push -u -- {0}",
+                    starter.string()));
+  }
+
+  const std::vector<std::string> edited = lab::edited_folders(stage);
+  for (const lab::Part& part : stage.compiled_parts()) {
+    if (!contains(edited, part.folder)) continue;
+    throw lab::Failure(
+        fmt::format("{0}/ has changed, and would be graded in place of missing files\n"
+                    "  to find the commit to undo:  git log -- {0}\n"
+                    "  if students should get it:   ./lab test digests {1} --rewrite",
+                    (starter / part.folder).string(), part.id));
+  }
 }
 
 void check_stage(const lab::Project& project, const lab::StageFolder& stage,

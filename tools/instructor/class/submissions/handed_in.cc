@@ -17,6 +17,7 @@
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/class/submissions/gradescope_export.h"
 #include "tools/instructor/class/submissions/layout.h"
+#include "tools/instructor/class/submissions/missing_work.h"
 #include "tools/instructor/class/submissions/repositories.h"
 #include "tools/shared/submission/suspicious_code.h"
 #include "tools/shared/system/errors.h"
@@ -93,6 +94,14 @@ Attempt read_upload(const lab::StageFolder& stage, const Source& source) {
     attempt = read_attempt(stage, std::bind_front(unpack_nested, source.from));
   };
   if (const auto error = run_contained(read)) return {.problem = *error, .is_readable = false};
+
+  // Unlike a repository, an upload is meant for this assignment, so it should have some code.
+  const auto is_code = [](const fs::path& file) {
+    return file.extension() == ".cc" || file.extension() == ".h";
+  };
+  if (std::ranges::none_of(attempt.own, is_code))
+    doubt_untouched_parts(attempt.problem, stage, attempt);
+
   attempt.time = source.time;
   attempt.is_marked_late = source.is_marked_late;
   return attempt;
@@ -317,13 +326,13 @@ Attempt read_attempt(const lab::StageFolder& stage,
     attempt.remarks = lab::remarks(submission);
     attempt.signs = lab::find_suspicious_code(submission, stage.files);
     attempt.problem = lab::why_no_work(submission, stage);
-    if (!attempt.problem.empty()) attempt.remarks.insert(0, misplaced_work(folder, stage));
 
     attempt.files = lab::with_starter_files(submission, stage);
     for (const auto& file : submission.taken) {
       if (attempt.files.contains(file.to)) attempt.own.insert(file.to);
     }
     attempt.replaced = lab::perhaps_replaced(submission);
+    look_for_misplaced_work(folder, stage, attempt);
   } catch (const ReadError& problem) {
     attempt.problem = problem.what();
     attempt.is_readable = false;
@@ -334,6 +343,8 @@ Attempt read_attempt(const lab::StageFolder& stage,
   } catch (const std::exception& problem) {
     attempt.problem = printable_line(problem.what());
   }
+
+  if (attempt.files.empty()) doubt_untouched_parts(attempt.problem, stage, attempt);
   return attempt;
 }
 

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -26,6 +27,9 @@ struct Attempt {
   std::optional<plan::Timestamp> time = {};  // upload time, if the platform provides it
   bool is_marked_late = false;               // whether Canvas flagged the upload as late
   bool is_ambiguous = false;                 // unreadable because it has several solutions
+
+  /// For each part's folder, why `files` might lack work that the student has done on it.
+  std::map<std::string, std::string> doubts = {};
 };
 
 struct Student {

@@ -4,8 +4,6 @@
 #include <set>
 
 #include "runtime/contains.h"
-#include "runtime/read_file.h"
-#include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/archive.h"
 #include "tools/shared/submission/submission.h"
 
@@ -73,25 +71,6 @@ bool has_several_solutions(const fs::path& parent, const lab::StageFolder& stage
 bool is_inside_submission(const std::string& name, const lab::StageFolder& stage) {
   return name == "starter" || name == stage.folder.filename() ||
          contains(stage.parts, name, &lab::Part::folder);
-}
-
-std::string misplaced_work(const fs::path& submission, const lab::StageFolder& stage) {
-  const lab::SolutionFiles starter = lab::with_starter_files({}, stage);
-  for (fs::recursive_directory_iterator at(submission), end; at != end; ++at) {
-    const fs::path file = at->path().lexically_relative(submission);
-    if (lab::is_tool_artifact(file.filename())) at.disable_recursion_pending();
-    if (at->is_symlink() || !at->is_regular_file() || at->file_size() > lab::max_source_size)
-      continue;
-
-    const auto is_edited_copy = [&](const auto& given) {
-      return given.first.ends_with(".cc") && file.extension() != ".h" &&
-             file.stem().stem() == fs::path(given.first).stem() && read_file(*at) != given.second &&
-             read_file(*at) != try_read_file(stage.folder.parent_path() / file);
-    };
-    if (is_archive(file) || std::ranges::any_of(starter, is_edited_copy))
-      return printable_line(file.string()) + " may be work with the wrong name or location\n";
-  }
-  return {};
 }
 
 fs::path folder_of_students(const fs::path& folder, const lab::StageFolder& stage) try {

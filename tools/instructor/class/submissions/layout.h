@@ -11,10 +11,6 @@ namespace octet::classroom {
 /// folder or a part's folder.
 bool is_inside_submission(const std::string& name, const lab::StageFolder& stage);
 
-/// Returns a remark about a file that looks like misnamed or misplaced work, or "" if there is
-/// none.
-std::string misplaced_work(const std::filesystem::path& submission, const lab::StageFolder& stage);
-
 /// Finds the folder with one entry per student by skipping the wrapper folders that exports and
 /// archives often add.
 std::filesystem::path folder_of_students(const std::filesystem::path& folder,

@@ -12,6 +12,7 @@
 #include "runtime/process/child_process.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/archive.h"
+#include "tools/instructor/class/submissions/missing_work.h"
 #include "tools/instructor/class/submissions/text_files.h"
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/system/files.h"
@@ -158,7 +159,9 @@ std::string unfollowed_link(const fs::path& clone, const std::string& hash,
   for (const std::string& line :
        run_git({"-C", clone, "ls-tree", hash, "--", ".", folder / "", folder / "starter/"})) {
     if (line.starts_with("100") || line.starts_with("040")) continue;  // a file or a folder
-    return line.substr(line.find('\t') + 1) + " is a submodule or a link, which we don't follow\n";
+    const fs::path name = line.substr(line.find('\t') + 1);
+    if (line.starts_with("120") && name.has_extension()) continue;  // a link to a single file
+    return name.string() + " is a submodule or a link, which we don't follow";
   }
   return {};
 }
@@ -239,8 +242,9 @@ Attempt read_commit(const fs::path& mirror, const std::string& hash,
   attempt.commit = hash;
   attempt.remarks.insert(0, fmt::format("commit {:.10} was graded\n", hash));
 
-  const bool has_no_work = !attempt.problem.empty() && !attempt.files.empty();
-  if (has_no_work) attempt.remarks += printable(unfollowed_link(mirror, hash, stage));
+  if (attempt.files.empty()) return attempt;
+  if (const std::string link = unfollowed_link(mirror, hash, stage); !link.empty())
+    doubt_untouched_parts(printable_line(link), stage, attempt);
   return attempt;
 }
 

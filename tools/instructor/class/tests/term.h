@@ -5,6 +5,7 @@
 #include "runtime/read_file.h"
 #include "tools/instructor/class/class_run.h"
 #include "tools/instructor/class/tests/fixture.h"
+#include "tools/shared/project/parts.h"
 
 namespace octet::classroom {
 
@@ -35,6 +36,14 @@ class Term {
     }
 
     write_with_folders(path("tree/build/dev/stages.json"), stages.dump());
+    record_digests();
+  }
+
+  /// Vouches for the current starters.
+  void record_digests() const {
+    for (const lab::StageFolder& stage : project().stages()) {
+      for (const auto& [file, text] : lab::starter_digests(stage)) write_with_folders(file, text);
+    }
   }
 
   fs::path path(const fs::path& name) const { return folder_.path() / name; }

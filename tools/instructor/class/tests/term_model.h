@@ -102,7 +102,9 @@ struct Model {
     const auto is_open = [&](const auto& claim) { return claim.second > proven[claim.first]; };
     const bool is_final =
         is_perfect || (fetched > due + max_days && std::ranges::none_of(claimed, is_open));
-    if (fetched <= work.due_day || (!is_final && best == 0)) return {Status::pending, {}};
+    const int today = *runs.rbegin() / 24;
+    if ((is_perfect ? today : fetched) <= work.due_day || (!is_final && best == 0))
+      return {Status::pending, {}};
 
     return {is_final ? Status::final : Status::provisional, best / 100.0,
             lateness(days_late.value_or(has_mail ? work.mailed_days : 0), used), used};

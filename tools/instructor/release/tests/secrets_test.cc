@@ -54,6 +54,20 @@ TEST(Secrets, WorkInTheCourseRepositoryIsFoundUntilSheHasPushedIt) {
   EXPECT_EQ(find_unpushed_leaks(fixture.project(), fixture.course()), Words());
 }
 
+TEST(Secrets, AnAmendedReleaseIsCheckedAgain) {
+  for (const fs::path& file : {own_starter, fs::path("stage1-first/reference/sums/answer.cc")}) {
+    const ReleaseFixture fixture;
+    fixture.release({.through = 1});
+    EXPECT_EQ(find_unpushed_leaks(fixture.project(), fixture.course()), Words());
+
+    write_with_folders(fixture.course() / file, own_work);
+    const Git git(fixture.course());
+    git({"add", "--all"});
+    git({"commit", "--amend", "--no-edit"});
+    EXPECT_NE(find_unpushed_leaks(fixture.project(), fixture.course()), Words()) << file;
+  }
+}
+
 TEST(Secrets, OfAnotherVersionsReleaseOnlyTheStartersAreChecked) {
   const ReleaseFixture fixture;
   fixture.release({.through = 1});
