@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <string_view>
 #include <tuple>
 
@@ -62,6 +63,15 @@ Sends with_missing_values(const Trace& trace, const Sends& sends) {
   return found;
 }
 
+/// Whether the sender never again sends that type of message to the same receiver.
+bool is_last_of_its_type(const Trace& trace, std::uint64_t number) {
+  const Event& send = trace.events[number - 1];
+  return std::ranges::none_of(std::span(trace.events).subspan(number), [&](const Event& later) {
+    return later.kind == Kind::send && later.node == send.node && later.peer == send.peer &&
+           later.name == send.name;
+  });
+}
+
 }  // namespace
 
 std::vector<std::uint64_t> lasting_losses(const Trace& trace, NodeId node, std::uint64_t since) {
@@ -82,7 +92,7 @@ std::vector<std::uint64_t> lasting_losses(const Trace& trace, NodeId node, std::
   for (const auto& [series, lost] : last_losses) {
     if (lost > std::max(since, last_arrivals[series])) found.push_back(lost);
   }
-  if (found.empty() && sends.size() == 1) return sends;
+  if (found.empty() && sends.size() == 1 && is_last_of_its_type(trace, sends.front())) return sends;
 
   std::set<std::uint64_t> seen;
   std::erase_if(found, [&](std::uint64_t number) { return !seen.insert(number).second; });

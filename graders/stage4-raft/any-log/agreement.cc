@@ -49,10 +49,11 @@ void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
   commits_.push_back({id, term, world_.latest_step()});
 
   if (!is_on_majority(committed)) {
-    world_.fail("committed entries are on a majority",
-                describe("{} commits {}, but fewer than a majority of the servers have it",
-                         name(id), entry_at(committed)) +
-                    citations_.majority);
+    world_.fail(
+        "committed entries are on a majority",
+        describe("{} commits {}, but fewer than a majority of the servers have it at that index",
+                 name(id), entry_at(committed)) +
+            citations_.majority);
   }
 
   ++commit_counts_[committed.command];

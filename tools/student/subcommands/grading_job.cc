@@ -232,8 +232,16 @@ void print_things_to_try(const GradingJob& job, const Grade& grade, const Grade&
              offers.empty() ? "" : " Now you can:", offers);
 }
 
-/// Whether a part now earns fewer points than in the `previous` grade.
+/// Whether a part now earns fewer points than in the `previous` grade, because a test has got
+/// worse. A test that runs for the first time can cap the score too, but that is no step backward.
 bool has_lost_points(const GradingJob& job, const Grade& known, const Grade& previous) {
+  const auto is_worse = [&](const TestResult& now) {
+    const auto before = std::ranges::find(previous.tests, now.name, &TestResult::name);
+    if (before == previous.tests.end() || now.passed) return false;
+    return before->passed || (now.triggers_cap && !before->triggers_cap);
+  };
+  if (std::ranges::none_of(known.tests, is_worse)) return false;
+
   return std::ranges::any_of(job.parts(), [&](const Part& part) {
     return known.score_of(part.id) < previous.score_of(part.id);
   });
