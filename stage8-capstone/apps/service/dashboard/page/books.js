@@ -41,8 +41,9 @@ function summarizeReport({ totals }) {
     .filter(({ name }) => totals[name])
     .map(({ name, description }) => `${description}: ${totals[name]}`);
 
-  if (findings.length > 0)
+  if (findings.length > 0) {
     return { text: `${overview} Found ${findings.join('; ')}.`, isBad: true };
+  }
   return { text: `${overview} The books balance, and no record is missing.` };
 }
 

@@ -17,6 +17,9 @@ import { fetchState } from './state.js';
 /** @import {State} from './state.js' */
 
 const pollIntervalMs = 1000;
+const pollTimeoutMs = 5000;
+
+let isPolling = false;
 
 /** @type {HTMLInputElement} */
 const autoscaleSwitch = find('#scaling');
@@ -45,7 +48,13 @@ function show(state) {
 }
 
 async function refresh() {
-  const state = await fetchState().catch(() => null);
+  // Overlapping polls would pile up at a slow server, and could complete out of order.
+  if (isPolling) return;
+
+  isPolling = true;
+  const state = await fetchState(pollTimeoutMs).catch(() => null);
+  isPolling = false;
+
   if (state) {
     show(state);
   } else {
@@ -66,8 +75,7 @@ function connectControls() {
     button.addEventListener('click', () => act('add', tier));
   }
 
-  // The request fails when it works, since the server dies before it can respond.
-  find('#kill-dashboard').addEventListener('click', () => act('kill', 'dashboard').catch(refresh));
+  find('#kill-dashboard').addEventListener('click', () => act('kill', 'dashboard'));
 }
 
 connectControls();

@@ -148,8 +148,11 @@
  * @typedef {Partial<Record<string, number>>} Counts by the names in pieces/books_job.h
  */
 
-/** @returns {Promise<State>} */
-export async function fetchState() {
-  const response = await fetch('/state');
+/**
+ * @param {number} timeoutMs how long to wait for the whole response before rejecting
+ * @returns {Promise<State>}
+ */
+export async function fetchState(timeoutMs) {
+  const response = await fetch('/state', { signal: AbortSignal.timeout(timeoutMs) });
   return response.json();
 }
