@@ -40,8 +40,9 @@ check('the cards and the diagram name the nodes as the story does', () => {
     names,
   );
 
-  for (const id of page.game.nodes)
+  for (const id of page.game.nodes) {
     assertIncludes((story + task).toLowerCase(), display.names.noun(id));
+  }
 });
 
 check('a move is announced, and the focus stays with its node', () => {
@@ -147,7 +148,12 @@ check('u takes moves back, and hints lead to the win', () => {
 
   for (let clicks = 0; clicks < 2 * solution.length && !page.verdict; clicks += 1) {
     if (!board.querySelector('.hinted')) press('h');
+
+    // A hint survives a click that makes no move.
+    const promisesCrash = remark.textContent.includes('and then let the node crash');
+    board.click();
     find('.hinted').click();
+    if (promisesCrash) find('.ways .hinted');
   }
   assertWon();
 });

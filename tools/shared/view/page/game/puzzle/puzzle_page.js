@@ -20,9 +20,8 @@ const maxPositionsPerMove = 1000;
 const advice = {
   lost: 'You can no longer win from this position. Undo some moves.',
   unknown: 'There is no short win from this position. Undo some moves.',
-  crashes:
-    ' A node can also crash within a handler: make the move first, and the page offers that.',
-  correct: 'Now the nodes run the correct protocol. No sequence of moves can achieve this goal: ',
+  crashes: 'A node can also crash within a handler: make the move first, and the page offers that.',
+  correct: 'Now the nodes run the correct protocol. No sequence of moves can achieve this goal:',
 };
 
 /**
@@ -41,6 +40,9 @@ export function startPuzzle(tables, part) {
 export class PuzzlePage {
   /** @type {string[]} the moves that won, while the player tries the correct protocol */
   #winningMoves = [];
+  /** @type {{after: string[], name: string} | null} a crash to mark once these moves are made */
+  #hintedCrash = null;
+  #offersCrashes;
 
   /**
    * @param {PuzzleTable[]} tables
@@ -52,6 +54,7 @@ export class PuzzlePage {
     this.correctGame = games.at(1);
     this.game = this.buggyGame;
     this.match = new Match(this.game);
+    this.#offersCrashes = hasCrashesWithinHandlers(this.buggyGame.table);
 
     this.view = new GameView(this.match, displayOfGame(this.game, part, 'puzzle'), {
       go: (names) => this.go(names),
@@ -89,6 +92,7 @@ export class PuzzlePage {
       offersOtherEndings: !isWon,
     });
     this.view.reportImpossibleMove(names);
+    this.#markHintedCrash();
   }
 
   /** Marks the button of a move that leads to a win. */
@@ -110,8 +114,7 @@ export class PuzzlePage {
     this.#markButton(base)?.focus();
 
     // The button for the crash appears only after the player has made the move.
-    if (crash)
-      view.board.addEventListener('click', () => this.#markButton(prospect.move), { once: true });
+    this.#hintedCrash = crash ? { after: [...match.names, base], name: prospect.move } : null;
   }
 
   /** Replays the winning moves on the correct protocol, and explains where it resists. */
@@ -133,15 +136,15 @@ export class PuzzlePage {
   }
 
   #introduction() {
-    const { story, task, rows } = this.game.table;
+    const { story, task } = this.game.table;
     const { names } = this.view.display;
     if (this.game === this.correctGame) {
-      return [element('p', { class: 'verdict' }, advice.correct + withTags(task, names))];
+      return [element('p', { class: 'verdict' }, advice.correct, ' ', withTags(task, names))];
     }
 
-    const canCrashWithinHandler = Object.keys(rows).some((key) => key.includes('!'));
+    const paragraph = this.#offersCrashes ? `${story} ${advice.crashes}` : story;
     return [
-      element('p', {}, withTags(story, names), canCrashWithinHandler && advice.crashes),
+      element('p', {}, withTags(paragraph, names)),
       element('p', { class: 'verdict' }, withTags(task, names)),
     ];
   }
@@ -180,13 +183,20 @@ export class PuzzlePage {
   #warning() {
     const { game, match } = this;
     const lastMove = match.turns.at(-1)?.move;
+    if (game !== this.buggyGame || !lastMove) return null;
 
     // As long as the last move can still end in a crash, there is hope.
-    if (game !== this.buggyGame || !lastMove || game.crashesWithin(lastMove).length > 0)
-      return null;
+    if (game.crashesWithin(lastMove).length > 0) return null;
 
     const { outcome } = searchWin(game, match.position, maxPositionsPerMove);
     return outcome === 'lost' ? element('p', {}, advice.lost) : null;
+  }
+
+  #markHintedCrash() {
+    if (!this.#hintedCrash || this.game !== this.buggyGame) return;
+
+    const { after, name } = this.#hintedCrash;
+    if (this.match.names.join('/') === after.join('/')) this.#markButton(name);
   }
 
   /** @param {string} name */
@@ -195,4 +205,12 @@ export class PuzzlePage {
     found?.classList.add('hinted');
     return found;
   }
+}
+
+/** @param {PuzzleTable} table */
+function hasCrashesWithinHandlers({ rows }) {
+  return Object.keys(rows).some((key) => {
+    const moveName = key.slice(key.indexOf(' ') + 1); // the key begins with the host
+    return parseMoveName(moveName).crash !== '';
+  });
 }
