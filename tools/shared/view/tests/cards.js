@@ -54,6 +54,31 @@ check('the coordinator shows that a crash has undone a finished map task', () =>
   );
 });
 
+check('a lost map output stops mattering only once the job is really complete', () => {
+  const display = displayWith(
+    { topic: 'scheduling' },
+    { 1: 'coordinator', 2: 'worker', 3: 'worker' },
+  );
+  /** @type {Partial<RunEvent>[]} */
+  const beginning = [
+    { kind: 'input', node: 1, name: 'StartJob', content: { splits: [[2]], reduce_tasks: 1 } },
+    { kind: 'emit', node: 2, name: 'Execute', content: { task: { phase: 'map', number: 0 } } },
+    { kind: 'input', node: 2, name: 'Executed', content: { records: 1 } },
+    { kind: 'emit', node: 3, name: 'Execute', content: { task: { phase: 'reduce', number: 0 } } },
+    { kind: 'crash', node: 2 },
+  ];
+  /** @type {Partial<RunEvent>} */
+  const reduced = { kind: 'input', node: 3, name: 'Executed', content: { records: 1 } };
+  /** @type {Partial<RunEvent>} */
+  const announced = { kind: 'emit', node: 1, name: 'JobDone', content: { records: 1 } };
+
+  /** @param {Partial<RunEvent>[]} ending */
+  const cardAfter = (ending) =>
+    textOf(display.part.topic.cards?.node(endOf(display, [1, 2, 3], [...beginning, ...ending])));
+  assertIncludes(cardAfter([reduced, announced]), 'map 0 was done on W2');
+  assertIncludes(cardAfter([announced]), 'map 0 lost on W2');
+});
+
 check('a log counts toward a majority even while its server is down', () => {
   const cited = new Citations({ values: ['a'] });
   const display = displayWith(

@@ -37,6 +37,11 @@ check('short labels tell similar messages apart', () => {
   assertEqual(shortSummary(one, names, [one, other]), 'Append: term 1, commit 2…');
 });
 
+check('a nested field is not mistaken for the outer one of the same name', () => {
+  const payload = { name: 'Append', content: '{"term":3,"entries":[{"term":1,"size":2}]}' };
+  assertEqual(detailedSummary(payload, names), 'Append: term 3, entries.term 1, size 2');
+});
+
 check('a random id is exact in the full text, and absent from a summary', () => {
   const payload = { name: 'Write', content: '{"actor":4565693514163747263,"leader_commit":3}' };
   assertEqual(fullText(payload), 'Write {actor: 4565693514163747263, leader_commit: 3}');

@@ -9,6 +9,7 @@ import { binaryPlaceholder } from './format.js';
 /**
  * @typedef {object} Phrase
  * @property {string} text such as 'term 1', 'granted', '"x=1"' or '3 entries'
+ * @property {string} [field] the name with which the text of a number begins
  * @property {boolean} [isNumeric] numbers are the first to go when a label must be short
  * @property {boolean} [isNoise] binary data or a random id, which tells a reader nothing
  */
@@ -52,7 +53,7 @@ export function phrasesOf(value, names, name = '') {
   const { fields, items } = value;
 
   if (fields && !isMapWithNumericKeys(value) && !shortDigest(value)) {
-    const phrases = fields.flatMap(([inner, each]) => phrasesOf(each, names, printable(inner)));
+    const phrases = phrasesOfFields(fields, names);
     const isTypeInVariant = /^[A-Z]/.test(name);
     return isTypeInVariant ? [{ text: name }, ...phrases] : phrases;
   }
@@ -66,6 +67,25 @@ export function phrasesOf(value, names, name = '') {
 
   const phrase = singlePhrase(value, names, name);
   return phrase ? [phrase] : [];
+}
+
+/**
+ * If a nested field has the same name as an outer one, we say where it is, as in 'entries.term 1'.
+ * @param {[string, Json][]} fields
+ * @param {Names} names
+ * @returns {Phrase[]}
+ */
+function phrasesOfFields(fields, names) {
+  const outerNames = fields.map(([key]) => printable(key));
+
+  return fields.flatMap(([key, value]) => {
+    const name = printable(key);
+    return phrasesOf(value, names, name).map((phrase) => {
+      const { field, text } = phrase;
+      if (field === undefined || field === name || !outerNames.includes(field)) return phrase;
+      return { ...phrase, field: name, text: `${name}.${text}` };
+    });
+  });
 }
 
 /**
@@ -83,12 +103,17 @@ function singlePhrase(value, names, name) {
   if (text === 'false') return { text: `${name} false` };
 
   const tag = tagInField(name, value, names);
-  if (tag) return { text: `${name} ${tag}`, isNumeric: true };
+  if (tag) return { text: `${name} ${tag}`, field: name, isNumeric: true };
 
   const string = stringIn(value);
   if (string === undefined || isIdOrDuration(string)) {
     const isRandomId = /\d{9}/.test(text);
-    return { text: `${name} ${unquoted(value)}`, isNumeric: true, isNoise: isRandomId };
+    return {
+      text: `${name} ${unquoted(value)}`,
+      field: name,
+      isNumeric: true,
+      isNoise: isRandomId,
+    };
   }
 
   const isBinary = text.includes('\\u00');

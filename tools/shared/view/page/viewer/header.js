@@ -27,13 +27,19 @@ export function showHeader(panes, simplifications, goTo) {
   const { run, display } = pane;
   const isAlone = panes.length === 1;
   const title = run.head.title || 'a run';
-  const facts = element('small', {}, isAlone && factsAbout(run).join(' · '));
+  const facts = isAlone ? factsAbout(run, { isCompared: false }) : [];
 
   document.title = `${title} – space-time view`;
   setChildren(
     byId('head'),
     roleLegend(panes),
-    element('h1', {}, title, ' ', linkToLesson(display.part) ?? facts),
+    element(
+      'h1',
+      {},
+      title,
+      ' ',
+      linkToLesson(display.part) ?? element('small', {}, facts.join(' · ')),
+    ),
     isAlone && verdict(pane, goTo),
     element('div', { id: 'circumstances' }, ...circumstances(run, simplifications)),
   );
@@ -54,14 +60,21 @@ function roleLegend(panes) {
   return span('roles', ...samples.slice(0, maxRolesInLegend));
 }
 
-/** @param {Run} run */
-function factsAbout({ head, events }) {
-  const { world, seed, nodes, clients, end } = head;
+/**
+ * @param {Run} run
+ * @param {{isCompared: boolean}} options
+ */
+function factsAbout({ head, events }, { isCompared }) {
+  const { world, seed, replay, nodes, clients, end } = head;
   const isRandom = world !== 'search' && world !== 'history';
+
+  // A test derives the run's seed from the --seed in its command, and that is the one to show.
+  const needsSeed = isRandom && (replay === '' || isCompared);
+  const seedNoun = replay === '' ? 'seed' : 'internal seed';
 
   return present([
     world !== '' && world,
-    isRandom && `seed ${seed}`,
+    needsSeed && `${seedNoun} ${seed}`,
     nodes.length > 0 && countOf(nodes.length, 'node'),
     clients.length > 0 && countOf(clients.length, 'client'),
     countOf(events.length, 'event'),
@@ -77,7 +90,8 @@ function factsAbout({ head, events }) {
 function nameAmong(run, panes) {
   const { title } = run.head;
   const haveSameTitle = panes.every((pane) => pane.run.head.title === title);
-  const [name, ...facts] = haveSameTitle ? factsAbout(run) : [title, ...factsAbout(run)];
+  const allFacts = factsAbout(run, { isCompared: true });
+  const [name, ...facts] = haveSameTitle ? allFacts : [title, ...allFacts];
   return element('p', {}, element('b', {}, name), ` · ${facts.join(' · ')}`);
 }
 
@@ -99,7 +113,7 @@ function verdict(pane, goTo) {
   });
 
   const [firstLine, ...moreLines] = run.head.violation.trim().split('\n');
-  const details = moreLines.length > 0 && span('details', moreLines.join('\n'));
+  const details = moreLines.length > 0 ? span('details', moreLines.join('\n')) : null;
   return element('p', { class: 'verdict bad' }, `✕ ${firstLine} `, details, ...buttons);
 }
 

@@ -103,7 +103,7 @@ function beliefRows(at) {
 }
 
 function legendRows() {
-  return [row('#0 and #1 are incarnation numbers')];
+  return [row('#0, #1, … are incarnation numbers')];
 }
 
 /** @param {Moment} at */
@@ -167,11 +167,10 @@ function progress(at) {
   );
   if (!refutation) return { doneCount: 3 };
 
-  const { incarnation } = at.after(refutation).view.members[suspect];
   const outcome =
     `After a lost message, ${at.tag(request.node)} asked relays for help. Later ` +
     `${at.tag(suspicion.node)} suspected ${at.tag(suspect)}, which refuted that by raising its ` +
-    `incarnation number to ${incarnation}.`;
+    'incarnation number.';
   return { doneCount: 4, outcome };
 }
 

@@ -16,6 +16,7 @@ import { range } from '../../util/lists.js';
  * @property {string} task such as "map 3"
  * @property {number} worker
  * @property {AttemptState} state
+ * @property {boolean} hasFinished whether it is done, or was before it got lost
  * @property {RunEvent} start
  * @property {RunEvent} [end] the event that has put it into its state
  */
@@ -53,6 +54,7 @@ export function attemptsOf(at) {
     for (const attempt of attempts.filter(({ worker }) => worker === event.node)) {
       const state = stateAfter(attempt, event);
       if (state !== attempt.state) Object.assign(attempt, { state, end: event });
+      if (state === 'done') attempt.hasFinished = true;
     }
 
     if (event.name !== 'Execute') continue;
@@ -60,6 +62,7 @@ export function attemptsOf(at) {
       task: taskName(event.content),
       worker: event.node,
       state: 'running',
+      hasFinished: false,
       start: event,
     });
   }

@@ -90,9 +90,10 @@ function coordinatorRows(at) {
  */
 function tileRow(at) {
   const attempts = attemptsOf(at);
+  const needsMapOutputs = !isJobComplete(at, attempts);
   const tiles = tasksOfJob(at).map((task) => {
     const own = attempts.filter((attempt) => attempt.task === task);
-    return tileOf(at, task, own);
+    return tileOf(at, task, own, { needsMapOutputs });
   });
 
   const shown = latest(tiles, maxTiles, ({ isEventful }) => isEventful);
@@ -101,12 +102,24 @@ function tileRow(at) {
   return row('', ...chips, omittedCount > 0 && chip(`${omittedCount} more`, 'tile vacant'));
 }
 
+/**
+ * A coordinator with a bug may announce the end too early, so we also look at the reduce tasks.
+ * @param {Moment} at
+ * @param {Attempt[]} attempts
+ */
+function isJobComplete(at, attempts) {
+  const doneTasks = attempts.filter(({ state }) => state === 'done').map(({ task }) => task);
+  const reduceTasks = tasksOfJob(at).filter((task) => task.startsWith('reduce'));
+  return at.all('emit JobDone').length > 0 && reduceTasks.every((task) => doneTasks.includes(task));
+}
+
 /** @param {Moment} at */
 function jobRow(at) {
   const end = at.own('emit JobDone', 'emit JobFailed').at(-1);
   if (!end) return row('the job', chip('is running', 'busy'));
-  if (end.name === 'JobDone')
+  if (end.name === 'JobDone') {
     return row('the job', chip(`is done: ${end.content.records} records`, 'good'));
+  }
   return row('the job', chip(`has failed because of ${taskName(end.content)}`, 'bad'));
 }
 
@@ -114,17 +127,25 @@ function jobRow(at) {
  * @param {Moment} at
  * @param {string} task
  * @param {Attempt[]} attempts those of this task
+ * @param {{needsMapOutputs: boolean}} job
  */
-function tileOf(at, task, attempts) {
+function tileOf(at, task, attempts, { needsMapOutputs }) {
   /** @param {Attempt['state']} state */
   const workersWhere = (state) =>
     attempts.filter((each) => each.state === state).map(({ worker }) => at.tag(worker));
   const failureCount = workersWhere('failed').length;
 
+  // Once the job is complete, it no longer matters that a finished task's output has been lost.
+  const finishers = attempts
+    .filter(({ hasFinished }) => hasFinished)
+    .map(({ worker }) => at.tag(worker));
+  const formerHolders = needsMapOutputs ? [] : finishers.slice(0, 1);
+
   /** @type {{workers: string[], verb: string, tone: Tone}[]} */
   const candidates = [
     { workers: workersWhere('done').slice(0, 1), verb: 'done', tone: 'good' },
     { workers: workersWhere('running'), verb: 'runs', tone: 'busy' },
+    { workers: formerHolders, verb: 'was done', tone: 'good' },
     { workers: workersWhere('lost').slice(-1), verb: 'lost', tone: 'bad' },
   ];
   const status = candidates.find(({ workers }) => workers.length > 0);
