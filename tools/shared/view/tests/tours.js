@@ -2,6 +2,7 @@
 
 /** @import {Player} from '../page/player/player.js' */
 /** @import {Point} from '../page/util/geometry.js' */
+import { withTags } from '../page/text/prose.js';
 import { findAll } from '../page/util/dom.js';
 import { range } from '../page/util/lists.js';
 import { assert, assertEqual, check, finishReport, started } from './support/report.js';
@@ -57,16 +58,13 @@ function assertLegible(player, number) {
   const oldTop = button.getBoundingClientRect().top;
   player.goTo(player.stops[number]);
 
-  // Tags replace the names of nodes, so we compare only the end of the caption.
-  const lastWord = run.captions[number - 1].match(/\D{1,8}$/)?.[0] ?? '';
-  const hasCaption =
-    caption.textContent.startsWith(`${number} of `) && caption.textContent.endsWith(lastWord);
-  assert(hasCaption, `caption ${number} says ${caption.textContent}`);
+  const text = withTags(run.captions[number - 1], player.display.names);
+  assertEqual(caption.textContent, `${number} of ${run.captions.length} ${text}`);
 
   const event = run.witnesses[number - 1];
   const words =
     timeline.narrator.plainWords(run.messageOf.get(event)?.send ?? event, true) ?? event.name;
-  const isLabeled = textsOf('.label.focus', scene.box).some((text) => text.includes(words));
+  const isLabeled = textsOf('.label.focus', scene.box).some((label) => label.includes(words));
   assert(isLabeled, `no label shows "${words}" at caption ${number}`);
 
   assert(
@@ -84,7 +82,11 @@ function assertIllustrated(player) {
   for (const event of run.events.slice(0, stops[stops.length - 1].last + 1)) {
     player.showCards(event.index);
     assertWellFormed(scene.box.textContent);
-    if (event.kind === 'send') assertWellFormed(String(timeline.narrator.plainWords(event, true)));
+    if (event.kind !== 'send') continue;
+
+    const words = timeline.narrator.plainWords(event, true);
+    assert(words !== undefined, `the topic has no words for ${event.name}`);
+    assertWellFormed(words);
   }
 
   // A topic that stumbles over a missing field leaves its cards empty.

@@ -47,7 +47,9 @@ function moveFocus(board, direction) {
     ':is(.actions, .remark, .moves:not([hidden])) button:enabled, :focus',
   );
   const current = stops.findIndex((stop) => stop.matches(':focus'));
+  const neighbor = current >= 0 ? stops[current + direction] : undefined;
 
-  const next = current < 0 ? Math.min(0, direction) : (current + direction) % stops.length;
-  stops.at(next)?.focus();
+  // Without a focus, or past either end, we start over at the first or last button.
+  const start = direction === 1 ? stops.at(0) : stops.at(-1);
+  (neighbor ?? start)?.focus();
 }

@@ -205,11 +205,12 @@ export class GameView {
 
     /** @param {string} name */
     const replaceLastMove = (name) => this.#controller.go([...match.names.slice(0, -1), name]);
-    const endings = offersOtherEndings && otherEndings(match, display, replaceLastMove);
+    const endings = offersOtherEndings ? otherEndings(match, display, replaceLastMove) : null;
     setChildren(this.remark, ...outcome, ...printedByLastHandler(match), endings);
 
-    const list =
-      hasMoves && listOfMoves(match, display, (number) => this.diagram.inspectMove(number));
+    const list = hasMoves
+      ? listOfMoves(match, display, (number) => this.diagram.inspectMove(number))
+      : null;
     setChildren(this.#history, list);
     this.#moves.hidden = isOver;
 
@@ -218,8 +219,10 @@ export class GameView {
     if (!isShowingScene()) this.diagram.scrollToEnd();
 
     // If the screen can't hold both the verdict and its evidence, the evidence wins.
-    for (const box of isOver ? [this.remark, scene.box] : [])
-      box.scrollIntoView({ block: 'nearest' });
+    if (isOver) {
+      this.remark.scrollIntoView({ block: 'nearest' });
+      scene.box.scrollIntoView({ block: 'nearest' });
+    }
   }
 
   /** @param {{isAnimated: boolean}} options */

@@ -104,7 +104,10 @@ import { createEvent } from '../run/events.js';
  * @param {string} view the node's state after the event, as JSON
  */
 export function eventOfEntry({ message: _, content, ...fields }, place = {}, view = '') {
-  const members = [content && `"content":${content}`, view && `"state":${view}`];
-  const source = `{${members.filter(Boolean).join(',')}}`;
+  const members = [];
+  if (content) members.push(`"content":${content}`);
+  if (view) members.push(`"state":${view}`);
+
+  const source = `{${members.join(',')}}`;
   return createEvent({ ...fields, ...JSON.parse(source), source, ...place });
 }

@@ -17,7 +17,10 @@ export const durations = {
   pause: 0.5,
   /** Keeps simultaneous events in order. */
   event: 0.001,
-  /** Follows a stop's last event, so that the handler's messages are under way at the stop. */
+  /**
+   * Follows a stop's last event. At just over half a flight, the handler's messages are midway at
+   * the stop, and those that were lost on departure have already turned into crosses.
+   */
   departure: 0.51,
 };
 
@@ -34,7 +37,8 @@ export class Beats {
   /**
    * @param {Run} run
    * @param {Stop[]} stops
-   * @param {Map<RunEvent, number>} farEnds
+   * @param {Map<RunEvent, number>} farEnds the events that are drawn as messages although the run
+   *   has only one of their ends (far_ends.js)
    */
   constructor(run, stops, farEnds) {
     this.#run = run;
@@ -45,8 +49,9 @@ export class Beats {
     for (const event of run.events) {
       beat = this.#earliestBeat(event, beat) + durations.event;
       this.#ofEvents.push(beat);
-      if (event.kind === 'emit' && farEnds.has(event))
+      if (event.kind === 'emit' && farEnds.has(event)) {
         this.#outputArrival = beat + durations.flight;
+      }
 
       if (!lastEvents.has(event.index)) continue;
       beat += durations.departure;

@@ -30,14 +30,15 @@ export function captionOf(run, { focus, caption }, display) {
   const sentences = [`Event ${focus.index + 1}: ${describe(focus, display)}.`];
 
   // An effect can't be understood without the event whose handler has had it.
-  const handler = kind && handlerOf(focus);
+  const handler = kind ? handlerOf(focus) : null;
   if (handler) {
     sentences.push(`The cause is event ${handler.index + 1}: ${describe(handler, display)}.`);
   }
-  if (focus === run.failure && hasMissedDeadline(run))
+  if (focus === run.failure && hasMissedDeadline(run)) {
     sentences.push(describeWait(run, focus, display));
+  }
 
-  const badge = kind && span(classNames('step', focus === run.failure && 'violation'), kind);
+  const badge = kind ? span(classNames('step', focus === run.failure && 'violation'), kind) : null;
   return [badge, ' ', sentences.join(' ')];
 }
 

@@ -55,7 +55,7 @@ export class Narrator {
   noteText(event, { isFocus }) {
     const { kind } = event;
     const isWorthWords = kind in notePrefixes && (kind !== 'persist' || isFocus);
-    const words = isWorthWords && this.plainWords(event, isFocus);
+    const words = isWorthWords ? this.plainWords(event, isFocus) : undefined;
     if (words) return words;
 
     if (this.#isIllustratedTour) {

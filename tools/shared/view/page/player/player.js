@@ -19,6 +19,9 @@ import { Timeline } from './timeline.js';
 /** Of a longer way to the next stop, we play only the end. */
 const maxPlayedBeats = 40;
 
+/** A long way is played in a hurry, and then takes a fixed time plus a little for each beat. */
+const pace = { secondsPerBeat: 1.3, hurriedBaseSeconds: 4, hurriedSecondsPerBeat: 0.25 };
+
 /** We reserve room for this many of a tour's last stops, which have the fullest cards. */
 const measuredStopCount = 8;
 
@@ -40,7 +43,6 @@ export class Player {
 
   #facts = element('p', { class: 'key quiet' });
   #animator = new Animator();
-  #display;
   #onNavigate;
 
   /**
@@ -51,7 +53,7 @@ export class Player {
    */
   constructor(run, display, onNavigate) {
     this.run = run;
-    this.#display = display;
+    this.display = display;
     this.#onNavigate = onNavigate;
 
     this.scene = new Scene(run.head, display);
@@ -168,7 +170,7 @@ export class Player {
     keepHeight(this.#facts);
 
     this.slider.value = String(last);
-    this.slider.ariaValueText = event ? describe(event, this.#display) : 'the start';
+    this.slider.ariaValueText = event ? describe(event, this.display) : 'the start';
   }
 
   get #finalStop() {
@@ -201,9 +203,9 @@ export class Player {
     this.shownIndex = null;
     this.caption.textContent = beatCount === maxPlayedBeats ? 'Skipping ahead…' : '';
 
-    // A beat normally takes 1.3 seconds, but we speed up if there are many.
-    const seconds = Math.min(1.3 * beatCount, 4 + beatCount / 4);
-    this.#animator.play(seconds, (progress) => {
+    const usualSeconds = pace.secondsPerBeat * beatCount;
+    const hurriedSeconds = pace.hurriedBaseSeconds + pace.hurriedSecondsPerBeat * beatCount;
+    this.#animator.play(Math.min(usualSeconds, hurriedSeconds), (progress) => {
       if (progress === 1) this.#showCaption(stop);
       this.#draw(this.#beatOf(stop) - beatCount * (1 - progress), { isPlaying: progress < 1 });
     });
@@ -238,7 +240,7 @@ export class Player {
 
   /** @param {Stop} stop */
   #showCaption(stop) {
-    setChildren(this.caption, ...captionOf(this.run, stop, this.#display));
+    setChildren(this.caption, ...captionOf(this.run, stop, this.display));
     keepHeight(this.caption);
   }
 
@@ -247,7 +249,7 @@ export class Player {
     const links = cutLinksAt(this.run, last);
     if (links.length === 0) return null;
 
-    const { names } = this.#display;
+    const { names } = this.display;
     const { isPartition, text } = describeCuts(links, this.run.head.nodes, (id) => names.tag(id));
     return span('fault', ` · ${isPartition ? 'partition' : 'cut links'}: ${text}`);
   }

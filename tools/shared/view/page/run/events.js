@@ -30,6 +30,9 @@ import { parseJson, sourceOfField } from '../json/parse.js';
  * @property {string} source a JSON object that has `content` and `state` with exact numbers
  */
 
+/** The `node` or `peer` of an event that has none. */
+export const noNode = 0;
+
 /** @type {EventKind[]} */
 const faultKinds = ['crash', 'restart', 'cut', 'heal', 'pause', 'resume', 'clock', 'disk', 'fail'];
 
@@ -43,8 +46,8 @@ export function createEvent(fields) {
     index: 0,
     kind: 'note',
     at: 0,
-    node: 0,
-    peer: 0,
+    node: noNode,
+    peer: noNode,
     id: 0,
     cause: null,
     name: '',

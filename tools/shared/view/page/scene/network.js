@@ -40,6 +40,13 @@ import { Sprites } from './sprites.js';
 
 const discRadius = 21;
 const maxShortTagLength = 3;
+const maxHexDigits = 4;
+
+/** The room that a disc keeps free around itself. */
+const discMargin = { toLabel: 5, toCard: 8 };
+
+/** On a short link, packets are at most this share of its length apart. */
+const maxSpacingShare = 0.25;
 
 /** The height for one, two, ... parties. */
 const heights = [130, 150, 190, 200, 220, 260];
@@ -94,7 +101,7 @@ export class Network {
 
     // Avoiding moving packets would make the labels jitter.
     const layout = new LabelLayout(room, {
-      discs: this.#centers.map((center) => boxAround(center, discRadius + 5)),
+      discs: this.#centers.map((center) => boxAround(center, discRadius + discMargin.toLabel)),
       packets: isMoving ? [] : packetLabels.map(({ subject }) => subject),
       cuts: cutLines,
     });
@@ -114,8 +121,10 @@ export class Network {
     this.#centers = cardBoxes.map(({ left, width }, node) => {
       const isUpper = this.#tiers.upper.includes(node);
       const tier = isUpper ? this.#tiers.upper : this.#tiers.lower;
+
+      // A tier of three or more is a parabola. This goes from -1 at its left end to 1 at its right.
       const fromMiddle = tier.length > 2 ? (2 * tier.indexOf(node)) / (tier.length - 1) - 1 : 0;
-      const inset = discRadius + 8 + rowCurvature * fromMiddle ** 2;
+      const inset = discRadius + discMargin.toCard + rowCurvature * fromMiddle ** 2;
 
       const center = { x: left + width / 2 - room.left, y: isUpper ? inset : room.height - inset };
       const cardEdge = { x: center.x, y: isUpper ? 0 : room.height };
@@ -218,7 +227,7 @@ export class Network {
       const share = look === 'lost' ? packet.share : clamp(packet.share, 0, limits.get(link) ?? 1);
 
       const length = distance(this.#pointOnLink(from, to, 0), this.#pointOnLink(from, to, 1));
-      limits.set(link, share - Math.min(0.25, minPacketSpacing / length));
+      limits.set(link, share - Math.min(maxSpacingShare, minPacketSpacing / length));
       return { ...packet, share };
     });
   }
@@ -257,8 +266,7 @@ export class Network {
 
 /** @param {Party} party */
 function createDisc({ tag, isClient }) {
-  // The first four digits of a hexadecimal id are all that fits.
-  const text = tag.startsWith('0x') ? tag.slice(2, 6) : tag;
+  const text = tag.startsWith('0x') ? tag.slice('0x'.length).slice(0, maxHexDigits) : tag;
   const isLong = text.length > maxShortTagLength;
   return span(classNames('disc', isClient && 'client', isLong && 'long'), text);
 }

@@ -42,6 +42,9 @@ export class Rings {
       (span) => span.node === node && span.set <= now && now < span.end,
     );
     const next = running.sort((one, other) => one.due - other.due).at(0);
-    return next && clamp((next.due - now) / (next.due - next.set || 1), 0, 1);
+    if (!next) return undefined;
+
+    const delay = next.due - next.set;
+    return delay === 0 ? 0 : clamp((next.due - now) / delay, 0, 1);
   }
 }

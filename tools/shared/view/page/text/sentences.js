@@ -3,7 +3,7 @@
 /** @import {EventKind, RunEvent} from '../run/events.js' */
 /** @import {Names} from './names.js' */
 import { printable } from '../json/format.js';
-import { isClientEvent, payloadOf } from '../run/events.js';
+import { isClientEvent, noNode, payloadOf } from '../run/events.js';
 import { fullText, parenthesizedSummary, shortSummary } from './summaries.js';
 
 /**
@@ -49,7 +49,7 @@ const patterns = {
  */
 export function actorOf(event, names) {
   if (isClientEvent(event)) return names.client(event.node);
-  return event.node === 0 ? 'network' : names.full(event.node);
+  return event.node === noNode ? 'network' : names.full(event.node);
 }
 
 /**
@@ -86,7 +86,7 @@ export function fullSentence(event, names) {
  * @param {string} what describes the payload, by default with all meaningful fields
  */
 export function taggedSentence(event, names, what = parenthesizedSummary(payloadOf(event), names)) {
-  const isOfNode = event.node !== 0 && !isClientEvent(event);
+  const isOfNode = event.node !== noNode && !isClientEvent(event);
   const actor = isOfNode ? names.tag(event.node) : actorOf(event, names);
   return fillIn(event, { actor, peer: names.tag(event.peer), what });
 }

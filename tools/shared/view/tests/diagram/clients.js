@@ -27,8 +27,9 @@ export function checkClients(page) {
   check('an operation shows its outcome, its duration, and who was asked', () => {
     for (const operation of operations.slice(0, 10)) {
       page.goTo(operation.call);
-      for (const fact of expectedFacts(page, operation))
+      for (const fact of expectedFacts(page, operation)) {
         assertIncludes(find('.facts').textContent, fact);
+      }
     }
   });
 

@@ -10,7 +10,12 @@
 export const memberSpacing = 8;
 export const cutBandSpacing = 22;
 
+/** The distance from the axis to the first band. */
+export const cutBandInset = 6;
+
 const narrowScreenWidth = 500;
+const axisWidths = { game: 48, narrow: 70, wide: 92 };
+const wideCutsWidth = { empty: 14, min: 64 };
 const minNodeWidth = { narrow: 80, wide: 104 };
 const lineInset = { client: 14, group: 28, node: 28 };
 
@@ -19,6 +24,7 @@ const maxShareOfClients = 0.4;
 const clientWidth = { min: 90, comfortable: 190, perBar: 110 };
 
 const barSpacing = 4;
+const minBarWidth = 2;
 const barsRightMargin = 12;
 const maxTailsSideBySide = 6;
 
@@ -110,7 +116,7 @@ export class Lanes {
 
     return {
       x: left + bar.slot * slotWidth,
-      width: Math.max(2, slotWidth - barSpacing),
+      width: Math.max(minBarWidth, slotWidth - barSpacing),
       tailX: right - barSpacing * ((bar.tail ?? 0) % maxTailsSideBySide),
     };
   }
@@ -121,8 +127,8 @@ export class Lanes {
  * @param {boolean} isNarrow
  */
 function axisWidthFor(run, isNarrow) {
-  if (run.isGame) return 48;
-  return isNarrow ? 70 : 92;
+  if (run.isGame) return axisWidths.game;
+  return isNarrow ? axisWidths.narrow : axisWidths.wide;
 }
 
 /**
@@ -133,9 +139,10 @@ function cutsWidthFor(cutBands, isNarrow) {
   const slotCount = Math.max(0, ...cutBands.map(({ slot }) => slot + 1));
   const needed = slotCount * cutBandSpacing;
   if (isNarrow) return needed;
+  if (slotCount === 0) return wideCutsWidth.empty;
 
   // A wide screen has room for the heading of the margin.
-  return slotCount > 0 ? Math.max(64, needed + 12) : 14;
+  return Math.max(wideCutsWidth.min, needed + 2 * cutBandInset);
 }
 
 /**

@@ -5,7 +5,7 @@
 /** @import {Names} from '../../text/names.js' */
 /** @import {Filter} from '../filter.js' */
 /** @import {Arrow} from './spans.js' */
-import { isClientEvent, isLinkChange } from '../../run/events.js';
+import { isClientEvent, isLinkChange, noNode } from '../../run/events.js';
 import { interpolate } from '../../util/geometry.js';
 import { Bars } from './bars.js';
 import { findColumns } from './columns.js';
@@ -20,6 +20,9 @@ export const diskOffset = 15;
 /** How far before the receiver's line an arrow stops. */
 const gapBefore = { arrival: 5, loss: 14 };
 const shareTraveledInFlight = 0.8;
+
+/** How far a symbol is from the left edge of its bar, or from an edge of the margin for cuts. */
+const symbolInset = { bar: 10, leftOfMargin: 14, rightOfMargin: 8 };
 
 export class Layout {
   #run;
@@ -60,17 +63,21 @@ export class Layout {
     const { axisWidth, cutsWidth } = this.lanes;
     if (isClientEvent(event)) {
       const box = this.boxOfOperationAt(event);
-      return box ? box.x + Math.min(10, box.width / 2) : this.lanes.x(this.#run.laneOf(event));
+      if (!box) return this.lanes.x(this.#run.laneOf(event));
+      return box.x + Math.min(symbolInset.bar, box.width / 2);
     }
-    if (event.node === 0) return axisWidth + cutsWidth - 8;
-    if (isLinkChange(event)) return axisWidth + 14;
+
+    // What happens at no node, such as a test's note, goes into the margin along with the cuts.
+    if (event.node === noNode) return axisWidth + cutsWidth - symbolInset.rightOfMargin;
+    if (isLinkChange(event)) return axisWidth + symbolInset.leftOfMargin;
 
     const x = this.nodeX(event.node);
     if (x === null) return null;
     if (event.kind === 'persist' || event.kind === 'durable') return x - diskOffset;
+    if (event.kind !== 'lose') return x;
 
-    const lost = event.kind === 'lose' && this.#run.messageOf.get(event);
-    return lost ? this.arrowTipX({ message: lost, end: event }, x) : x;
+    const message = this.#run.messageOf.get(event);
+    return message ? this.arrowTipX({ message, end: event }, x) : x;
   }
 
   /** @param {RunEvent} event a call or a result */

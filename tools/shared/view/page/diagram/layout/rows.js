@@ -13,6 +13,7 @@ import { ascending, lastAtMost, present } from '../../util/lists.js';
 export const rowHeight = 17;
 export const breakHeight = 34;
 const maxUnbrokenGap = 70;
+const bottomMargin = 3 * rowHeight;
 
 /** Browsers limit the height of a page. */
 const maxHeight = 8e6;
@@ -56,7 +57,7 @@ export class Rows {
 
   /** The height of the whole diagram, which has a margin at the bottom. */
   get height() {
-    return this.endY + 3 * rowHeight;
+    return this.endY + bottomMargin;
   }
 
   /** @param {RunEvent | null | undefined} event */

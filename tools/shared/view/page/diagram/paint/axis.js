@@ -7,6 +7,14 @@ import { breakHeight, rowHeight } from '../layout/rows.js';
 import { visibleBreaks } from './background.js';
 
 const minLabelSpacing = 13;
+const breakLabelX = 8;
+const endLabelDrop = 8;
+
+/** The distance from the end of a label to the right edge of the axis. */
+export const axisPadding = 10;
+
+/** A bar beside each label spans the rows of its instant. */
+const instantBar = { offset: 5, width: 3, margin: 2 };
 
 /** @param {Frame} frame */
 export function paintAxis(frame) {
@@ -28,7 +36,7 @@ function labelBreaks(frame) {
   const suffix = frame.run.isTour ? '' : ' idle';
 
   for (const { y, duration } of visibleBreaks(frame)) {
-    const at = { x: 8, y: y + breakHeight / 2 };
+    const at = { x: breakLabelX, y: y + breakHeight / 2 };
     frame.pen.write(durationText(duration) + suffix, at, { color: 'quiet' });
   }
 }
@@ -40,12 +48,14 @@ function labelInstants({ pen, run, layout: { lanes, rows }, top, bottom }) {
    * @param {number} y
    */
   const write = (text, y) => {
-    pen.write(text, { x: lanes.axisWidth - 10, y }, { color: 'quiet', align: 'right' });
+    pen.write(text, { x: lanes.axisWidth - axisPadding, y }, { color: 'quiet', align: 'right' });
   };
 
   let previousY = -Infinity;
   for (const instant of rows.instantsBetween(top, bottom)) {
-    pen.fillRect('line', lanes.axisWidth - 5, instant.y + 2, 3, instant.rowCount * rowHeight - 4);
+    const { offset, width, margin } = instantBar;
+    const height = instant.rowCount * rowHeight - 2 * margin;
+    pen.fillRect('line', lanes.axisWidth - offset, instant.y + margin, width, height);
 
     const y = instant.y + rowHeight / 2;
     if (y - previousY < minLabelSpacing) continue;
@@ -53,7 +63,7 @@ function labelInstants({ pen, run, layout: { lanes, rows }, top, bottom }) {
     previousY = y;
   }
 
-  if (!run.isGame) write(`end, ${durationText(run.head.end)}`, rows.endY + 8);
+  if (!run.isGame) write(`end, ${durationText(run.head.end)}`, rows.endY + endLabelDrop);
 }
 
 /**

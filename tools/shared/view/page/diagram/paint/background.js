@@ -3,7 +3,7 @@
 /** @import {Frame} from './paint.js' */
 /** @import {Pen} from './pen.js' */
 import { element } from '../../util/dom.js';
-import { cutBandSpacing, memberSpacing } from '../layout/lanes.js';
+import { cutBandInset, cutBandSpacing, memberSpacing } from '../layout/lanes.js';
 import { breakHeight, rowHeight } from '../layout/rows.js';
 import { overlapping } from '../layout/spans.js';
 import { headingHeight } from './headings.js';
@@ -11,10 +11,15 @@ import { contextOf, line } from './pen.js';
 
 const outageWidth = 40;
 const cutBandWidth = 16;
-const minHeightForCutLabel = 60;
+const cutLabel = { minHeight: 60, topMargin: 6, bottomMargin: 2 };
+const divergenceLabelMargin = 8;
+const opacities = { pause: 0.3, cut: 0.22 };
 
 /** One tooth of the torn edge of a break. */
-const zigzag = { path: 'l6 4 6-4', width: 12 };
+const zigzag = { path: 'l6 4 6-4', width: 12, height: 4 };
+
+/** The distance from the top and bottom of a break to the middle of its torn edges. */
+const breakMargin = 5;
 
 /** @param {Frame} frame */
 export function visibleBreaks({ layout, top, bottom }) {
@@ -28,8 +33,12 @@ export function paintBreaks(frame) {
   const tornEdge = zigzag.path.repeat(width / zigzag.width + 1);
 
   for (const { y } of visibleBreaks(frame)) {
-    pen.fillRect('shade', 0, y + 5, width, breakHeight - 10);
-    for (const edgeY of [y + 3, y + breakHeight - 7]) {
+    const top = y + breakMargin;
+    const bottom = y + breakHeight - breakMargin;
+    pen.fillRect('shade', 0, top, width, bottom - top);
+
+    for (const middleY of [top, bottom]) {
+      const edgeY = middleY - zigzag.height / 2;
       pen.stroke(new Path2D(`M0 ${edgeY}${tornEdge}`), { color: 'faint', width: 1 });
     }
   }
@@ -65,7 +74,9 @@ export function paintOutages(frame) {
       pen.context.fillStyle = hatching(pen);
       pen.context.fillRect(x - width / 2, top, width, height);
     } else {
-      pen.withOpacity(0.3, () => pen.fillRect('yellow', x - width / 2, top, width, height));
+      pen.withOpacity(opacities.pause, () =>
+        pen.fillRect('yellow', x - width / 2, top, width, height),
+      );
     }
   }
 }
@@ -79,17 +90,19 @@ export function paintCuts(frame) {
   });
 
   for (const { top, bottom, slot, label } of overlapping(bands, frame)) {
-    const x = lanes.axisWidth + 6 + slot * cutBandSpacing;
-    pen.withOpacity(0.22, () => pen.fillRect('red', x, top, cutBandWidth, bottom - top));
+    const x = lanes.axisWidth + cutBandInset + slot * cutBandSpacing;
+    pen.withOpacity(opacities.cut, () => pen.fillRect('red', x, top, cutBandWidth, bottom - top));
     for (const y of [top, bottom]) {
       pen.stroke(line({ x, y }, { x: lanes.width, y }), { color: 'red', width: 1, dash: [2, 4] });
     }
 
     // The label stays in view while the band scrolls by.
     const labelTop = Math.max(top, frame.top + headingHeight);
-    if (bottom - labelTop < minHeightForCutLabel) continue;
-    const start = { x: x + cutBandWidth / 2, y: labelTop + 6 };
-    pen.writeDownward(`cut ${label}`, start, { color: 'ink', maxWidth: bottom - labelTop - 8 });
+    if (bottom - labelTop < cutLabel.minHeight) continue;
+
+    const start = { x: x + cutBandWidth / 2, y: labelTop + cutLabel.topMargin };
+    const maxWidth = bottom - cutLabel.bottomMargin - start.y;
+    pen.writeDownward(`cut ${label}`, start, { color: 'ink', maxWidth });
   }
 }
 
@@ -103,7 +116,9 @@ export function paintEnd({ pen, pane, run, layout: { lanes, rows } }) {
 
   const y = rows.y(run.events[pane.divergence]) - rowHeight / 2;
   pen.fillRect('red', 0, y - 1, lanes.width, 2);
-  pen.write('first difference', { x: lanes.width - 8, y: y - 8 }, { color: 'red', align: 'right' });
+
+  const end = { x: lanes.width - divergenceLabelMargin, y: y - divergenceLabelMargin };
+  pen.write('first difference', end, { color: 'red', align: 'right' });
 }
 
 /** @param {Pen} pen */

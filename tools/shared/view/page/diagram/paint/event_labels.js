@@ -10,11 +10,13 @@ import { idText } from '../../text/names.js';
 import { shortSummary } from '../../text/summaries.js';
 import { present } from '../../util/lists.js';
 import { labelColorOf } from './glyphs.js';
-import { line } from './pen.js';
+import { line, textDrop } from './pen.js';
 
 const maxLabelWidth = 420;
 const minLabelWidth = 30;
 const labelHeight = 13;
+const backingOpacity = 0.7;
+const rightMargin = 4;
 
 /** The distance from a node's line to a label, depending on what is drawn on the line. */
 const clearance = {
@@ -46,10 +48,10 @@ export function paintLabel(frame, event, simultaneous, center) {
   const { y } = center;
 
   // A translucent backing fades the lines behind the label.
-  pen.withOpacity(0.7 * pen.context.globalAlpha, () => {
+  pen.withOpacity(backingOpacity * pen.context.globalAlpha, () => {
     pen.fillRect('paper', x, y - labelHeight / 2, width, labelHeight);
   });
-  pen.writeOutlined(text, { x, y: y + 0.5 }, labelColorOf(kind));
+  pen.writeOutlined(text, { x, y: y + textDrop }, labelColorOf(kind));
 
   // An arrow that crosses the label is the more likely target of a click.
   targets.unshift({ event, path: line({ x, y }, { x: x + width, y }) });
@@ -92,7 +94,7 @@ function freeStretches({ run, layout }, event, simultaneous, x) {
   const usualGap = isWitness ? clearance.right.witnessRing : clearance.right.symbol;
   const start = edges.right + (comesFromRight ? clearance.right.arrowhead : usualGap);
   const nextObstacle = Math.min(...obstacles.filter((other) => other > edges.right));
-  const limit = Math.min(lanes.width - 4, nextObstacle - clearance.left.write);
+  const limit = Math.min(lanes.width - rightMargin, nextObstacle - clearance.left.write);
 
   const end = edges.left - (isWitness ? clearance.left.witnessRing : clearance.left.write);
   const isLeftBlocked = obstacles.some((other) => other < edges.left);

@@ -20,6 +20,9 @@ const rings = {
 
 const targetRadius = 8;
 
+/** In a tour, a disc to the left of an event has the number of its caption. */
+const captionBadge = { offset: 24, radius: 9 };
+
 /** @param {Frame} frame */
 export function paintEvents(frame) {
   const { layout, top, bottom } = frame;
@@ -85,7 +88,7 @@ function paintRings({ pen, pane, run }, event, center) {
 
   const captionNumber = run.isTour ? run.witnesses.indexOf(event) + 1 : 0;
   if (captionNumber === 0) return;
-  const badge = { x: center.x - 24, y: center.y };
-  pen.fill(circle(badge, 9), 'purple');
+  const badge = { x: center.x - captionBadge.offset, y: center.y };
+  pen.fill(circle(badge, captionBadge.radius), 'purple');
   pen.write(String(captionNumber), badge, { color: 'paper', font: fonts.bold, align: 'center' });
 }

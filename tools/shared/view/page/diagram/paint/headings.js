@@ -4,6 +4,8 @@
 /** @import {Frame} from './paint.js' */
 import { isLeading, roleText } from '../../run/roles.js';
 import { idText } from '../../text/names.js';
+import { cutBandInset } from '../layout/lanes.js';
+import { axisPadding } from './axis.js';
 import { fonts } from './pen.js';
 import { paintTag } from './roles.js';
 
@@ -13,6 +15,10 @@ const middleY = headingHeight / 2;
 const upperLineY = 11;
 const lowerLineY = 27;
 const minWidthForCutsHeading = 40;
+const gapBetweenHeadings = 10;
+
+/** How far left of its column's first line a heading begins. */
+const overhang = { client: 10, group: 18, node: 18 };
 
 /** @param {Frame} frame */
 export function paintHeadings(frame) {
@@ -23,13 +29,14 @@ export function paintHeadings(frame) {
   pen.fillRect('shade', 0, 0, width, headingHeight);
   pen.fillRect('line', 0, headingHeight - 1, width, 1);
 
-  if (cutsWidth > minWidthForCutsHeading)
-    pen.write('cuts', { x: axisWidth + 6, y: middleY }, style);
+  if (cutsWidth > minWidthForCutsHeading) {
+    pen.write('cuts', { x: axisWidth + cutBandInset, y: middleY }, style);
+  }
   for (const column of layout.columns) paintColumnHeading(frame, column);
 
   // Like the axis, its heading stays in place and covers the columns that scroll past.
   const { scrollLeft } = pane.scroller;
-  const end = { x: scrollLeft + axisWidth - 10, y: middleY };
+  const end = { x: scrollLeft + axisWidth - axisPadding, y: middleY };
   pen.fillRect('shade', scrollLeft, 0, axisWidth - 1, headingHeight - 1);
   pen.write(run.isGame ? 'move' : 'time', end, { ...style, color: 'quiet', align: 'right' });
 }
@@ -41,15 +48,15 @@ export function paintHeadings(frame) {
 function paintColumnHeading(frame, column) {
   const { pen, run, layout } = frame;
   const [lane] = column.lanes;
-  const x = (layout.lanes.x(lane) ?? 0) - (column.kind === 'client' ? 10 : 18);
-  const maxWidth = layout.lanes.widthOf(lane) - 10;
+  const x = (layout.lanes.x(lane) ?? 0) - overhang[column.kind];
+  const maxWidth = layout.lanes.widthOf(lane) - gapBetweenHeadings;
 
   // A game has the roles on its cards.
   const showsRoles = run.roles.length > 0 && !run.isGame;
   const y = showsRoles ? upperLineY : middleY;
   pen.write(column.name, { x, y }, { color: 'ink', font: fonts.bold, maxWidth });
 
-  const tag = showsRoles && currentRoleTag(frame, column);
+  const tag = showsRoles ? currentRoleTag(frame, column) : undefined;
   if (tag) paintTag(pen, tag, { x, y: lowerLineY }, maxWidth);
 }
 

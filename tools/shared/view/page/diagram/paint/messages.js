@@ -15,6 +15,14 @@ const loopWidth = 24;
 
 /** Messages that are still in flight end below the run, each copy a little lower. */
 const overhangPerCopy = 8;
+const inFlightTipRadius = 4;
+
+const arrowStyle = { width: 1.3, chosenWidth: 3, headSize: 10, inFlightDash: [6, 5] };
+const clientLinkStyle = { width: 0.8, chosenWidth: 2, headSize: 7, opacity: 0.75 };
+const writeStyle = { width: 2, notDurableDash: [3, 3] };
+
+/** How far a line stays away from the center of the symbol at its end. */
+const gapAtSymbol = { clientLink: 8, write: 4 };
 
 /** @param {Frame} frame */
 export function paintMessages(frame) {
@@ -44,21 +52,24 @@ function paintArrow({ pen, pane, layout, targets }, arrow, senderX) {
   const isLoop = message.send.peer === message.send.node;
   const path = new Path2D();
   path.moveTo(from.x, from.y);
-  if (isLoop)
+  if (isLoop) {
     path.bezierCurveTo(from.x - loopWidth, from.y, tip.x - loopWidth, tip.y, tip.x, tip.y);
-  else path.lineTo(tip.x, tip.y);
+  } else {
+    path.lineTo(tip.x, tip.y);
+  }
 
   const color = end?.kind === 'lose' ? 'red' : 'blue';
-  const width = pane.isChosen(message.send, end) ? 3 : 1.3;
-  pen.stroke(path, { color, width, dash: end ? [] : [6, 5] });
+  const width = pane.isChosen(message.send, end) ? arrowStyle.chosenWidth : arrowStyle.width;
+  pen.stroke(path, { color, width, dash: end ? [] : arrowStyle.inFlightDash });
   targets.push({ event: message.send, path });
 
   if (!end) {
-    pen.stroke(circle(tip, 4), { color, width });
+    pen.stroke(circle(tip, inFlightTipRadius), { color, width });
   } else if (end.kind === 'lose') {
     paintGlyph(pen, 'lose', tip);
   } else {
-    pen.arrowhead(isLoop ? { x: tip.x - loopWidth, y: from.y } : from, tip, { color, size: 10 });
+    const origin = isLoop ? { x: tip.x - loopWidth, y: from.y } : from;
+    pen.arrowhead(origin, tip, { color, size: arrowStyle.headSize });
   }
 }
 
@@ -79,10 +90,14 @@ export function paintClientLinks(frame) {
     const path = line(from, tip);
     targets.push({ event: link.from, path });
 
-    const opacity = 0.75 * Math.min(pane.opacityOf(link.from), pane.opacityOf(link.to));
-    pen.withOpacity(opacity, () => {
-      pen.stroke(path, { color: 'green', width: pane.isChosen(link.from, link.to) ? 2 : 0.8 });
-      pen.arrowhead(from, tip, { color: 'green', size: 7 });
+    const { width, chosenWidth, headSize, opacity } = clientLinkStyle;
+    const opacityOfEnds = Math.min(pane.opacityOf(link.from), pane.opacityOf(link.to));
+    pen.withOpacity(opacity * opacityOfEnds, () => {
+      pen.stroke(path, {
+        color: 'green',
+        width: pane.isChosen(link.from, link.to) ? chosenWidth : width,
+      });
+      pen.arrowhead(from, tip, { color: 'green', size: headSize });
     });
   }
 }
@@ -99,7 +114,7 @@ export function endOfClientLink(layout, event) {
   }
 
   const x = layout.nodeX(event.node);
-  return x === null ? null : x - 8;
+  return x === null ? null : x - gapAtSymbol.clientLink;
 }
 
 /** @param {Frame} frame */
@@ -112,9 +127,10 @@ export function paintWrites(frame) {
 
     const x = nodeX - diskOffset;
     const color = fate === 'lost' ? 'red' : 'purple';
-    const dash = fate === 'durable' ? [] : [3, 3];
+    const dash = fate === 'durable' ? [] : writeStyle.notDurableDash;
+    const path = line({ x, y: top + gapAtSymbol.write }, { x, y: bottom - gapAtSymbol.write });
     pen.withOpacity(pane.opacityOf(begin), () => {
-      pen.stroke(line({ x, y: top + 4 }, { x, y: bottom - 4 }), { color, width: 2, dash });
+      pen.stroke(path, { color, width: writeStyle.width, dash });
       if (fate === 'lost') paintGlyph(pen, 'lose', { x, y: bottom });
     });
   }

@@ -7,7 +7,7 @@ import { labelOf, resultText } from '../../text/labels.js';
 import { barMargin } from '../layout/bars.js';
 import { overlapping } from '../layout/spans.js';
 import { headingHeight } from './headings.js';
-import { line } from './pen.js';
+import { line, textDrop } from './pen.js';
 
 /** @typedef {{x: number, width: number, tailX: number}} Box */
 
@@ -25,6 +25,17 @@ const minWidthForText = { horizontal: 64, downward: 20 };
 const minTextRoom = 24;
 const textInset = 18;
 const lineSpacing = 15;
+const chosenOutlineWidth = 3;
+const gapBelowHeadings = 12;
+const gapBeforeReason = 14;
+
+/** The room that text leaves free in a bar. Downward text starts below the symbol of the call. */
+const horizontalMargin = { right: 4 };
+const downwardMargin = { top: 9, right: 7, bottom: 19 };
+
+/** A linearization point is a tick that ends in a badge with its number. */
+const effectTick = { maxLength: 30, width: 2 };
+const effectBadge = { height: 16, padding: 5, digitWidth: 6 };
 
 /** @param {Operation} operation */
 export function outlineOf({ outcome, whyUnexplained }) {
@@ -79,7 +90,7 @@ function outlineBar(frame, { operation, top, bodyBottom, bottom }, { x, width, t
   const { pen, pane } = frame;
   const { call, result } = operation;
   const outline = outlineOf(operation);
-  const style = pane.isChosen(call, result) ? { ...outline, width: 3 } : outline;
+  const style = pane.isChosen(call, result) ? { ...outline, width: chosenOutlineWidth } : outline;
   const right = result ? x + width : tailX;
 
   for (const y of result ? [top, bottom] : [top]) {
@@ -108,21 +119,26 @@ function writeInBar({ pen, layout, top }, { operation, bodyBottom }, box) {
   const call = labelOf(operation.call);
   const result = `→ ${resultText(operation)}`;
   const { color } = outlineOf(operation);
-  const firstVisibleY = Math.max(layout.rows.y(operation.call), top + headingHeight + 12);
+  const firstVisibleY = Math.max(
+    layout.rows.y(operation.call),
+    top + headingHeight + gapBelowHeadings,
+  );
 
   if (box.width >= minWidthForText.horizontal) {
     const x = box.x + textInset;
     const y = Math.min(firstVisibleY, bodyBottom - barMargin - lineSpacing);
-    const room = box.width - textInset - 4;
+    const room = box.width - textInset - horizontalMargin.right;
     pen.write(pen.fit(call, room), { x, y }, { color: 'ink' });
     pen.write(pen.fit(result, room), { x, y: y + lineSpacing }, { color });
     return;
   }
 
-  const room = bodyBottom - firstVisibleY - 28;
+  const y = firstVisibleY + downwardMargin.top;
+  const room = bodyBottom - downwardMargin.bottom - y;
   if (box.width < minWidthForText.downward || room < minTextRoom) return;
-  const x = box.x + Math.min(box.width - 7, Math.max(box.width / 2, textInset));
-  pen.writeDownward(pen.fit(`${call} ${result}`, room), { x, y: firstVisibleY + 9 }, { color });
+
+  const x = box.x + Math.min(box.width - downwardMargin.right, Math.max(box.width / 2, textInset));
+  pen.writeDownward(pen.fit(`${call} ${result}`, room), { x, y }, { color });
 }
 
 /**
@@ -135,17 +151,18 @@ function paintCheckerMarks({ pen }, { operation, bottom, effectY: y }, box) {
   const { effect, whyUnexplained } = operation;
   const right = box.x + box.width;
   if (whyUnexplained) {
-    pen.writeOutlined(whyUnexplained, { x: right + 14, y: bottom - barMargin }, 'red');
+    pen.writeOutlined(whyUnexplained, { x: right + gapBeforeReason, y: bottom - barMargin }, 'red');
   }
   if (!effect || y === null) return;
 
-  const tick = line({ x: Math.max(box.x, right - 30), y }, { x: right, y });
-  pen.stroke(tick, { color: 'purple', width: 2 });
+  const tick = line({ x: Math.max(box.x, right - effectTick.maxLength), y }, { x: right, y });
+  pen.stroke(tick, { color: 'purple', width: effectTick.width });
 
   const text = String(effect.number);
-  const width = 10 + 6 * text.length;
+  const { height, padding, digitWidth } = effectBadge;
+  const width = 2 * padding + digitWidth * text.length;
   const badge = new Path2D();
-  badge.roundRect(right - width / 2, y - 8, width, 16, 8);
+  badge.roundRect(right - width / 2, y - height / 2, width, height, height / 2);
   pen.fill(badge, 'purple');
-  pen.write(text, { x: right, y: y + 0.5 }, { color: 'paper', align: 'center' });
+  pen.write(text, { x: right, y: y + textDrop }, { color: 'paper', align: 'center' });
 }

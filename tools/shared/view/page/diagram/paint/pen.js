@@ -9,6 +9,9 @@ export const fonts = {
   bold: 'bold 12px system-ui, sans-serif',
 };
 
+/** Text looks centered in a box if it is this much below the middle. */
+export const textDrop = 0.5;
+
 /** No character is narrower on average, which bounds how many of them can fit into some room. */
 const minCharacterWidth = 4;
 

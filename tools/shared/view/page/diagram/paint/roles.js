@@ -6,12 +6,16 @@
 import { isNotable, roleText, strongColor } from '../../run/roles.js';
 import { rowHeight } from '../layout/rows.js';
 import { overlapping } from '../layout/spans.js';
-import { fonts } from './pen.js';
+import { fonts, textDrop } from './pen.js';
 
 /** The widths tell the roles apart for readers who can't rely on color. */
 const bandWidth = { notable: 7, ordinary: 3 };
+const bandOpacity = 0.6;
 
 const tag = { height: 15, padding: 4, cornerRadius: 4, minRoom: 76 };
+
+/** A tag sits between two nodes' lines, at these distances from its own and from the next. */
+const tagGap = { left: 10, right: 26 };
 
 /** @param {Frame} frame */
 export function paintRoles(frame) {
@@ -24,7 +28,7 @@ export function paintRoles(frame) {
     const width = isNotable(role) ? bandWidth.notable : bandWidth.ordinary;
     const top = Math.max(role.top, frame.top);
     const height = Math.min(role.bottom, frame.bottom) - top;
-    pen.withOpacity(0.6, () => pen.fillRect(role.color, x - width / 2, top, width, height));
+    pen.withOpacity(bandOpacity, () => pen.fillRect(role.color, x - width / 2, top, width, height));
   }
 }
 
@@ -32,13 +36,14 @@ export function paintRoles(frame) {
 export function paintRoleChanges(frame) {
   const { pen, run, layout } = frame;
   const { lanes, rows } = layout;
-  const room = Math.max(lanes.nodeWidth - 36, tag.minRoom);
+  const room = Math.max(lanes.nodeWidth - tagGap.left - tagGap.right, tag.minRoom);
 
   for (const role of overlapping(layout.spans.roles, frame)) {
     const edges = lanes.edgesOf(run.laneOfNode(role.node));
     if (!edges || !rows.isShown(run.events[role.from])) continue;
 
-    const at = { x: Math.min(edges.right + 10, lanes.width - room), y: role.top + rowHeight };
+    const x = Math.min(edges.right + tagGap.left, lanes.width - room);
+    const at = { x, y: role.top + rowHeight };
     paintTag(pen, { text: roleText(role), color: role.color }, at, room);
   }
 }
@@ -62,6 +67,6 @@ export function paintTag(pen, { text, color }, { x, y }, room) {
   );
   pen.fill(outline, strongColor(color));
 
-  const start = { x: x + tag.padding, y: y + 0.5 };
+  const start = { x: x + tag.padding, y: y + textDrop };
   pen.write(text, start, { color: 'paper', font: fonts.small, maxWidth });
 }

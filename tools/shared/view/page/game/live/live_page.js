@@ -181,8 +181,9 @@ export class LivePage {
     const isRunningOut = turns.length - count < planning.minMoves && end - now < planning.minMs;
     if (isFinalPlan && count === turns.length) {
       await this.stop();
-      if (!verdict)
+      if (!verdict) {
         view.say(`A game runs by itself for ${maxMoves} moves. Continue by hand, or start again.`);
+      }
     } else if (!isFinalPlan && isRunningOut && !this.#isPlanning) {
       await this.#planAfter(turns.map(({ move }) => move.name));
     }

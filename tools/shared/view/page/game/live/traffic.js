@@ -15,6 +15,9 @@ import { packetText } from '../queued_packets.js';
  */
 const realMs = { news: 1400, routine: 450, silence: 500 };
 
+/** A message on a cut link gets halfway. */
+const shareAtCut = 0.5;
+
 export class Traffic {
   /** @type {WeakMap<Packet, {sentAt: number, text: string, isRoutine: boolean}>} */
   #details = new WeakMap();
@@ -99,9 +102,10 @@ export class Traffic {
     const packets = [];
 
     for (const { move, time } of this.recentTurns(now)) {
-      const lost = move.verb === 'lose' && move.packet && this.#place(move.packet, time);
-      if (lost && lost.share < 1)
-        packets.push({ ...lost, look: 'lost', text: `dropped: ${lost.text}` });
+      if (move.verb !== 'lose' || !move.packet) continue;
+
+      const lost = this.#place(move.packet, time);
+      if (lost.share < 1) packets.push({ ...lost, look: 'lost', text: `dropped: ${lost.text}` });
     }
 
     for (const packet of match.position.flight) {
@@ -109,9 +113,11 @@ export class Traffic {
       const ends = [placed.from, placed.to].map((node) => match.game.nodes[node]);
       const isCut = placed.from !== placed.to && ends.some((id) => match.isIsolated(id));
 
-      if (isCut && placed.share > 0.5)
-        packets.push({ ...placed, share: 0.5, look: 'lost', text: '' });
-      else packets.push({ ...placed, onclick: () => drop(packet) });
+      if (isCut && placed.share > shareAtCut) {
+        packets.push({ ...placed, share: shareAtCut, look: 'lost', text: '' });
+      } else {
+        packets.push({ ...placed, onclick: () => drop(packet) });
+      }
     }
     return packets;
   }

@@ -165,8 +165,9 @@ function requestTitle({ input: { name, content } }) {
  */
 function outcomeChip(at, request) {
   const { end } = request;
-  if (end?.name === 'GetResult')
+  if (end?.name === 'GetResult') {
     return responseChip(at, end, `returns ${valueWords(end.content.values)}`);
+  }
   return end?.name === 'Stored' ? responseChip(at, end, 'stored') : unsuccessfulChip(request);
 }
 

@@ -56,8 +56,9 @@ function knowsDisk(at) {
 function diskRows(at) {
   const writes = at.own('persist TermAndVote');
   const newest = writes.at(-1);
-  if (newest && at.fateOf(newest) === 'in flight')
+  if (newest && at.fateOf(newest) === 'in flight') {
     return [row('disk', chip('still writing…', 'busy'))];
+  }
 
   const durable = writes.findLast((write) => at.fateOf(write) === 'durable');
   return [row('disk', voteChip(at, durable?.content.voted_for, 'good'))];

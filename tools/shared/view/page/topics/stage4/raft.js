@@ -55,7 +55,8 @@ export function voteRow(at) {
  */
 export function electionRows(at) {
   const hasVotedForItself = Number(at.view.voted_for) === at.id;
-  return (hasVotedForItself && tallyRows(at)) || [voteRow(at)];
+  const votes = hasVotedForItself ? tallyRows(at) : null;
+  return votes ?? [voteRow(at)];
 }
 
 /**
@@ -68,8 +69,9 @@ export function tallyRows(at) {
     const { role, term } = at.view;
     const hasAsked = at.own('send RequestVote').some(({ content }) => content.term === term);
     const replies = at.own('deliver VoteReply');
-    if (role === 'follower' || !hasAsked || (role === 'leader' && replies.length === 0))
+    if (role === 'follower' || !hasAsked || (role === 'leader' && replies.length === 0)) {
       return null;
+    }
 
     const granted = replies.filter(({ content }) => content.granted && content.term === term);
     const voters = unique([at.id, ...granted.map(({ peer }) => peer)]).map((id) => at.tag(id));

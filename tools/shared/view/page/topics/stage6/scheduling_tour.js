@@ -42,11 +42,13 @@ function knownAssignments(at) {
     if (name === 'AssignTask') {
       byTask.set(taskName(content.what), { worker: peer, attempt: content.attempt, verb: 'runs' });
     } else if (name === 'WorkerTimeout') {
-      for (const each of assignments.filter(({ worker }) => worker === content.worker))
+      for (const each of assignments.filter(({ worker }) => worker === content.worker)) {
         each.verb = 'lost';
+      }
     } else if (content.outcome) {
-      for (const each of assignments.filter(({ attempt }) => attempt === content.attempt))
+      for (const each of assignments.filter(({ attempt }) => attempt === content.attempt)) {
         each.verb = 'done';
+      }
     }
   }
   return byTask;

@@ -67,8 +67,9 @@ function nounOf(end) {
 /** @param {Record<string, any>} operation */
 function requestWords(operation) {
   const { type, fields } = alternativeOf(operation);
-  if (type === 'Buy')
+  if (type === 'Buy') {
     return `order ${fields.order}: seat ${fields.seat} of section ${fields.section}`;
+  }
   return type === 'Browse' ? `browse section ${fields.section}` : type;
 }
 
