@@ -53,6 +53,11 @@ const examples = [
     view: { x: [{ slot: 3, term: 2 }] },
     words: 'index 3, term 2',
   },
+  {
+    options: { ...log, index: 'slot' },
+    view: { x: [{ slot: 2, term: 2 }], commit: 1 },
+    words: 'index 1, compacted; index 2, term 2',
+  },
   { options: log, view: { x: 'no log' }, words: undefined },
   {
     options: { as: 'members', majority: true },
@@ -79,6 +84,19 @@ for (const { options, view, words } of examples) {
     assertEqual(draw(options, [view])?.rows[0].words, words);
   });
 }
+
+check('a committed entry that was truncated is missing rather than compacted', () => {
+  const intact = { first: 1, x: [{ term: 1 }, { term: 1 }], commit: 2 };
+  const truncated = { first: 1, x: [], commit: 2 };
+  /** @type {DrawingOptions} */
+  const withoutFirst = { as: 'log', term: 'term', committed: 'commit' };
+
+  for (const options of [log, withoutFirst]) {
+    const { rows, legend } = draw(options, [intact, truncated]);
+    assertEqual(rows[1].words, 'empty');
+    assertEqual(legend, 'each box shows its term; a bar means committed');
+  }
+});
 
 check('long logs stay aligned, and keep their first conflict', () => {
   const long = range(500).map((k) => ({ term: k + 1 < 40 ? 1 : 2 }));

@@ -16,6 +16,7 @@ import { ascending, present, range, unique } from '../util/lists.js';
  * @property {number} last
  * @property {number} committed
  * @property {Map<number, LogEntry> | null} entries null if the view has only the last index
+ * @property {boolean} isSparse whether each entry carries its own index, so that any may be missing
  */
 
 const maxColumns = 8;
@@ -33,9 +34,12 @@ export function readLog(field, view, { options }) {
   const base = options.base ?? 1;
   const first = numberIn(view, options.first, base) + 1 - base;
   const committed = numberIn(view, options.committed, 0);
+  const isSparse = options.index !== undefined;
 
   const lastIndex = Number(field?.text);
-  if (Number.isSafeInteger(lastIndex)) return { first, last: lastIndex, committed, entries: null };
+  if (Number.isSafeInteger(lastIndex)) {
+    return { first, last: lastIndex, committed, entries: null, isSparse: false };
+  }
   if (!field?.items) return null;
 
   const entries = new Map();
@@ -47,7 +51,7 @@ export function readLog(field, view, { options }) {
     entries.set(index, { term: findField(item, options.term)?.text ?? '', text });
     last = Math.max(last, index);
   }
-  return { first, last, committed, entries };
+  return { first, last, committed, entries, isSparse };
 }
 
 /**
@@ -55,13 +59,15 @@ export function readLog(field, view, { options }) {
  * @param {Log} log
  * @param {number} index
  */
-export function slotAt({ first, last, committed, entries }, index) {
+export function slotAt({ first, last, committed, entries, isSparse }, index) {
   const isCommitted = index <= committed;
   const isStored = entries ? entries.has(index) : first <= index && index <= last;
   const { term = '', text = '' } = entries?.get(index) ?? {};
   if (isStored) return { term, text, isCommitted, isCompacted: false };
 
-  const isCompacted = index < first || (entries !== null && isCommitted);
+  // A sparse log is compacted by dropping committed entries, and any other by advancing `first`.
+  // If the latter lacks a committed entry beyond that, a bug has truncated it.
+  const isCompacted = index < first || (isSparse && isCommitted);
   return isCompacted ? { term, text, isCommitted: true, isCompacted } : null;
 }
 
