@@ -19,6 +19,9 @@ import { chip, listRow, row } from '../rows.js';
 const maxShownRequests = 3;
 const maxValueLength = 16;
 
+/** This part's games have at most two partitions, and a node has at most one slot of each. */
+const maxSlotsInSmallMap = 2;
+
 /** @type {Topic} */
 export const quorums = {
   words: {
@@ -131,17 +134,22 @@ function valueRows(title, values) {
 }
 
 /** @param {Moment} at */
+function slotCountOf(at) {
+  return Object.keys(at.view.slots).length;
+}
+
+/** @param {Moment} at */
 function copyRows(at) {
-  const slotCount = Object.keys(at.view.slots).length;
-  if (slotCount === 0) return [row('', chip('not a replica: it only coordinates', 'vacant'))];
+  if (slotCountOf(at) === 0) return [row('', chip('not a replica: it only coordinates', 'vacant'))];
 
   const key = currentKey(at);
   if (key === undefined) return [row('', chip('replica, still empty'))];
 
-  // With several partitions, we can't tell whether this node ought to have the key.
+  // Views list slots but not which of them a key belongs to, so we guess: in a small map, a node
+  // with slots is a replica of every key. In a larger one, we don't claim that it is.
+  const isSmallMap = at.nodes.every((id) => slotCountOf(at.of(id)) <= maxSlotsInSmallMap);
   const values = copiesIn(at.view.slots).get(key) ?? [];
-  const isEveryKeyOurs = at.nodes.every((id) => Object.keys(at.of(id).view.slots).length <= 2);
-  return valueRows(`${isEveryKeyOurs ? 'replica: ' : ''}${keyText(key)} =`, values);
+  return valueRows(`${isSmallMap ? 'replica: ' : ''}${keyText(key)} =`, values);
 }
 
 /** @param {Moment} at */
@@ -184,9 +192,7 @@ function evidence(failure) {
  * @returns {Progress}
  */
 function progress(at) {
-  const isolation = at
-    .all('note isolate')
-    .find(({ node }) => Object.keys(at.of(node).view.slots).length > 0);
+  const isolation = at.all('note isolate').find(({ node }) => slotCountOf(at.of(node)) > 0);
   if (!isolation) return { doneCount: 0 };
 
   const reads = between(at.all('emit GetResult'), isolation);
@@ -230,10 +236,16 @@ function coordinatorRowsInTour(at, { input, end }) {
     return chip(`${at.tag(peer)}: ${answer}`, 'good');
   });
 
+  const words = requestWordsInTour(at, input);
+  const tally = `${replies.length} of ${asked.length} replies`;
+  const repliesRow = row('', ...replyChips);
+  if (!end) return [row('', chip(words, 'busy')), row(tally), repliesRow];
+
+  const hasQuorum = end.name === 'GetResult' || end.name === 'Stored';
   return [
-    row('', chip(requestWordsInTour(at, input), end ? 'good' : 'busy')),
-    row(`${replies.length} of ${asked.length} replies${end ? ': a quorum' : ''}`),
-    row('', ...replyChips),
+    row('', chip(words, hasQuorum ? 'good' : 'bad')),
+    hasQuorum ? row(`${tally}: a quorum`) : row(tally, unsuccessfulChip({ input, end })),
+    repliesRow,
   ];
 }
 
