@@ -22,6 +22,14 @@ const bytesPerNumber = 4;
 export const membersDrawing = { read, draw };
 
 /**
+ * Reads the members in one of four shapes, and returns null if the view has none of them:
+ *
+ * - With the option `encoded_in`, a set that is encoded in the log of that name. The field itself
+ *   is ignored. Until the log has a set, a puzzle shows the ids in the option `in_puzzles`.
+ * - A list of ids, such as `[4, 9]`.
+ * - A map of such lists, such as `{"old": [4, 9], "new": [9, 21]}`, whose keys become titles.
+ * - With the option `status`, a map from ids to structs, such as `{"4": {"is": "suspect"}}`. The
+ *   option names the field to show, which here is "is".
  * @param {Json | undefined} field
  * @param {Json} view
  * @param {Setting} setting
@@ -90,7 +98,10 @@ function plainSet(title, ids) {
 }
 
 /**
- * Returns the ids in the last entry of the log that contains an encoded set of nodes.
+ * Returns the ids in the last entry of the log that appears to contain an encoded set of nodes.
+ * This is a heuristic: students choose the format of their entries, so we try every offset of every
+ * string. It mistakes any count followed by that many node ids for the members, finds only the
+ * first set in a string, and misses a set that is encoded differently or has been compacted.
  * @param {Json | undefined} log
  * @param {number[]} nodes
  */

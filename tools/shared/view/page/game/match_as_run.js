@@ -76,9 +76,12 @@ class RunBuilder {
     handler.id = send?.id ?? 0;
     this.#add(handler, at, send);
 
+    // Each event comes from one entry. The entries that have a message match `sent` in order.
+    const [, ...effectEntries] = entries;
     const packets = [...sent];
-    for (const [position, effect] of effects.entries()) {
-      const packet = entries[position + 1].message === undefined ? undefined : packets.shift();
+    for (const [index, effect] of effects.entries()) {
+      const isSend = effectEntries[index].message !== undefined;
+      const packet = isSend ? packets.shift() : undefined;
       if (packet) this.#addSend(effect, at, packet);
       else this.#add(effect, at);
     }
@@ -108,13 +111,20 @@ class RunBuilder {
     event.index = this.events.length;
     event.at = at;
     this.events.push(event);
+    this.clocks.push(this.#advanceClock(event, send));
+  }
 
+  /**
+   * Advances the vector clock of the event's node, and returns it. Events that no node observes,
+   * such as the loss of a message, get a clock of zeros.
+   * @param {RunEvent} event
+   * @param {RunEvent} [send] the send of the message that the event is about
+   */
+  #advanceClock(event, send) {
     const { nodes } = this.#game;
     const zeros = nodes.map(() => 0);
-    if (!nodes.includes(event.node) || event.kind === 'lose' || event.kind === 'duplicate') {
-      this.clocks.push(zeros);
-      return;
-    }
+    const isInNetwork = event.kind === 'lose' || event.kind === 'duplicate';
+    if (isInNetwork || !nodes.includes(event.node)) return zeros;
 
     const own = this.#latestClocks.get(event.node) ?? zeros;
     const heard = send ? this.clocks[send.index] : zeros;
@@ -122,7 +132,7 @@ class RunBuilder {
       id === event.node ? own[lane] + 1 : Math.max(own[lane], heard[lane]),
     );
     this.#latestClocks.set(event.node, clock);
-    this.clocks.push(clock);
+    return clock;
   }
 
   /**
@@ -134,16 +144,21 @@ class RunBuilder {
     if (!move.row || move.node === undefined) return;
 
     const { role, is_up: isUp } = this.#game.table.hosts[position.hosts[move.node]];
-    const number = isUp ? handler.index + 1 : this.events.length;
-    const interval = { node: handler.node, from: number, to: Infinity };
+
+    // Intervals count events from 1. A change normally takes effect with the turn's first event,
+    // but a node goes down only with the last, so that it is still up for whatever it did before.
+    const firstOfTurn = handler.index + 1;
+    const lastOfTurn = this.events.length;
+    const boundary = isUp ? firstOfTurn : lastOfTurn;
+    const interval = { node: handler.node, from: boundary, to: Infinity };
 
     const outage = openInterval(this.outages, handler.node);
-    if (outage && isUp) outage.to = number;
+    if (outage && isUp) outage.to = boundary;
     if (!outage && !isUp) this.outages.push({ ...interval, is_down: true });
 
     const oldRole = openInterval(this.roles, handler.node);
     if (oldRole && role && roleText(oldRole) === roleText(role)) return;
-    if (oldRole) oldRole.to = number;
+    if (oldRole) oldRole.to = boundary;
     if (role) this.roles.push({ ...interval, ...role });
   }
 }

@@ -34,7 +34,9 @@ export function findParties({ nodes, groups }, { part, names, page }) {
     isClient: clientNouns.includes(names.noun(id)),
   }));
 
-  const outsiders = Object.entries((page === 'tour' && part.topic.tour?.outsiders) || {});
+  if (page !== 'tour') return parties;
+
+  const outsiders = Object.entries(part.topic.tour?.outsiders ?? {});
   return [
     ...parties,
     ...outsiders.map(([id, tag]) => ({ id, name: id, tag, kind: id, isClient: true })),
@@ -72,23 +74,48 @@ export function leftToRight({ upper, lower }) {
  * @param {Party[]} parties
  */
 function tiersByKind(parties) {
-  const positions = range(parties.length);
-  if (parties.length <= 2) return { upper: [], lower: positions };
+  if (parties.length <= 2) return { upper: [], lower: range(parties.length) };
 
+  const groups = groupByKind(parties);
+  const smallestKindFirst = groups.flat();
   const half = parties.length / 2;
-  const room = Math.max(cardsAcrossPhone, Math.ceil(half));
+  const tierCapacity = Math.max(cardsAcrossPhone, Math.ceil(half));
+
+  const lower = fillTier(groups.toReversed(), half, tierCapacity);
+  const upper = smallestKindFirst.filter((position) => !lower.includes(position));
+  if (upper.length > 0 && upper.length <= tierCapacity) return { upper, lower };
+
+  const middle = Math.floor(half);
+  return { upper: smallestKindFirst.slice(0, middle), lower: smallestKindFirst.slice(middle) };
+}
+
+/**
+ * Returns the positions of the parties of each kind, with the smallest group first.
+ * @param {Party[]} parties
+ */
+function groupByKind(parties) {
+  const positions = range(parties.length);
   const kinds = unique(parties.map(({ kind }) => kind));
-  const sets = kinds.map((kind) => positions.filter((position) => parties[position].kind === kind));
-  sets.sort((one, other) => one.length - other.length);
+  return kinds
+    .map((kind) => positions.filter((position) => parties[position].kind === kind))
+    .sort((one, other) => one.length - other.length);
+}
 
+/**
+ * Takes whole groups in order until the tier has at least `target` parties, and skips any group
+ * that would exceed its capacity. With a target and a capacity of 4, for example, groups of 3, 2, 2
+ * and 1 yield the first and the last.
+ * @param {number[][]} groups
+ * @param {number} target
+ * @param {number} capacity
+ */
+function fillTier(groups, target, capacity) {
   /** @type {number[]} */
-  const lower = [];
-  for (const set of sets.toReversed()) {
-    if (lower.length < half && lower.length + set.length <= room) lower.push(...set);
-  }
+  const tier = [];
 
-  const all = sets.flat();
-  const upper = all.filter((position) => !lower.includes(position));
-  if (upper.length > 0 && upper.length <= room) return { upper, lower };
-  return { upper: all.slice(0, Math.floor(half)), lower: all.slice(Math.floor(half)) };
+  for (const group of groups) {
+    if (tier.length >= target) break;
+    if (tier.length + group.length <= capacity) tier.push(...group);
+  }
+  return tier;
 }
