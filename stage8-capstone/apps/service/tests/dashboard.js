@@ -7,6 +7,15 @@ import { find, findAll } from '../dashboard/page/dom.js';
 const stageCount = 8;
 const frontends = ['frontend-1', 'frontend-2', 'frontend-3'];
 
+/** Far more than the four requests that visit.cc can have in flight when a server is killed. */
+const answersToProveProgress = 100;
+
+// These compare a slow frontend's rate with a fast one's. Round robin makes the ratio about 1, less
+// some noise in the measurement. Least connections makes it far lower, since each request stays
+// at the slow frontend for an extra 200 ms. The gap ensures that no ratio satisfies both.
+const minRatioWithRoundRobin = 0.7;
+const maxRatioWithLeastConnections = 0.5;
+
 /**
  * Returns the text of an element, or an empty string if it doesn't exist yet.
  * @param {string} id
@@ -58,7 +67,7 @@ async function countAnswers() {
   return Number(await response.text());
 }
 
-await step('the page says whose code each stage is', async () => {
+await step('the page marks every stage as borrowed', async () => {
   await waitUntil(() => findAll('#stages li[data-origin=borrowed]').length === stageCount);
 });
 
@@ -68,56 +77,54 @@ await step('all frontends serve requests', async () => {
   await waitUntil(() => frontends.every(isServing));
 });
 
-await step('a killed server is shown as down, and its balancer notices it', async () => {
+await step('a killed frontend is shown as down and as getting no requests', async () => {
   press('frontend-2', 'kill');
   await waitUntil(() => shows('frontend-2', 'down, gets no requests'));
 });
 
-await step('the membership drops it', async () => {
+await step('SWIM declares the killed frontend failed', async () => {
   await waitUntil(() => shows('frontend-2', 'SWIM: failed'));
 });
 
-await step('the service goes on without it', async () => {
+await step('the service keeps answering while a frontend is down', async () => {
   const before = await countAnswers();
-  await waitUntil(async () => (await countAnswers()) > before + 100);
+  await waitUntil(async () => (await countAnswers()) > before + answersToProveProgress);
 });
 
-await step('an alert fires', async () => {
+await step('an alert names the killed frontend', async () => {
   await waitUntil(() => shows('alerts', 'ServerIsDown frontend-2'));
 });
 
-await step(
-  'a server that was restarted serves requests again, and its alert resolves',
-  async () => {
-    press('frontend-2', 'start');
-    await waitUntil(() => frontends.every(isServing) && !shows('alerts', 'ServerIsDown'));
-  },
-);
+await step('a restarted frontend serves requests, and its alert resolves', async () => {
+  press('frontend-2', 'start');
+  await waitUntil(() => frontends.every(isServing) && !shows('alerts', 'ServerIsDown'));
+});
 
-await step('round robin gives a slow server as many requests as the others', async () => {
+await step('round robin gives a slow frontend a similar rate to a fast one', async () => {
   chooseAlgorithm('round-robin');
   press('frontend-1', 'slow');
 
   const medianOfAtLeast100Ms = /p50 (\d{3} ms|[\d.]+ s)/;
   const isMeasuredSlow = () => medianOfAtLeast100Ms.test(textOf('frontend-1'));
-  await waitUntil(() => isMeasuredSlow() && rateOf('frontend-1') > 0.7 * rateOf('frontend-2'));
+  const keepsUp = () => rateOf('frontend-1') > minRatioWithRoundRobin * rateOf('frontend-2');
+  await waitUntil(() => isMeasuredSlow() && keepsUp());
 });
 
-await step('least connections gives it fewer', async () => {
+await step('least connections gives a slow frontend a much lower rate', async () => {
   chooseAlgorithm('least-connections');
-  await waitUntil(() => rateOf('frontend-1') < 0.5 * rateOf('frontend-2'));
+  await waitUntil(() => rateOf('frontend-1') < maxRatioWithLeastConnections * rateOf('frontend-2'));
 
   press('frontend-1', 'fast');
 });
 
-await step('a drained server finishes its requests and gets no more', async () => {
+await step('a drained frontend gets no requests and is shown as safe to stop', async () => {
   press('frontend-3', 'drain');
   await waitUntil(
     () => shows('frontend-3', 'drained, can be stopped') && rateOf('frontend-3') === 0,
   );
 });
 
-await step('it can come back', async () => {
+await step('an undrained frontend serves requests again', async () => {
   press('frontend-3', 'undrain');
   await waitUntil(() => isServing('frontend-3'));
 });
@@ -127,12 +134,12 @@ await step('a new frontend serves requests', async () => {
   await waitUntil(() => isServing('frontend-4'));
 });
 
-await step('a removed frontend leaves', async () => {
+await step('the card of a removed frontend disappears', async () => {
   press('frontend-4', 'remove');
   await waitUntil(() => !document.getElementById('frontend-4'));
 });
 
-await step('an application server shows its work', async () => {
+await step('an application server shows its rate of requests', async () => {
   // Until now, the test has made only requests that a gateway can answer by itself.
   await fetch('/read', { method: 'POST' });
   await waitUntil(() => rateOf('server-1') > 0);
@@ -152,13 +159,13 @@ await step('a seat that is bought lights up in the hall', async () => {
   });
 });
 
-await step('its records appear in two orders', async () => {
+await step('the sale is listed both by wall clock and by hybrid clock', async () => {
   await waitUntil(
     () => shows('by-wall-clock', 'confirmed') && shows('by-hybrid-clock', 'confirmed'),
   );
 });
 
-await step('the books report the sale', async () => {
+await step('closing the books reports one sale', async () => {
   await waitUntil(() => {
     if (textOf('books-status').startsWith('1 sale ')) return true;
 
@@ -167,7 +174,7 @@ await step('the books report the sale', async () => {
   });
 });
 
-await step('the frontends count the views', async () => {
+await step('the original frontends show a count of views', async () => {
   const someViews = / [1-9][\d,]* views/;
   await waitUntil(() => frontends.every((name) => someViews.test(textOf(name))));
 });
@@ -184,13 +191,13 @@ await step('the leader of the store is marked', async () => {
   await waitUntil(() => shows('database', 'leader'));
 });
 
-await step('an application server shows that the store is unavailable', async () => {
+await step('an application server reports a store that has lost its majority', async () => {
   press('database-1', 'kill');
   press('database-2', 'kill');
   await waitUntil(() => shows('servers', 'store unavailable'));
 });
 
-await step('the chart and the cards show that requests fail', async () => {
+await step('the page shows failing requests and a store without a majority', async () => {
   const allReportFailures = () => frontends.every((name) => shows(name, 'requests fail'));
   await waitUntil(() => Number(textOf('failed')) > 0 && allReportFailures());
   await waitUntil(() => shows('database-3', 'no majority'));

@@ -16,9 +16,7 @@ import { report } from './problems.js';
  * @property {{target: string[], failureSummary: string}[]} nodes
  */
 
-const axeResponse = await fetch('/axe.js');
-const axeSource = await axeResponse.text();
-
+const axeAddress = '/axe.js';
 const axeOptions = {
   runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'],
   resultTypes: ['violations'],
@@ -27,11 +25,18 @@ const axeOptions = {
 const intolerableImpacts = ['serious', 'critical'];
 
 /**
+ * Loads axe-core into a page, unless it is already there.
  * @param {PageWindow & {axe?: Axe}} window
- * @returns {Axe}
+ * @returns {Promise<Axe>}
  */
-function axeIn(window) {
-  return window.axe ?? window.eval(`${axeSource}\n;axe`);
+async function axeIn(window) {
+  if (window.axe) return window.axe;
+
+  const response = await fetch(axeAddress);
+  if (!response.ok) throw new Error(`cannot load ${axeAddress}: status ${response.status}`);
+
+  const source = await response.text();
+  return window.eval(`${source}\n;axe`);
 }
 
 /**
@@ -52,8 +57,9 @@ async function unfoldEverything(window) {
 
 /** @param {PageWindow} window */
 export async function audit(window) {
+  const axe = await axeIn(window);
   await unfoldEverything(window);
-  const { violations } = await axeIn(window).run(axeOptions);
+  const { violations } = await axe.run(axeOptions);
 
   for (const { id, impact, nodes } of violations) {
     if (!intolerableImpacts.includes(impact)) continue;
