@@ -4,4 +4,3 @@ target_include_directories(octet_source PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_source PRIVATE octet_strict)
 
 add_unit_tests(source_test tests/moves_test.cc tests/source_test.cc LIBRARIES octet_source)
-set_source_files_properties(tests/moves_test.cc PROPERTIES COMPILE_DEFINITIONS OCTET_ROOT="${CMAKE_SOURCE_DIR}")

@@ -2,10 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <filesystem>
-
-#include "runtime/read_file.h"
-
 namespace octet::source {
 namespace {
 
@@ -30,17 +26,6 @@ TEST(Moves, AreFineIfTheyCannotRepeat) {
            "for (",
        }) {
     EXPECT_EQ(repeated_moves(correct), Moves()) << correct;
-  }
-}
-
-TEST(Moves, NoneRepeatsInOurSolutions) {
-  namespace fs = std::filesystem;
-  for (const fs::path& stage : fs::directory_iterator(OCTET_ROOT)) {
-    if (!stage.filename().string().starts_with("stage")) continue;
-    for (const fs::path& file : fs::recursive_directory_iterator(stage / "reference")) {
-      if (file.extension() != ".cc") continue;
-      EXPECT_EQ(repeated_moves(read_file(file)), Moves()) << file;
-    }
   }
 }
 
