@@ -13,7 +13,7 @@ drills:
   - mutant: 506_counts_its_own_copy_without_a_disk
     difficulty: medium
     test: Quorums.StrictRandomFaults
-    rule: 3e.3
+    rule: 3e.2
     report: >-
       We configured R + W > N, yet a read missed an acknowledged write. There haven't been any disk failures, and we
       weren't rebalancing.

@@ -50,10 +50,10 @@ drills:
   - mutant: 237_forgets_move_count
     difficulty: hard
     test: Shards.RandomFaults
-    rule: 3b.1
+    rule: 3b.3
     report: >-
       We moved a slot back and forth over an unreliable network, and now it has outdated contents. An acknowledged write
-      has vanished, although no server crashed.
+      has vanished and another has got its version, although no server crashed.
     explanation: >-
       A server forgot a slot's move number when it dropped the contents, so a delayed duplicate of an earlier transfer
       looked new.

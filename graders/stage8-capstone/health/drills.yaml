@@ -31,7 +31,7 @@ drills:
 
   - mutant: 316_any_trial_counts
     test: Breaker.HalfOpen
-    rule: 8b.6
+    rule: 8b.7
     report: >-
       A breaker opened again even though all of its latest trial requests succeeded. During the outage, some requests
       had been hanging for a long time.
