@@ -20,6 +20,10 @@ import { element, find } from './dom.js';
  * @property {string} miss the first objective that it missed, or an empty string
  */
 
+// The panel opens on a run that lacks one defense, so that the reader has something to repair.
+const initialIncident = 0;
+const initiallyMissingDefense = 0;
+
 /** @type {Recordings} */
 const recordings = JSON.parse(find('#recorded-defenses').textContent);
 
@@ -76,13 +80,13 @@ function fillForm() {
     name: 'Incident',
     type: 'radio',
     labels: recordings.incidents.map((incident) => incident.name),
-    isChecked: (index) => index === 0,
+    isChecked: (index) => index === initialIncident,
   });
   const defenses = createSwitches({
     name: 'Defenses',
     type: 'checkbox',
     labels: recordings.defenses,
-    isChecked: (index) => index !== 0,
+    isChecked: (index) => index !== initiallyMissingDefense,
   });
 
   form.append(incidents, defenses);

@@ -33,6 +33,15 @@ const { title, story, task, solution = [] } = page.game.table;
 const clickMove = (name) => find(`[data-move="${CSS.escape(name)}"]`).click();
 const assertWon = () => assertIncludes(remark.textContent, 'You have won');
 
+/**
+ * Changes the address, without waiting for the browser to announce it.
+ * @param {string} hash
+ */
+function visit(hash) {
+  history.replaceState(null, '', hash);
+  dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
 check('the cards and the diagram name the nodes as the story does', () => {
   const names = scene.parties.map(({ name }) => name);
   assertEqual(
@@ -136,7 +145,17 @@ if (page.correctGame) {
     assertEqual(page.verdict, '');
     find('.said .drawn, .said p', remark);
   });
-  page.backToPuzzle();
+
+  check('the address says which protocol is selected', () => {
+    const addressOfCorrect = location.hash;
+    page.backToPuzzle();
+    const addressOfBuggy = location.hash;
+
+    visit(addressOfCorrect);
+    assert(page.game === page.correctGame, `${addressOfCorrect} shows the buggy protocol`);
+    visit(addressOfBuggy);
+    assertWon();
+  });
 }
 
 // The remaining checks make many moves, and none depends on the layout.

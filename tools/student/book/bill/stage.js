@@ -28,6 +28,7 @@ const markup = `
   </section>`;
 
 const animationMs = 450;
+const highlighted = { scale: 1.5, color: '#ffb938' };
 
 /** The keyframes of a message at either end of the wire. It normally rests in the middle. */
 const messageAt = {
@@ -73,7 +74,7 @@ export class Stage {
   }
 
   highlightBalance() {
-    animate(find('.balance', this.#root), { scale: 1.5, color: '#ffb938' }, atRest);
+    animate(find('.balance', this.#root), highlighted, atRest);
   }
 
   /** @param {Scene} scene */
@@ -90,8 +91,10 @@ export class Stage {
 
       button.hidden = !choice;
       button.textContent = choice?.label ?? '';
-      button.onclick = () => {
-        if (!this.#isDelivering) return choice?.action();
+
+      // Assigning to onclick replaces the previous scene's handler.
+      button.onclick = async () => {
+        if (!this.#isDelivering) await choice?.action();
       };
     }
   }

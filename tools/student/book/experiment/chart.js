@@ -4,11 +4,13 @@ import { line, polyline, text } from './shapes.js';
 
 /** @import {Point} from './shapes.js' */
 
+// The plot area, in the picture's coordinates. The labels of the axis end just to its left.
 const left = 44;
 const right = 352;
 const height = 80;
 const labelsRight = 38;
 
+/** How many of each series' latest values fit in the chart. */
 export const visibleValueCount = 30;
 const valueSpacing = (right - left) / (visibleValueCount - 1);
 

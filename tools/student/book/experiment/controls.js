@@ -4,7 +4,7 @@ import { element } from '../dom.js';
 
 /**
  * @typedef {object} Choices
- * @property {string} name
+ * @property {string} name of the setting
  * @property {string} title
  * @property {string[]} values
  */

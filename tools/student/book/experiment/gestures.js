@@ -15,6 +15,7 @@ function positionOf(event, picture) {
 }
 
 /**
+ * Reports the position of each click or tap.
  * @param {SVGSVGElement} picture
  * @param {(position: Point) => void} handleTap
  */
@@ -24,9 +25,10 @@ export function onTap(picture, handleTap) {
 }
 
 /**
+ * Follows each drag with the mouse or a finger.
  * @param {SVGSVGElement} picture
- * @param {(start: Point) => (distance: number) => void} startDrag Returns the function that follows
- *   this drag, and which we call with the pointer's distance to the right of the start.
+ * @param {(start: Point) => (distance: number) => void} startDrag Called when a drag begins. It
+ *   returns a function, which we then call with the pointer's distance to the right of the start.
  */
 export function onHorizontalDrag(picture, startDrag) {
   picture.classList.add('draggable');

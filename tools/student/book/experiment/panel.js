@@ -59,7 +59,10 @@ export class Panel {
     this.redraw();
   }
 
-  /** @param {string} [changedSetting] */
+  /**
+   * Draws the experiment again, and moves any sliders whose settings it has adjusted.
+   * @param {string} [changedSetting]
+   */
   redraw(changedSetting) {
     const { shapes, summary } = this.#experiment.draw(changedSetting);
     this.picture.innerHTML = shapes.join('');
@@ -122,7 +125,10 @@ export class Panel {
     return findAll(selector, this.#form);
   }
 
-  /** @param {HTMLInputElement} input */
+  /**
+   * Copies a setting to its input.
+   * @param {HTMLInputElement} input
+   */
   #showSetting(input) {
     const value = this.#experiment.settings[input.name];
     if (Array.isArray(value)) {
@@ -137,7 +143,10 @@ export class Panel {
     if (readout) readout.textContent = String(value);
   }
 
-  /** @param {HTMLInputElement} input */
+  /**
+   * Copies an input's value to its setting, and redraws the picture.
+   * @param {HTMLInputElement} input
+   */
   #applyInput({ name, type, value }) {
     const { settings } = this.#experiment;
     if (type === 'checkbox') {

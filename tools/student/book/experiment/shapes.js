@@ -8,6 +8,10 @@ export const pictureWidth = 360;
 
 const arrowheadLength = 11;
 const arrowheadWidth = 10;
+const cornerRadius = 4;
+
+/** How far an arrow's shaft reaches into its head, so that there is no seam between them. */
+const shaftOverlap = 3;
 
 /**
  * Text is centered on its position, unless its style is "start" or "end".
@@ -30,11 +34,12 @@ export function circle([x, y], radius, style = '') {
 }
 
 /**
+ * A rectangle with rounded corners.
  * @param {{x: number, y: number, width: number, height: number}} bounds
  * @param {string} style
  */
 export function box({ x, y, width, height }, style) {
-  return `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="4" class="${style}"/>`;
+  return `<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="${cornerRadius}" class="${style}"/>`;
 }
 
 /**
@@ -65,6 +70,7 @@ export function arrow([fromX, fromY], [toX, toY], margin, style) {
   const unitX = (toX - fromX) / length;
   const unitY = (toY - fromY) / length;
 
+  // Converts a distance along the arrow and one at right angles to it into a point.
   /** @type {(along: number, aside?: number) => Point} */
   const pointAt = (along, aside = 0) => [
     fromX + along * unitX - aside * unitY,
@@ -79,7 +85,6 @@ export function arrow([fromX, fromY], [toX, toY], margin, style) {
     pointAt(base, -arrowheadWidth / 2),
   ];
 
-  // The shaft reaches a little way into the head, so that there is no seam between them.
-  const shaft = line(pointAt(margin), pointAt(base + 3), style);
+  const shaft = line(pointAt(margin), pointAt(base + shaftOverlap), style);
   return `${shaft}<polygon points="${head.join(' ')}" class="${style}"/>`;
 }

@@ -1,8 +1,11 @@
 // The rules of a game, which looks up the effect of every move in its table.
+//
+// Throughout this folder, `node` is an index into the table's nodes, while `id` is the number by
+// which the nodes know each other. A *host* is one state of one node (table.js).
 
 /** @import {Payload} from '../text/summaries.js' */
 /** @import {Entry, Table} from './table.js' */
-import { range } from '../util/lists.js';
+import { present, range } from '../util/lists.js';
 import { compilePatterns, parseMoveName } from './move_names.js';
 
 /**
@@ -11,10 +14,11 @@ import { compilePatterns, parseMoveName } from './move_names.js';
  */
 
 /**
+ * The state of the whole system between two moves.
  * @typedef {object} Position
  * @property {number[]} hosts each node's state, as an index into the table's hosts
- * @property {Packet[]} flight in the order in which they were sent
- * @property {number[]} left what remains of each budget
+ * @property {Packet[]} flight the packets in flight, in the order in which they were sent
+ * @property {number[]} budgetsLeft how many moves remain of each budget
  */
 
 /**
@@ -22,7 +26,7 @@ import { compilePatterns, parseMoveName } from './move_names.js';
  * @property {string} name see move_names.js
  * @property {string} verb the first word of the name, such as "deliver" or "crash"
  * @property {number[]} costs the budgets that it is charged to
- * @property {number} [node] the position of the affected node in the table's nodes
+ * @property {number} [node] the node that it affects
  * @property {Packet} [packet] what it delivers, loses or duplicates
  * @property {Payload} [payload] its message, timer or input
  * @property {string} [row] the key of its row, if it runs a handler or crashes a node
@@ -40,7 +44,7 @@ import { compilePatterns, parseMoveName } from './move_names.js';
 
 /** @template {Table} [T=Table] */
 export class Game {
-  /** @type {Map<string, number[]>} by the name of the move */
+  /** @type {Map<string, number[]>} caches #costsOf() */
   #costs = new Map();
   #budgetPatterns;
 
@@ -54,11 +58,21 @@ export class Game {
     // The opening moves cost nothing, so we make them with unlimited budgets.
     const hosts = range(this.nodes.length);
     const unlimited = table.budgets.map(() => Infinity);
-    this.prelude = this.follow({ hosts, flight: [], left: unlimited }, table.begin);
+    /** The turns that come before the player's first one, beginning with each node's start. */
+    this.prelude = this.follow({ hosts, flight: [], budgetsLeft: unlimited }, table.begin);
 
-    const left = table.budgets.map(({ count }) => count);
+    const lastOfPrelude = this.prelude[this.prelude.length - 1];
+    const budgetsLeft = table.budgets.map(({ count }) => count);
     /** @type {Position} */
-    this.start = { ...this.prelude[this.prelude.length - 1].position, left };
+    this.start = { ...lastOfPrelude.position, budgetsLeft };
+  }
+
+  /**
+   * Returns what the move does to its node, or undefined if it affects only the network.
+   * @param {Move} move
+   */
+  rowOf({ row }) {
+    return row === undefined ? undefined : this.table.rows[row];
   }
 
   /**
@@ -81,8 +95,8 @@ export class Game {
    * @param {Position} position
    * @param {Move} move
    */
-  canAfford({ left }, { costs }) {
-    return costs.every((budget) => left[budget] > 0);
+  canAfford({ budgetsLeft }, { costs }) {
+    return costs.every((budget) => budgetsLeft[budget] > 0);
   }
 
   /**
@@ -92,14 +106,14 @@ export class Game {
    */
   moves(position) {
     const { hosts, other_moves: others = [] } = this.table;
-    const ofNodes = position.hosts.flatMap((host, node) =>
+    const movesOfNodes = position.hosts.flatMap((host, node) =>
       hosts[host].moves.map(({ name, payload }) =>
         this.#createMove(name, { node, payload, row: `${host} ${name}` }),
       ),
     );
 
     return [
-      ...ofNodes,
+      ...movesOfNodes,
       ...this.#movesOfPackets(position),
       ...others.map(({ name, entry }) => this.#createMove(name, { entry })),
     ];
@@ -121,7 +135,7 @@ export class Game {
    * @param {Move} move
    */
   crashesWithin(move) {
-    const row = this.table.rows[move.row ?? ''];
+    const row = this.rowOf(move);
     if (!row) return [];
 
     return row.crash_points.map(({ effects, next }) => ({
@@ -143,18 +157,23 @@ export class Game {
     const row = plain.row && plain.row + variation;
     const varied = { ...plain, name: time + base + variation, row };
     const move = crash ? this.#withCrash(varied, crash) : varied;
-    return !move.row || move.row in this.table.rows ? move : undefined;
+
+    // The table has rows only for the variations and crashes that can happen.
+    const isKnown = move.row === undefined || move.row in this.table.rows;
+    return isKnown ? move : undefined;
   }
 
   /**
+   * Makes a move, without changing the position from which it starts.
    * @param {Position} position
    * @param {Move} move
    * @returns {Turn}
    */
-  make({ hosts, flight, left }, move) {
+  make({ hosts, flight, budgetsLeft }, move) {
     const { verb, node, packet, costs } = move;
-    const row = move.row ? this.table.rows[move.row] : undefined;
-    const entries = (row?.entries ?? [move.entry ?? 0]).map((entry) => this.table.entries[entry]);
+    const row = this.rowOf(move);
+    const entryIndexes = row?.entries ?? present([move.entry]);
+    const entries = entryIndexes.map((index) => this.table.entries[index]);
 
     const isCopy = packet !== undefined && verb === 'duplicate';
     const sent = isCopy ? [{ message: packet.message, copyOf: packet }] : packetsSentIn(entries);
@@ -163,7 +182,7 @@ export class Game {
     const position = {
       hosts: row && node !== undefined ? hosts.with(node, row.host) : hosts,
       flight: [...remaining, ...sent],
-      left: left.map((count, budget) => (costs.includes(budget) ? count - 1 : count)),
+      budgetsLeft: budgetsLeft.map((count, budget) => (costs.includes(budget) ? count - 1 : count)),
     };
     return { move, entries, sent, position };
   }
@@ -185,13 +204,18 @@ export class Game {
     return turns;
   }
 
-  /** @param {Position} position */
+  /**
+   * Returns the moves that deliver, duplicate or lose each packet.
+   * @param {Position} position
+   */
   #movesOfPackets({ hosts, flight }) {
     /** @type {Map<string, number>} */
     const counts = new Map();
 
     return flight.flatMap((packet) => {
       const { to: node, name, payload, lose, duplicate } = this.table.messages[packet.message];
+
+      // Packets with the same name are numbered from the second one on.
       const count = (counts.get(name) ?? 0) + 1;
       counts.set(name, count);
       const suffix = count > 1 ? `${name}.${count}` : name;
@@ -218,8 +242,9 @@ export class Game {
   }
 
   /**
+   * Returns the variant of a move in which its node crashes, which also costs a crash.
    * @param {Move} move
-   * @param {string} crash
+   * @param {string} crash the suffix of the name, such as "!2"
    * @returns {Move}
    */
   #withCrash(move, crash) {

@@ -35,10 +35,12 @@ export class GameDiagram {
     onNewColorScheme(() => this.#pane?.requestPaint());
   }
 
+  /** The diagram of the current match, which is built on first use. */
   get pane() {
-    this.#pane ??= new Pane(matchAsRun(this.#match), this.#display, this.filter, (event) =>
-      this.inspect(event),
-    );
+    if (!this.#pane) {
+      const run = matchAsRun(this.#match);
+      this.#pane = new Pane(run, this.#display, this.filter, (event) => this.inspect(event));
+    }
     return this.#pane;
   }
 
@@ -58,9 +60,13 @@ export class GameDiagram {
     this.pane.center(undefined);
   }
 
-  /** @param {number} number counts the player's moves from 1 */
+  /**
+   * Opens the panel at a move, whose number is also its time in the diagram.
+   * @param {number} number counts the player's moves from 1
+   */
   inspectMove(number) {
-    this.inspect(this.pane.run.events.find(({ at }) => at === number) ?? null);
+    const firstEvent = this.pane.run.events.find(({ at }) => at === number);
+    this.inspect(firstEvent ?? null);
   }
 
   /**
@@ -77,13 +83,8 @@ export class GameDiagram {
     if (!event) return;
 
     showPanel(this.pane, (other) => this.inspect(other));
-    panel.prepend(
-      element(
-        'p',
-        {},
-        button('back to the cards ( Esc )', () => this.inspect(null)),
-      ),
-    );
+    const closeButton = button('back to the cards ( Esc )', () => this.inspect(null));
+    panel.prepend(element('p', {}, closeButton));
     panel.focus();
   }
 }

@@ -5,7 +5,10 @@
 import { findAll } from '../util/dom.js';
 import { Shortcuts } from '../viewer/shortcuts.js';
 
+const visibleButtons = ':is(.actions, .remark, .moves:not([hidden])) button:enabled';
+
 /**
+ * Installs the keyboard shortcuts, and returns them so that the page can offer their help.
  * @param {GameView} view
  * @param {Controller} controller
  */
@@ -42,10 +45,7 @@ export function listenToGameKeys(view, controller) {
  */
 function moveFocus(board, direction) {
   // Whatever has the focus is included, so that we can continue from a tray.
-  const stops = findAll(
-    board,
-    ':is(.actions, .remark, .moves:not([hidden])) button:enabled, :focus',
-  );
+  const stops = findAll(board, `${visibleButtons}, :focus`);
   const current = stops.findIndex((stop) => stop.matches(':focus'));
   const neighbor = current >= 0 ? stops[current + direction] : undefined;
 

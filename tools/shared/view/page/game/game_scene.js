@@ -47,14 +47,17 @@ export class GameScene {
     });
 
     // A running game hides the trays, so it has its faults and inputs on the cards.
-    const cardsWithActions = display.page === 'live game' ? this.scene.cards : [];
+    const cardsWithActions = this.#isLive ? this.scene.cards : [];
     this.#actionBoxes = cardsWithActions.map(({ box }) =>
       box.appendChild(element('div', { class: 'actions' })),
     );
   }
 
-  /** @param {{isOver: boolean, isRunning: boolean}} state */
-  showCards({ isOver, isRunning }) {
+  /**
+   * Brings the cards and the buttons up to date with the match.
+   * @param {{isOver: boolean, isRunning: boolean}} state
+   */
+  showCards(state) {
     const { match } = this;
     const { nodes } = match.game;
     const writer = new CardWriter(match.log, this.#display);
@@ -69,17 +72,8 @@ export class GameScene {
       ringLegend: this.#rings.legend,
     });
 
-    const buttons = new MoveButtons(match, this.#display, this.#play);
-    for (const [node, tray] of this.trays.entries()) {
-      const actionBox = this.#actionBoxes.at(node);
-      const actions = isOver ? [] : buttons.actions(node);
-      if (actionBox) updateButtons(actionBox, actions);
-
-      const tag = element('b', {}, this.#display.names.tag(nodes[node]));
-      const steps = isRunning ? [] : buttons.steps(node);
-      tray.replaceChildren(tag, ...(actionBox ? [] : actions), ...steps);
-      colorByRole(tray, contents[node]);
-    }
+    this.#showButtons(state);
+    for (const [node, tray] of this.trays.entries()) colorByRole(tray, contents[node]);
   }
 
   /**
@@ -89,13 +83,13 @@ export class GameScene {
    */
   showQueues({ isAnimated }, clickHandlerOf) {
     const lastTurn = this.match.turns.at(-1);
+    const notes = lastTurn && this.#isLive ? this.#notesAfter(lastTurn) : [];
+
+    // A move that takes no message from the network skips the part in which one arrives.
     const start = lastTurn?.move.packet ? 0 : arrivalPhase;
+    const seconds = isAnimated ? secondsPerMove * (1 - start) : 0;
 
-    const noted = this.#display.page === 'live game' ? present([lastTurn]) : [];
-    const focused = lastTurn?.move.row ? lastTurn.move.node : undefined;
-    const notes = this.notesOn(noted).map((note) => ({ ...note, isFocus: note.node === focused }));
-
-    this.animator.play(isAnimated ? secondsPerMove * (1 - start) : 0, (progress) => {
+    this.animator.play(seconds, (progress) => {
       const phase = interpolate(start, 1, progress);
       const packets = queuedPackets(this.match, this.#display, phase, clickHandlerOf);
       this.drawNetwork(packets, notes, { isMoving: progress < 1 });
@@ -103,6 +97,7 @@ export class GameScene {
   }
 
   /**
+   * Draws one frame of the network, adding the timers' rings and the cut links.
    * @param {DrawnPacket[]} packets
    * @param {Note[]} notes
    * @param {{isMoving: boolean}} options
@@ -126,6 +121,38 @@ export class GameScene {
       const texts = present(own.map((entry) => plainWordsFor(entry, this.#display)));
       return { node, text: texts.at(-1) ?? '' };
     });
+  }
+
+  get #isLive() {
+    return this.#display.page === 'live game';
+  }
+
+  /**
+   * Returns the notes on one turn, with the focus on the node whose handler has run.
+   * @param {Turn} turn
+   */
+  #notesAfter(turn) {
+    const { row, node } = turn.move;
+    const actor = row ? node : undefined;
+    return this.notesOn([turn]).map((note) => ({ ...note, isFocus: note.node === actor }));
+  }
+
+  /** @param {{isOver: boolean, isRunning: boolean}} state */
+  #showButtons({ isOver, isRunning }) {
+    const buttons = new MoveButtons(this.match, this.#display, this.#play);
+
+    for (const [node, id] of this.match.game.nodes.entries()) {
+      const tag = element('b', {}, this.#display.names.tag(id));
+      const actions = isOver ? [] : buttons.actions(node);
+      const steps = isRunning ? [] : buttons.steps(node);
+
+      if (this.#isLive) {
+        updateButtons(this.#actionBoxes[node], actions);
+        this.trays[node].replaceChildren(tag, ...steps);
+      } else {
+        this.trays[node].replaceChildren(tag, ...actions, ...steps);
+      }
+    }
   }
 }
 
@@ -169,8 +196,11 @@ function updateButtons(box, buttons) {
     if (old?.isEqualNode(button)) continue;
 
     const hadFocus = old === document.activeElement;
-    if (old) old.replaceWith(button);
-    else box.append(button);
+    if (old) {
+      old.replaceWith(button);
+    } else {
+      box.append(button);
+    }
     if (hadFocus) button.focus({ preventScroll: true });
   }
 

@@ -8,19 +8,19 @@
 /** @import {Game, Move, Packet} from './game.js' */
 /** @import {Match} from './match.js' */
 import { createDisplay } from '../display.js';
-import { countOf } from '../text/format.js';
 import { Names } from '../text/names.js';
 import { linkToLesson } from '../text/prose.js';
-import { announce, byId, element, findAll, onNewWidth, setChildren, span } from '../util/dom.js';
-import { button, copyButton } from '../util/widgets.js';
+import { announce, byId, element, findAll, onNewWidth, setChildren } from '../util/dom.js';
 import { isShowingScene, setShowingScene } from '../viewer/mode.js';
 import { GameDiagram } from './game_diagram.js';
 import { listenToGameKeys } from './game_keys.js';
 import { GameScene } from './game_scene.js';
+import { GameToolbar } from './game_toolbar.js';
 import { otherEndings } from './other_endings.js';
 import { listOfMoves, storyOfTurn } from './story.js';
 
 /**
+ * What a puzzle or a live game does when the player uses the page.
  * @typedef {object} Controller
  * @property {(names: string[]) => unknown} go shows the game after exactly these moves
  * @property {(name: string) => unknown} play adds a move
@@ -34,14 +34,15 @@ import { listOfMoves, storyOfTurn } from './story.js';
  * What only the controller can say about a position.
  * @typedef {object} Commentary
  * @property {Child[]} introduction the paragraphs below the title
- * @property {Child[]} tools
- * @property {string[]} facts
- * @property {Child[]} outcome
- * @property {boolean} isOver
- * @property {boolean} offersOtherEndings
+ * @property {Child[]} tools additional buttons for the toolbar
+ * @property {string[]} facts short remarks at the end of the toolbar
+ * @property {Child[]} outcome the paragraphs below the moves, such as a verdict
+ * @property {boolean} isOver whether the player can make no more moves
+ * @property {boolean} offersOtherEndings see other_endings.js
  */
 
 /**
+ * Returns the display settings for a game, whose nodes are named after their classes.
  * @param {Game} game
  * @param {Part} part
  * @param {'puzzle' | 'live game'} page
@@ -58,10 +59,11 @@ export class GameView {
   #moves = element('div', { class: 'moves' });
   #history = element('div');
   #isOver = false;
+  #isRunning = false;
   /** @type {Move[]} the moves that were last shown */
   #shownMoves = [];
   #controller;
-  #shortcuts;
+  #toolbar;
 
   /**
    * @param {Match} match
@@ -73,7 +75,7 @@ export class GameView {
     this.#controller = controller;
     this.stage = new GameScene(match, display, ({ name }) => controller.play(name));
     this.diagram = new GameDiagram(match, display, (isOpen) => this.#makeRoomForPanel(isOpen));
-    this.#shortcuts = listenToGameKeys(this, controller);
+    this.#toolbar = new GameToolbar(this, controller, listenToGameKeys(this, controller));
 
     const { scene, trays } = this.stage;
     const orderedTrays = scene.leftToRight.map((node) => trays[node]);
@@ -98,29 +100,39 @@ export class GameView {
   }
 
   /**
+   * Redraws the whole page for a position.
    * @param {Match} match
    * @param {Commentary} commentary
    */
   show(match, commentary) {
-    const { turns, game } = match;
     const focused = document.activeElement;
     const oldMoves = this.#shownMoves;
-    this.#shownMoves = turns.map(({ move }) => move);
+    const moves = match.turns.map(({ move }) => move);
+    const isUndone = moves.length < oldMoves.length;
+    const isOneMoveLater = moves.length === oldMoves.length + 1;
+
+    this.#shownMoves = moves;
     this.#isOver = commentary.isOver;
     this.stage.match = match;
     this.diagram.reset(match);
 
-    document.title = game.table.title;
-    const title = element('h1', {}, game.table.title, ' ', linkToLesson(this.display.part));
-    setChildren(byId('head'), title, ...commentary.introduction);
-    this.#showTools(commentary);
-    this.#showBoard(commentary, { isAnimated: turns.length === oldMoves.length + 1 });
+    this.#showHeading(commentary);
+    this.#toolbar.show(commentary);
+    this.#showOutcome(commentary);
+    this.#showHistory();
+    this.#showBoard({ isAnimated: isOneMoveLater });
 
-    const isUndone = turns.length < oldMoves.length;
-    this.#announceMove(isUndone);
-    if (focused instanceof HTMLElement && (!focused.isConnected || this.#isOver)) {
-      this.#restoreFocus(focused, isUndone ? oldMoves.at(-1) : this.#shownMoves.at(-1));
-    }
+    this.#announceMove({ isUndone });
+    this.#restoreFocus(focused, isUndone ? oldMoves.at(-1) : moves.at(-1));
+  }
+
+  /**
+   * While a live game runs by itself, the page hides whatever describes a single position.
+   * @param {boolean} isRunning
+   */
+  setRunning(isRunning) {
+    this.#isRunning = isRunning;
+    document.body.classList.toggle('running', isRunning);
   }
 
   /**
@@ -149,6 +161,7 @@ export class GameView {
     return this.#controller.go(this.match.names.slice(0, -1));
   }
 
+  /** Adapts the scene to a new width. */
   fit() {
     this.stage.scene.releaseHeights();
     this.#showScene({ isAnimated: false });
@@ -167,59 +180,42 @@ export class GameView {
   }
 
   /** @param {Commentary} commentary */
-  #showTools({ tools, facts }) {
-    const moveCount = this.match.turns.length;
-    const undo = button('undo ( u )', () => this.undo());
-    undo.disabled = moveCount === 0;
+  #showHeading({ introduction }) {
+    const { title } = this.match.game.table;
+    document.title = title;
 
-    // A running game can be started again even before its first move.
-    const again = button('start again', () => this.#controller.startAgain());
-    again.className = 'again';
-    again.disabled = moveCount === 0 && this.display.page === 'puzzle';
-
-    const toggle = button('space-time diagram', () => this.#toggleDiagram(toggle));
-    toggle.ariaPressed = String(!isShowingScene());
-
-    const allFacts = [moveCount > 0 ? countOf(moveCount, 'move') : 'no move yet', ...facts];
-    setChildren(
-      byId('tools'),
-      undo,
-      again,
-      ...tools,
-      toggle,
-      this.diagram.filter.detailMenu(),
-      copyButton(location.href, 'copy a link to these moves'),
-      this.#shortcuts.helpButton(),
-      span('quiet', allFacts.join(' · ')),
-    );
+    const heading = element('h1', {}, title, ' ', linkToLesson(this.display.part));
+    setChildren(byId('head'), heading, ...introduction);
   }
 
-  /**
-   * @param {Commentary} commentary
-   * @param {{isAnimated: boolean}} options
-   */
-  #showBoard({ outcome, isOver, offersOtherEndings }, options) {
+  /** @param {Commentary} commentary */
+  #showOutcome({ outcome, offersOtherEndings }) {
     const { match, display } = this;
-    const { scene } = this.stage;
-    const hasMoves = match.turns.length > 0;
 
     /** @param {string} name */
     const replaceLastMove = (name) => this.#controller.go([...match.names.slice(0, -1), name]);
-    const endings = offersOtherEndings ? otherEndings(match, display, replaceLastMove) : null;
+    const endings = offersOtherEndings && otherEndings(match, display, replaceLastMove);
     setChildren(this.remark, ...outcome, ...printedByLastHandler(match), endings);
+  }
 
-    const list = hasMoves
-      ? listOfMoves(match, display, (number) => this.diagram.inspectMove(number))
-      : null;
+  #showHistory() {
+    const { match, display, diagram } = this;
+    const hasMoves = match.turns.length > 0;
+    const list = hasMoves && listOfMoves(match, display, (number) => diagram.inspectMove(number));
     setChildren(this.#history, list);
-    this.#moves.hidden = isOver;
+  }
 
-    if (!hasMoves) scene.releaseHeights();
+  /** @param {{isAnimated: boolean}} options */
+  #showBoard(options) {
+    const { scene } = this.stage;
+    this.#moves.hidden = this.#isOver;
+
+    if (this.match.turns.length === 0) scene.releaseHeights();
     this.#showScene(options);
     if (!isShowingScene()) this.diagram.scrollToEnd();
 
     // If the screen can't hold both the verdict and its evidence, the evidence wins.
-    if (isOver) {
+    if (this.#isOver) {
       this.remark.scrollIntoView({ block: 'nearest' });
       scene.box.scrollIntoView({ block: 'nearest' });
     }
@@ -227,22 +223,13 @@ export class GameView {
 
   /** @param {{isAnimated: boolean}} options */
   #showScene(options) {
-    const isRunning = document.body.matches('.running');
-    this.stage.showCards({ isOver: this.#isOver, isRunning });
-    if (isRunning) return;
+    this.stage.showCards({ isOver: this.#isOver, isRunning: this.#isRunning });
+    if (this.#isRunning) return;
 
     this.stage.showQueues(options, (packet) => {
       const move = this.moveForClickOn(packet);
       return move ? () => this.#controller.play(move.name) : null;
     });
-  }
-
-  /** @param {HTMLElement} toggle */
-  #toggleDiagram(toggle) {
-    setShowingScene(!isShowingScene());
-    toggle.ariaPressed = String(!isShowingScene());
-    this.diagram.scrollToEnd();
-    this.fit();
   }
 
   /** @param {boolean} isOpen the panel takes the place of the board */
@@ -254,33 +241,38 @@ export class GameView {
     this.#history.querySelector('summary')?.focus();
   }
 
-  /** @param {boolean} isUndone */
-  #announceMove(isUndone) {
+  /** @param {{isUndone: boolean}} change */
+  #announceMove({ isUndone }) {
     const moveCount = this.match.turns.length;
+    const remark = spokenText(this.remark);
+
     if (isUndone) {
-      announce(`Back at move ${moveCount}. ${spokenText(this.remark)}`);
+      announce(`Back at move ${moveCount}. ${remark}`);
     } else if (moveCount > 0) {
-      announce(
-        `${storyOfTurn(this.match, moveCount - 1, this.display)} ${spokenText(this.remark)}`,
-      );
+      announce(`${storyOfTurn(this.match, moveCount - 1, this.display)} ${remark}`);
     }
   }
 
   /**
    * Every move recreates the buttons, so we focus the new version of the same button, or else the
    * tray of the same node.
-   * @param {HTMLElement} old
+   * @param {Element | null} old the element that had the focus before the move
    * @param {Move | undefined} move
    */
   #restoreFocus(old, move) {
-    const tools = findAll(byId('tools'), 'button:enabled');
+    if (!(old instanceof HTMLElement)) return;
+    if (this.#isOver) {
+      this.remark.focus({ preventScroll: true });
+      return;
+    }
+    if (old.isConnected) return;
+
     const actions = findAll(this.board, '.actions button');
     const successor =
-      tools.find(({ textContent }) => textContent === old.textContent) ??
+      this.#toolbar.findButton(old.textContent) ??
       actions.find(({ dataset }) => dataset.move === old.dataset.move) ??
       this.stage.trays[move?.node ?? 0];
-
-    (this.#isOver ? this.remark : successor).focus({ preventScroll: true });
+    successor.focus({ preventScroll: true });
   }
 }
 

@@ -21,15 +21,16 @@ export class Match {
     this.setTurns([]);
   }
 
+  /** The names of the player's moves. */
   get names() {
-    return this.turns.map(({ move }) => move.name);
+    return namesOf(this.turns);
   }
 
   get position() {
     return this.positionBefore(this.turns.length);
   }
 
-  /** The log's last event, and the last one before the latest turn. */
+  /** The indexes of the log's last event, and of the last one before the latest turn. */
   get period() {
     const last = this.log.events.length - 1;
     const latest = this.turns.length > 0 ? this.#logged.at(-1) : undefined;
@@ -37,14 +38,15 @@ export class Match {
   }
 
   /**
-   * Updates only the end of the log, so that a move costs the same in a long game as in a short.
+   * Replaces the player's turns. Only the end of the log is updated, so that a move costs the same
+   * in a long game as in a short one.
    * @param {Turn[]} turns
    */
   setTurns(turns) {
     this.turns = turns;
     const all = [...this.game.prelude, ...turns];
 
-    const keptCount = this.#logged.findLastIndex(({ turn }, k) => turn === all[k]) + 1;
+    const keptCount = this.#logged.findLastIndex(({ turn }, index) => turn === all[index]) + 1;
     const [firstDropped] = this.#logged.splice(keptCount);
     if (firstDropped) this.log.truncate(firstDropped.firstEvent);
 
@@ -56,7 +58,10 @@ export class Match {
     return this.turns[turnIndex - 1]?.position ?? this.game.start;
   }
 
-  /** @param {number} node its position in the table's nodes */
+  /**
+   * Returns the node's current state.
+   * @param {number} node
+   */
   hostOf(node) {
     return this.game.table.hosts[this.position.hosts[node]];
   }
@@ -82,12 +87,16 @@ export class Match {
     return this.#isSwitchedOn(id, 'pause', 'resume');
   }
 
-  /** @param {Display} display */
+  /**
+   * Returns the current position in the form that topics take, seen from no node in particular.
+   * @param {Display} display
+   */
   moment(display) {
     return new Moment(this.log, display, this.period.last, 0);
   }
 
   /**
+   * Whether the node's latest move with one of these two verbs has the verb `on`.
    * @param {number} id
    * @param {string} on
    * @param {string} off
@@ -113,6 +122,14 @@ export class Match {
 }
 
 /**
+ * Returns the names of the turns' moves.
+ * @param {Turn[]} turns
+ */
+export function namesOf(turns) {
+  return turns.map(({ move }) => move.name);
+}
+
+/**
  * Returns an event for each of the turn's entries. They have no index or time yet.
  * @param {Game} game
  * @param {Turn} turn
@@ -122,7 +139,8 @@ export function eventsOfTurn({ table }, { move, entries, position }) {
   const { row, node, packet } = move;
   const [first, ...effects] = entries;
 
-  const view = row && node !== undefined ? table.hosts[position.hosts[node]].view : '';
+  const hasChangedNode = row !== undefined && node !== undefined;
+  const view = hasChangedNode ? table.hosts[position.hosts[node]].view : '';
   const name = packet ? table.messages[packet.message].payload.name : first.name;
   const cause = eventOfEntry(first, { name }, view);
   return [cause, ...effects.map((effect) => eventOfEntry(effect, { cause }))];

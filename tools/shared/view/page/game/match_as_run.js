@@ -8,39 +8,40 @@ import { roleText } from '../run/roles.js';
 import { Run } from '../run/run.js';
 import { createHead } from '../run/trace.js';
 import { eventsOfTurn } from './match.js';
+import { VectorClocks } from './vector_clocks.js';
 
 /** @param {Match} match */
 export function matchAsRun({ game, turns }) {
   const all = [...game.prelude, ...turns];
   const builder = new RunBuilder(game, all);
 
-  // The player's first move is at time 1. All nodes start at the same time, before the prelude.
+  // The player's first move is at time 1, and the prelude comes before that. It begins with a turn
+  // for the start of each node, all of which share one instant.
   const lastStart = game.nodes.length - 1;
   for (const [index, turn] of all.entries()) {
-    builder.addTurn(turn, Math.max(index, lastStart) - game.prelude.length + 1);
+    const instant = Math.max(index, lastStart);
+    builder.addTurn(turn, instant - game.prelude.length + 1);
   }
 
-  const head = createHead({ world: 'game', nodes: game.nodes, end: turns.length + 1 });
   const { events, clocks, outages, roles } = builder;
-  const marks = { effects: [], unexplained: 0, why: '', tour: [] };
+  const head = createHead({ world: 'game', nodes: game.nodes, end: turns.length + 1 });
   const data = {
-    exports: {},
-    clocks,
+    clocks: clocks.ofEvents,
     outages,
     roles,
     timers: [],
     internal: [],
     decisive: 0,
-    marks,
+    exports: {},
+    marks: { effects: [], unexplained: 0, why: '', tour: [] },
   };
   return new Run({ head, events }, data);
 }
 
+/** Collects what C++ would have recorded about the same moves. */
 class RunBuilder {
   /** @type {RunEvent[]} */
   events = [];
-  /** @type {number[][]} */
-  clocks = [];
   /** @type {RecordedOutage[]} */
   outages = [];
   /** @type {RecordedRole[]} */
@@ -48,8 +49,6 @@ class RunBuilder {
 
   /** @type {Map<Packet, RunEvent>} */
   #sends = new Map();
-  /** @type {Map<number, number[]>} */
-  #latestClocks = new Map();
   #game;
   #usedPackets;
 
@@ -59,6 +58,9 @@ class RunBuilder {
    */
   constructor(game, turns) {
     this.#game = game;
+    this.clocks = new VectorClocks(game.nodes);
+
+    // A hidden message appears in the diagram only if some turn delivers or duplicates it.
     const uses = turns.filter(({ move }) => move.verb !== 'lose');
     this.#usedPackets = new Set(uses.map(({ move }) => move.packet));
   }
@@ -82,8 +84,11 @@ class RunBuilder {
     for (const [index, effect] of effects.entries()) {
       const isSend = effectEntries[index].message !== undefined;
       const packet = isSend ? packets.shift() : undefined;
-      if (packet) this.#addSend(effect, at, packet);
-      else this.#add(effect, at);
+      if (packet) {
+        this.#addSend(effect, at, packet);
+      } else {
+        this.#add(effect, at);
+      }
     }
 
     this.#updateIntervals(turn, handler);
@@ -111,28 +116,7 @@ class RunBuilder {
     event.index = this.events.length;
     event.at = at;
     this.events.push(event);
-    this.clocks.push(this.#advanceClock(event, send));
-  }
-
-  /**
-   * Advances the vector clock of the event's node, and returns it. Events that no node observes,
-   * such as the loss of a message, get a clock of zeros.
-   * @param {RunEvent} event
-   * @param {RunEvent} [send] the send of the message that the event is about
-   */
-  #advanceClock(event, send) {
-    const { nodes } = this.#game;
-    const zeros = nodes.map(() => 0);
-    const isInNetwork = event.kind === 'lose' || event.kind === 'duplicate';
-    if (isInNetwork || !nodes.includes(event.node)) return zeros;
-
-    const own = this.#latestClocks.get(event.node) ?? zeros;
-    const heard = send ? this.clocks[send.index] : zeros;
-    const clock = nodes.map((id, lane) =>
-      id === event.node ? own[lane] + 1 : Math.max(own[lane], heard[lane]),
-    );
-    this.#latestClocks.set(event.node, clock);
-    return clock;
+    this.clocks.add(event, send);
   }
 
   /**
@@ -157,13 +141,16 @@ class RunBuilder {
     if (!outage && !isUp) this.outages.push({ ...interval, is_down: true });
 
     const oldRole = openInterval(this.roles, handler.node);
-    if (oldRole && role && roleText(oldRole) === roleText(role)) return;
+    const keepsRole = oldRole && role && roleText(oldRole) === roleText(role);
+    if (keepsRole) return;
+
     if (oldRole) oldRole.to = boundary;
     if (role) this.roles.push({ ...interval, ...role });
   }
 }
 
 /**
+ * Returns the node's interval that hasn't ended yet, if it has one.
  * @template {NodeInterval} Interval
  * @param {Interval[]} intervals
  * @param {number} id

@@ -16,6 +16,7 @@ export class MoveButtons {
   #match;
   #display;
   #play;
+  #position;
   #moves;
 
   /**
@@ -25,7 +26,7 @@ export class MoveButtons {
    * @param {Position} position where the moves are made
    */
   constructor(match, display, play, position = match.position) {
-    this.position = position;
+    this.#position = position;
     this.#match = match;
     this.#display = display;
     this.#play = play;
@@ -37,14 +38,16 @@ export class MoveButtons {
    * @param {number} node
    */
   actions(node) {
-    const faults = [...this.#switches(node), ...this.#movesOf(node, 'crash', 'restart')];
-    const faultButtons = faults.map((move) => this.#ofNode(node, move, move.verb));
+    const faults = [...this.#toggleMoves(node), ...this.#movesOf(node, 'crash', 'restart')];
+    const faultButtons = faults.map((move) => this.#nodeButton(node, move, move.verb));
 
     // Inputs that look alike, such as two reads of one key, need only one button.
-    const inputs = this.#movesOf(node, 'input').map((move) => this.#ofHandler(node, move));
-    const distinct = new Map(inputs.map((input) => [input.textContent, input]));
-    const sorted = [...distinct.keys()].sort().map((text) => distinct.get(text));
-    return [...faultButtons, ...present(sorted)];
+    const inputs = this.#movesOf(node, 'input').map((move) => this.#handlerButton(node, move));
+    const inputsByText = new Map(inputs.map((input) => [input.textContent, input]));
+    const sortedTexts = [...inputsByText.keys()].sort();
+    const inputButtons = present(sortedTexts.map((text) => inputsByText.get(text)));
+
+    return [...faultButtons, ...inputButtons];
   }
 
   /**
@@ -52,21 +55,24 @@ export class MoveButtons {
    * @param {number} node
    */
   steps(node) {
-    const timers = this.#movesOf(node, 'fire').map((move) => this.#ofHandler(node, move));
-    const moves = this.#movesOf(node, 'deliver', 'duplicate', 'lose');
-    const messages = unique(present(moves.map((move) => this.#messageOf(move))));
-    return [...timers, ...messages.map((message) => this.#inboxItem(node, message, messages))];
+    const timers = this.#movesOf(node, 'fire').map((move) => this.#handlerButton(node, move));
+
+    const messageMoves = this.#movesOf(node, 'deliver', 'duplicate', 'lose');
+    const inbox = unique(present(messageMoves.map((move) => this.#messageOf(move))));
+    const inboxItems = inbox.map((message) => this.#inboxItem(node, message, inbox));
+
+    return [...timers, ...inboxItems];
   }
 
   /**
-   * A button is disabled if its move exceeds a budget, and then says so in a tooltip.
+   * Creates the button for a move. If the move exceeds a budget, the button is disabled and says
+   * why in a tooltip.
    * @param {Move} move
    * @param {Node | string} content
    * @param {string} [name] for screen readers; it must contain the visible text
    */
   create(move, content, name) {
-    const spent = move.costs.find((budget) => this.position.left[budget] <= 0);
-    const budget = spent === undefined ? undefined : this.#match.game.table.budgets[spent];
+    const budget = this.#exhaustedBudget(move);
     const attributes = {
       class: `move ${move.verb}`,
       'data-move': move.name,
@@ -79,32 +85,44 @@ export class MoveButtons {
   }
 
   /**
+   * Returns a budget that has nothing left for this move, if there is one.
+   * @param {Move} move
+   */
+  #exhaustedBudget({ costs }) {
+    const index = costs.find((budget) => this.#position.budgetsLeft[budget] <= 0);
+    return index === undefined ? undefined : this.#match.game.table.budgets[index];
+  }
+
+  /**
    * Returns the moves of a live game that isolate or pause the node, or that undo this.
    * @param {number} node
    */
-  #switches(node) {
+  #toggleMoves(node) {
     const match = this.#match;
     const id = match.game.nodes[node];
 
     // Pausing stands in for crashing where nodes needn't survive a crash.
     const verbs = [match.isIsolated(id) ? 'reconnect' : 'isolate'];
     if (!match.game.hasCrashes) verbs.push(match.isPaused(id) ? 'resume' : 'pause');
-    return this.#moves.filter(({ name }) => verbs.some((verb) => name === `${verb}.${id}`));
+
+    const names = verbs.map((verb) => `${verb}.${id}`);
+    return this.#moves.filter(({ name }) => names.includes(name));
   }
 
   /**
    * @param {number} node
    * @param {Move} move a timer or an input
    */
-  #ofHandler(node, move) {
+  #handlerButton(node, move) {
     const { verb, payload = { name: '', content: '' } } = move;
-    const rivals = present(this.#movesOf(node, 'input', 'fire').map((other) => other.payload));
-    const exact = `${verb} ${shortSummary(payload, this.#display.names, rivals)}`;
+    const siblings = present(this.#movesOf(node, 'input', 'fire').map((other) => other.payload));
+    const exact = `${verb} ${shortSummary(payload, this.#display.names, siblings)}`;
 
     // A live game has its inputs on the cards, where there is little room.
     const isOnCard = verb === 'input' && this.#display.page === 'live game';
-    const words = plainWordsFor(payload, this.#display);
-    return this.#ofNode(node, move, isOnCard ? (words ?? exact) : this.#described(payload, exact));
+    if (isOnCard)
+      return this.#nodeButton(node, move, plainWordsFor(payload, this.#display) ?? exact);
+    return this.#nodeButton(node, move, this.#withPlainWords(payload, exact));
   }
 
   /**
@@ -114,37 +132,50 @@ export class MoveButtons {
    * @param {TableMessage[]} inbox
    */
   #inboxItem(node, message, inbox) {
-    const { from, payload } = message;
-    const { names } = this.#display;
+    const { payload } = message;
     const moves = this.#moves.filter((move) => this.#messageOf(move) === message);
     const copyCount = unique(moves.map(({ packet }) => packet)).length;
 
-    const rivals = inbox.filter((other) => other.from === from).map((other) => other.payload);
-    const summary = shortSummary(payload, names, rivals) + (copyCount > 1 ? ` × ${copyCount}` : '');
-    const exact = `from ${names.tag(from)}: ${summary}`;
-    const description = this.#described(payload, exact);
+    const exact = this.#describeMessage(message, inbox, copyCount);
+    const description = this.#withPlainWords(payload, exact);
 
     /**
-     * @param {string} verb
+     * @param {string} verb of the move
+     * @param {string} action what the page calls it
      * @param {Node | string} content
-     * @param {string} action
      */
-    const buttonFor = (verb, content, action) => {
+    const buttonFor = (verb, action, content = action) => {
       const move = moves.find((each) => each.verb === verb);
-      return (
-        move && this.#ofNode(node, move, content, `${action} the message ${textOf(description)}`)
-      );
+      if (!move) return null;
+      return this.#nodeButton(node, move, content, `${action} the message ${textOf(description)}`);
     };
 
+    const deliverButton =
+      buttonFor('deliver', 'deliver', description) ??
+      element('button', { disabled: true, title: 'the node is down' }, exact);
     return element(
       'div',
       { class: 'packet' },
-      buttonFor('deliver', description, 'deliver') ??
-        element('button', { disabled: true, title: 'the node is down' }, exact),
-      buttonFor('duplicate', 'duplicate', 'duplicate'),
-      buttonFor('lose', 'drop', 'drop'),
+      deliverButton,
+      buttonFor('duplicate', 'duplicate'),
+      buttonFor('lose', 'drop'),
       hasFields(payload) && fieldsFold(payload, exact),
     );
+  }
+
+  /**
+   * Describes a message in enough detail to tell it from the sender's other ones in the inbox.
+   * @param {TableMessage} message
+   * @param {TableMessage[]} inbox
+   * @param {number} copyCount
+   */
+  #describeMessage({ from, payload }, inbox, copyCount) {
+    const { names } = this.#display;
+    const siblings = inbox.filter((other) => other.from === from).map((other) => other.payload);
+
+    const summary = shortSummary(payload, names, siblings);
+    const copies = copyCount > 1 ? ` × ${copyCount}` : '';
+    return `from ${names.tag(from)}: ${summary}${copies}`;
   }
 
   /**
@@ -152,18 +183,19 @@ export class MoveButtons {
    * @param {Payload} payload
    * @param {string} exact
    */
-  #described(payload, exact) {
+  #withPlainWords(payload, exact) {
     const words = plainWordsFor(payload, this.#display);
     return words ? span('', words, ' ', element('small', {}, exact)) : exact;
   }
 
   /**
+   * Creates a button whose accessible name begins with that of its node.
    * @param {number} node
    * @param {Move} move
    * @param {Node | string} content
    * @param {string} action
    */
-  #ofNode(node, move, content, action = textOf(content)) {
+  #nodeButton(node, move, content, action = textOf(content)) {
     const name = this.#display.names.full(this.#match.game.nodes[node]);
     return this.create(move, content, `${name}: ${action}`);
   }
@@ -192,10 +224,7 @@ function textOf(content) {
  * @param {string} description
  */
 function fieldsFold({ content }, description) {
-  const summary = element(
-    'summary',
-    { 'aria-label': `fields of the message ${description}` },
-    'fields',
-  );
+  const label = `fields of the message ${description}`;
+  const summary = element('summary', { 'aria-label': label }, 'fields');
   return element('details', {}, summary, jsonBlock(parseJson(content)));
 }

@@ -6,7 +6,7 @@
 /**
  * @typedef {object} MoveName
  * @property {string} time such as "250:", or ''
- * @property {string} base
+ * @property {string} base such as "fire.4.Tick"
  * @property {string} variation the suffixes that select clocks and random numbers, or ''
  * @property {string} crash such as "!2", or ''
  */
@@ -14,6 +14,7 @@
 const grammar = /^(?<time>\d+:)?(?<base>[^@~!]*)(?<variation>.*?)(?<crash>!\d+)?$/s;
 
 /**
+ * Splits a name into its parts, whose concatenation is the name again.
  * @param {string} name
  * @returns {MoveName}
  */
@@ -37,10 +38,13 @@ export function withNextDraw(name) {
  * @param {string[]} patterns
  */
 export function compilePatterns(patterns) {
-  const alternatives = patterns.map((pattern) =>
-    pattern.replaceAll('.', '\\.').replaceAll('*', '.*').replaceAll('?', '.'),
-  );
+  const alternatives = patterns.map(globToRegex);
   return new RegExp(`^(${alternatives.join('|')})(\\.\\d+)?$`);
+}
+
+/** @param {string} glob has * and ? as wildcards, and no special character other than the dot */
+function globToRegex(glob) {
+  return glob.replaceAll('.', '\\.').replaceAll('*', '.*').replaceAll('?', '.');
 }
 
 /** Returns the moves in the page's address, or null if it has none. */
@@ -51,7 +55,17 @@ export function movesInAddress() {
   return names.filter(Boolean);
 }
 
-/** @param {string[]} names */
-export function storeMovesInAddress(names) {
-  history.replaceState(null, '', `#moves/${names.join('/')}`);
+/** Whether the moves in the page's address are meant for a puzzle's correct protocol. */
+export function isCorrectProtocolInAddress() {
+  return location.hash.startsWith('#correct/');
+}
+
+/**
+ * Sets the address to "#moves/NAME/NAME", or to "#correct/NAME/NAME" for the correct protocol.
+ * @param {string[]} names
+ * @param {{isCorrectProtocol?: boolean}} options
+ */
+export function storeMovesInAddress(names, { isCorrectProtocol = false } = {}) {
+  const prefix = isCorrectProtocol ? '#correct' : '#moves';
+  history.replaceState(null, '', `${prefix}/${names.join('/')}`);
 }

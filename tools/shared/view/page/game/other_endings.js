@@ -2,6 +2,7 @@
 // random numbers.
 
 /** @import {Display} from '../display.js' */
+/** @import {Game, Move, Position} from './game.js' */
 /** @import {Match} from './match.js' */
 import { effectClause } from '../text/sentences.js';
 import { element } from '../util/dom.js';
@@ -10,7 +11,7 @@ import { parseMoveName, withNextDraw } from './move_names.js';
 import { eventOfEntry } from './table.js';
 
 /**
- * Returns null if the move can't end in any other way.
+ * Returns a button for each other ending, or null if there is none.
  * @param {Match} match
  * @param {Display} display
  * @param {(name: string) => unknown} replaceLastMove
@@ -25,12 +26,7 @@ export function otherEndings(match, display, replaceLastMove) {
   const before = match.positionBefore(turns.length - 1);
   const buttons = new MoveButtons(match, display, ({ name }) => replaceLastMove(name), before);
 
-  // The player may have chosen a crash already, and now want a different one.
-  const { time, base, variation } = parseMoveName(made.name);
-  const completed = game.findMove(before, time + base + variation);
-  const crashes =
-    completed && !game.isForbidden(`crash.${id}`) ? game.crashesWithin(completed) : [];
-
+  const crashes = game.isForbidden(`crash.${id}`) ? [] : possibleCrashes(game, before, made);
   const choices = crashes.map(({ move, prevented }) => {
     const effect = effectClause(eventOfEntry(prevented), display.names);
     return buttons.create(move, `${tag} crashes before ${effect}`);
@@ -43,4 +39,17 @@ export function otherEndings(match, display, replaceLastMove) {
 
   if (choices.length === 0) return null;
   return element('div', { class: 'ways' }, 'You can change how the last move ends: ', ...choices);
+}
+
+/**
+ * The player may have chosen a crash already and now want a different one, so we start from the
+ * move without its crash.
+ * @param {Game} game
+ * @param {Position} before
+ * @param {Move} made
+ */
+function possibleCrashes(game, before, made) {
+  const { time, base, variation } = parseMoveName(made.name);
+  const completed = game.findMove(before, time + base + variation);
+  return completed ? game.crashesWithin(completed) : [];
 }

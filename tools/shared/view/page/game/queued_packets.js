@@ -19,6 +19,7 @@ const headOfQueue = 0.7;
 const maxLabelLength = 36;
 
 /**
+ * Returns the label of a packet: the topic's plain words if it has any, or else a summary.
  * @param {Payload} payload
  * @param {Display} display
  */
@@ -27,16 +28,18 @@ export function packetText(payload, display) {
 }
 
 /**
+ * Returns the packets to draw in one frame of the last move's animation.
  * @param {Match} match
  * @param {Display} display
  * @param {number} progress of the last move's animation, from 0 to 1
- * @param {(packet: Packet) => (() => unknown) | null} clickHandlerOf
+ * @param {(packet: Packet) => (() => unknown) | null} clickHandlerOf null if a click does nothing
  * @returns {DrawnPacket[]}
  */
 export function queuedPackets(match, display, progress, clickHandlerOf) {
   const { game, turns, position } = match;
   const before = match.positionBefore(turns.length - 1);
   const wasLoss = turns.at(-1)?.move.verb === 'lose';
+
   const { flight } = progress < arrivalPhase ? before : position;
   const departure = Math.max(0, progress - arrivalPhase) / (1 - arrivalPhase);
 
@@ -57,6 +60,8 @@ export function queuedPackets(match, display, progress, clickHandlerOf) {
     };
 
     if (newShare !== null) return { ...drawn, share: interpolate(oldShare, newShare, departure) };
+
+    // This is the packet that the move has taken out of the network.
     if (wasLoss) return { ...drawn, look: 'lost' };
     return { ...drawn, share: interpolate(oldShare, 1, progress / arrivalPhase) };
   });

@@ -25,9 +25,10 @@ export function storyOfTurn(match, turnIndex, display) {
   const turn = match.turns[turnIndex];
   const { node, row } = turn.move;
 
-  const events = eventsOfTurn(game, turn).filter(
-    ({ kind }, position) => kind !== 'durable' && !game.isHidden(turn.entries[position]),
-  );
+  const events = eventsOfTurn(game, turn).filter((event, index) => {
+    const isHidden = game.isHidden(turn.entries[index]);
+    return !isHidden && event.kind !== 'durable';
+  });
   const sentences = events.map((event) => shortSentence(event, display.names));
 
   if (row && node !== undefined) {
@@ -39,7 +40,8 @@ export function storyOfTurn(match, turnIndex, display) {
 }
 
 /**
- * A live game can be long, so the list is filled only when the reader unfolds it.
+ * Returns a collapsible list of the moves. A live game can be long, so the list is filled only when
+ * the reader opens it.
  * @param {Match} match
  * @param {Display} display
  * @param {(moveNumber: number) => void} inspect
@@ -48,7 +50,8 @@ export function listOfMoves(match, display, inspect) {
   const list = fold('List of moves');
 
   const fill = () => {
-    if (!list.open || list.querySelector('p')) return;
+    const isFilled = list.querySelector('p') !== null;
+    if (!list.open || isFilled) return;
 
     if (match.turns.length > maxListedMoves) {
       list.append(element('p', {}, `Only the last ${maxListedMoves} moves are listed.`));
@@ -76,6 +79,7 @@ export function viewIn({ game }, { hosts }, node) {
 }
 
 /**
+ * Returns a sentence about each field of the node's view.
  * @param {Match} match
  * @param {Position} position
  * @param {number} node

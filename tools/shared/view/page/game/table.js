@@ -64,10 +64,10 @@ import { createEvent } from '../run/events.js';
  * @property {EventKind} kind
  * @property {number} node
  * @property {number} peer
- * @property {string} name
+ * @property {string} name the type of its message, timer, input or output
  * @property {string} content as JSON, or ''
- * @property {string} text
- * @property {string} printed
+ * @property {string} text as in a trace's event
+ * @property {string} printed what its handler has written to the standard output
  * @property {number} [message] the id of the message that it sends
  */
 
@@ -99,11 +99,13 @@ import { createEvent } from '../run/events.js';
  */
 
 /**
+ * Converts an entry into the event that a trace would have for it.
  * @param {Entry} entry
  * @param {Partial<RunEvent>} place the event's index, cause and so on
  * @param {string} view the node's state after the event, as JSON
  */
 export function eventOfEntry({ message: _, content, ...fields }, place = {}, view = '') {
+  // An event keeps the source of its JSON, since parsing rounds 64-bit integers.
   const members = [];
   if (content) members.push(`"content":${content}`);
   if (view) members.push(`"state":${view}`);

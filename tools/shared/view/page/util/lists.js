@@ -29,7 +29,21 @@ export function present(items) {
   );
 }
 
-/** @param {number[]} numbers */
+/**
+ * Puts a separator between neighboring items, like join() but without making a string of them.
+ * @template Item, Separator
+ * @param {Item[]} items
+ * @param {Separator} separator
+ * @returns {(Item | Separator)[]}
+ */
+export function separated(items, separator) {
+  return items.flatMap((item, index) => (index === 0 ? [item] : [separator, item]));
+}
+
+/**
+ * Returns a sorted copy.
+ * @param {number[]} numbers
+ */
 export function ascending(numbers) {
   return numbers.toSorted((one, other) => one - other);
 }

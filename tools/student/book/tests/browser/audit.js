@@ -36,6 +36,8 @@ async function axeIn(window) {
   if (!response.ok) throw new Error(`cannot load ${axeAddress}: status ${response.status}`);
 
   const source = await response.text();
+
+  // The source defines the global `axe`, which the last statement makes the result.
   return window.eval(`${source}\n;axe`);
 }
 
@@ -55,7 +57,10 @@ async function unfoldEverything(window) {
   for (const animation of window.document.getAnimations()) animation.cancel();
 }
 
-/** @param {PageWindow} window */
+/**
+ * Reports each kind of serious accessibility problem on the page, with one example.
+ * @param {PageWindow} window
+ */
 export async function audit(window) {
   const axe = await axeIn(window);
   await unfoldEverything(window);

@@ -4,6 +4,12 @@ import { find, findAll } from '../../dom.js';
 import { nextAnimationFrame } from './frame.js';
 import { expect } from './problems.js';
 
+/** How long we watch a picture that must stand still. */
+const framesOutOfView = 10;
+
+/** A slow model may need a few seconds before its picture first changes. */
+const maxFramesUntilStart = 300;
+
 /**
  * With reduced motion, the clock is stopped. Even so, each button must change the picture, as must
  * the first unselected choice of an experiment that has no buttons.
@@ -33,6 +39,7 @@ export function checkStoppedExperiment(form) {
 }
 
 /**
+ * Whether the picture changes within this many frames.
  * @param {Window} window
  * @param {HTMLElement} picture
  * @param {number} frameCount
@@ -56,10 +63,10 @@ export async function checkRunningExperiment(window) {
   if (!hasClock) return;
 
   const picture = find('svg', form);
-  const movesOutOfView = await movesWithin(window, picture, 10);
+  const movesOutOfView = await movesWithin(window, picture, framesOutOfView);
   expect(!movesOutOfView, 'the experiment runs while it is out of view');
 
   picture.scrollIntoView({ block: 'center' });
-  const movesInView = await movesWithin(window, picture, 300);
+  const movesInView = await movesWithin(window, picture, maxFramesUntilStart);
   expect(movesInView, 'the experiment does not start when it comes into view');
 }

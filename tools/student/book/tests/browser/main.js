@@ -42,16 +42,33 @@ async function checkPage(page) {
   await audit(window);
 }
 
-const [scheme, ...pages] = location.hash.slice(1).split(',');
-expect(matchMedia(`(prefers-color-scheme: ${scheme})`).matches, 'it uses other colors');
-
-if (matchMedia('(prefers-reduced-motion: reduce)').matches) {
+/**
+ * With reduced motion, the pages stand still, which lets us audit them and use their controls.
+ * @param {string[]} pages
+ * @param {string} scheme
+ */
+async function checkWithReducedMotion(pages, scheme) {
   for (const page of pages) await check(page, () => checkPage(page));
 
   // The search works the same in both schemes.
-  if (scheme === 'light') await check('search', () => openPage(frontPage).then(checkSearch));
-} else {
-  for (const page of pages) await check(page, () => openPage(page).then(checkRunningExperiment));
+  if (scheme !== 'light') return;
+  await check('search', async () => checkSearch(await openPage(frontPage)));
 }
 
+/** @param {string[]} pages */
+async function checkWithMotion(pages) {
+  for (const page of pages) {
+    await check(page, async () => checkRunningExperiment(await openPage(page)));
+  }
+}
+
+const [scheme, ...pages] = location.hash.slice(1).split(',');
+const usesScheme = matchMedia(`(prefers-color-scheme: ${scheme})`).matches;
+expect(usesScheme, `it doesn't use the ${scheme} color scheme`);
+
+if (matchMedia('(prefers-reduced-motion: reduce)').matches) {
+  await checkWithReducedMotion(pages, scheme);
+} else {
+  await checkWithMotion(pages);
+}
 await submitProblems();

@@ -12,6 +12,9 @@ const searches = [
   { query: 'swim', lesson: /5b-/ },
 ];
 
+/** Several minutes, since the first search has to wait for the index on a busy machine. */
+const maxFramesPerSearch = 10_000;
+
 /**
  * Types a query and returns the path of its first result.
  * @param {Window} window
@@ -27,11 +30,12 @@ async function searchFor(window, query) {
   input.value = query;
   input.dispatchEvent(new Event('keyup'));
 
-  for (;;) {
+  for (let frame = 0; frame < maxFramesPerSearch; frame++) {
     await nextAnimationFrame(window);
     const link = results.querySelector('a');
     if (link && link !== previousLink) return link.pathname;
   }
+  throw new Error(`a search for "${query}" finds nothing`);
 }
 
 /** @param {Window} window any page of the book */

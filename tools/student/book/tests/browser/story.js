@@ -29,7 +29,10 @@ async function provokeRetry(story) {
   return find('.balance', story).textContent;
 }
 
-/** @param {HTMLElement} story */
+/**
+ * Checks that a retry pays the bill twice without IDs, and only once with them.
+ * @param {HTMLElement} story
+ */
 export async function checkStory(story) {
   const balanceWithoutIds = await provokeRetry(story);
   expect(balanceWithoutIds === '$40', `without IDs, the story ends with ${balanceWithoutIds}`);
@@ -38,5 +41,6 @@ export async function checkStory(story) {
   const balanceWithIds = await provokeRetry(story);
   expect(balanceWithIds === '$70', `with IDs, the story ends with ${balanceWithIds}`);
 
+  // The audit that follows should see the story's ending.
   await press(story, 'Deliver it');
 }

@@ -21,12 +21,12 @@ import { expect } from './problems.js';
  */
 
 /**
- * Waits until a page of the viewer has started.
+ * Waits until a page of the viewer has started, and returns the object that controls it.
  * @param {PageWindow} window
  * @returns {Promise<Tour | Puzzle | {}>}
  */
 function viewerIn(window) {
-  return window.eval('ready');
+  return Reflect.get(window, 'ready');
 }
 
 /**

@@ -13,6 +13,7 @@ import { assertNear, readFile, seededRandom } from './support.mjs';
 
 /** @import {Settings} from '../../../../../stage8-capstone/lessons/8a-balancing/model.mjs' */
 
+/** A, B and C are the milliseconds that each host needs for a request. */
 const lessonSettings = { algorithm: 'round robin', rate: 100, A: 20, B: 20, C: 60 };
 
 /**
@@ -43,17 +44,20 @@ function algorithmsThatCope(speeds) {
 
 test('8a: round robin queues 1,000 requests at C in a minute', () => {
   const [, , hostC] = shopAfter(60, { algorithm: 'round robin' }).hosts;
-  assertNear(hostC.load, 1000, 1);
+  assertNear(hostC.load, 1000, { margin: 1 });
 });
 
 test('8a: least connections behaves like our solution', () => {
+  // The hosts get the minute's 6,000 requests in proportion to their speeds, 3 : 3 : 1.
+  const requestsAtSlowHost = Math.round(6000 / 7);
+
   // The plot's data ends with the worst latency that our solution measured.
   const measurements = readFile('stage8-capstone/lessons/8a-balancing/slow-host.dat');
   const measuredLatency = Number(measurements.trim().split(' ').at(-1));
 
   const shop = shopAfter(60, { algorithm: 'least connections' });
   const [, , hostC] = shop.hosts;
-  assert.equal(hostC.receivedCount, 857);
+  assert.equal(hostC.receivedCount, requestsAtSlowHost);
   assert.equal(Math.max(...shop.worstLatencies), measuredLatency);
 });
 
@@ -69,9 +73,10 @@ test('8a: two choices sends 2 / n of the load to the idlest host, and none to th
   const hosts = [0, 1, 2, 3, 4].map((load) => Object.assign(new Host('A', 1), { load }));
   const balancer = { hosts, lastChosen: null, random: seededRandom() };
 
-  for (let request = 0; request < 10000; request++) twoChoices(balancer).receivedCount += 1;
+  const requestCount = 10_000;
+  for (let request = 0; request < requestCount; request++) twoChoices(balancer).receivedCount += 1;
 
-  assertNear(hosts[0].receivedCount, 4000, 150);
+  assertNear(hosts[0].receivedCount, (2 / hosts.length) * requestCount, { margin: 150 });
   assert.equal(hosts[4].receivedCount, 0);
 });
 

@@ -11,7 +11,10 @@ import {
   vectorClock,
 } from '../../../../../stage2-clocks-rpc/lessons/2a-clocks/model.mjs';
 
-/** Ann receives Cem's greeting (f) before she sends her question (a), which links c to d. */
+/**
+ * Slots say when each of the lesson's events a to f happens. In this arrangement, Ann receives
+ * Cem's greeting (f) before she sends her question (a), which links c to d.
+ */
 const chainedSlots = { c: 1, f: 2, a: 3, b: 4, d: 4, e: 5 };
 
 test('2a: Lamport timestamps are those of the table', () => {

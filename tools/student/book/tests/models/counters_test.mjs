@@ -21,6 +21,15 @@ const firstMerge = [
 /** @type {Step[]} */
 const duplicatedMerge = [...firstMerge, { kind: 'duplicate', messageIndex: 0 }];
 
+/** @type {Step[]} */
+const lessonHistory = [
+  ...firstMerge,
+  { kind: 'count', phone: 'Ann', visitors: 2 },
+  { kind: 'send', from: 'Bob', to: 'Cem' },
+  { kind: 'send', from: 'Ann', to: 'Cem' },
+];
+const lessonStates = { Ann: [7, 0, 0], Bob: [5, 3, 0], Cem: [7, 3, 0] };
+
 /**
  * @param {Step[]} history
  * @param {string} rule
@@ -40,17 +49,16 @@ test('7a: adding the numbers counts a duplicate twice, as in the table', () => {
   assert.equal(bobsValue(duplicatedMerge, 'add the numbers'), 13);
 });
 
-test('7a: the counts are those of the table, and an old state changes nothing', () => {
+test('7a: the counts are those of the table', () => {
+  assert.deepEqual(replay(lessonHistory, growOnlyCounter).states, lessonStates);
+});
+
+test('7a: an old state changes no count', () => {
   /** @type {Step[]} */
   const history = [
-    ...firstMerge,
-    { kind: 'count', phone: 'Ann', visitors: 2 },
-    { kind: 'send', from: 'Bob', to: 'Cem' },
-    { kind: 'send', from: 'Ann', to: 'Cem' },
+    ...lessonHistory,
+    { kind: 'duplicate', messageIndex: 0 },
+    { kind: 'duplicate', messageIndex: 1 },
   ];
-  const expected = { Ann: [7, 0, 0], Bob: [5, 3, 0], Cem: [7, 3, 0] };
-  assert.deepEqual(replay(history, growOnlyCounter).states, expected);
-
-  history.push({ kind: 'duplicate', messageIndex: 0 }, { kind: 'duplicate', messageIndex: 1 });
-  assert.deepEqual(replay(history, growOnlyCounter).states, expected);
+  assert.deepEqual(replay(history, growOnlyCounter).states, lessonStates);
 });

@@ -7,6 +7,9 @@ import { frameOf, readsOf, serve } from '../../../../../stage1-sockets/lessons/1
 const sales = ['12', '', '5'];
 const stream = sales.flatMap(frameOf);
 
+/** A cut is a position in the stream at which one read ends and the next one begins. */
+const cutsBetweenFrames = [6, 10];
+
 /**
  * @param {string} server
  * @param {number[]} cuts
@@ -16,6 +19,7 @@ function finalState(server, cuts) {
   return states[states.length - 1];
 }
 
+/** Returns every way to split the stream into reads. */
 function allSetsOfCuts() {
   /** @type {number[][]} */
   let sets = [[]];
@@ -42,14 +46,14 @@ test('1a: messages and buffers are those of the table', () => {
 
 test("1a: no set of cuts breaks the lesson's server", () => {
   const sets = allSetsOfCuts();
-  assert.equal(sets.length, 16384);
+  assert.equal(sets.length, 2 ** (stream.length - 1));
 
   for (const cuts of sets) assert.deepEqual(finalState('follows the lesson', cuts).messages, sales);
 });
 
 test('1a: a server that keeps no bytes fails once a frame is split', () => {
   const server = 'keeps no bytes between reads';
-  assert.deepEqual(finalState(server, [6, 10]).messages, sales);
+  assert.deepEqual(finalState(server, cutsBetweenFrames).messages, sales);
 
   // The second read starts with the last byte of "12", which the server takes for part of a length.
   assert.equal(finalState(server, [5, 10]).rejectedLength, '2'.charCodeAt(0) << 24);
@@ -57,6 +61,6 @@ test('1a: a server that keeps no bytes fails once a frame is split', () => {
 
 test('1a: a server that calls next() once fails when two frames share a read', () => {
   const server = 'calls next() once per read';
-  assert.deepEqual(finalState(server, [6, 10]).messages, sales);
+  assert.deepEqual(finalState(server, cutsBetweenFrames).messages, sales);
   assert.deepEqual(finalState(server, [6]).messages, ['12', '']);
 });

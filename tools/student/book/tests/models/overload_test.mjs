@@ -6,7 +6,11 @@ import { Server } from '../../../../../stage8-capstone/lessons/8j-overload/model
 import { assertNear, readFile, seededRandom } from './support.mjs';
 
 const plot = readFile('stage8-capstone/lessons/8j-overload/goodput.svg');
+
+/** Where the plot's axes are in its SVG, and the values at which they end. */
 const plotArea = { left: 52, width: 392, bottom: 262, height: 180, maxRate: 300, maxGoodput: 120 };
+
+const spikeAndAftermathMs = 10_000;
 
 /** The class of the line in the plot that each policy should follow. */
 const linesByPolicy = {
@@ -21,6 +25,7 @@ const linesByPolicy = {
  * @param {string} className
  */
 function plottedPoints(className) {
+  // The legend has a sample of the same class, but only the line itself has "L" segments.
   const path = plot.match(`class='${className}' d='([^']*L[^']*)'`)?.[1];
   assert(path, `the plot has no line ${className}`);
 
@@ -51,7 +56,7 @@ function measureSteadyState(server) {
 function serverAfterSpike({ attempts }) {
   const server = new Server({ policy: 'unbounded', rate: 60, attempts }, seededRandom());
   server.startSpike();
-  server.advance(10000);
+  server.advance(spikeAndAftermathMs);
   return server;
 }
 
@@ -59,19 +64,19 @@ for (const [policy, line] of Object.entries(linesByPolicy)) {
   test(`8j: the goodput of "${policy}" follows the plot`, () => {
     for (const { rate, goodput } of plottedPoints(line)) {
       const server = new Server({ policy, rate, attempts: 1 }, seededRandom());
-      assertNear(measureSteadyState(server).served, goodput, 6);
+      assertNear(measureSteadyState(server).served, goodput, { margin: 6 });
     }
   });
 }
 
 test('8j: without retries, the server recovers from a spike', () => {
   const { served } = measureSteadyState(serverAfterSpike({ attempts: 1 }));
-  assertNear(served, 60, 3);
+  assertNear(served, 60, { margin: 3 });
 });
 
 test('8j: with retries, the overload outlives the spike', () => {
   const { offered, served } = measureSteadyState(serverAfterSpike({ attempts: 3 }));
-  assertNear(offered, 180, 9);
+  assertNear(offered, 180, { margin: 9 });
   assert.equal(served, 0);
 });
 
@@ -79,6 +84,6 @@ for (const policy of ['bounded at 50', 'LIFO with expiry']) {
   test(`8j: "${policy}" ends the retry storm by shedding load`, () => {
     const server = serverAfterSpike({ attempts: 3 });
     server.settings.policy = policy;
-    assertNear(measureSteadyState(server).offered, 60, 3);
+    assertNear(measureSteadyState(server).offered, 60, { margin: 3 });
   });
 }

@@ -33,7 +33,9 @@ test('3a: owners and replicas are those of the figure', () => {
 });
 
 test('3a: with one token each, ten nodes get the shares that our solution measured', () => {
-  const keyCount = 100000;
+  // The lesson reports these numbers of keys for the least and the most loaded node.
+  const measured = { min: 2072, max: 28_804 };
+  const keyCount = 100_000;
   const tokens = tokensOf([...'0123456789'], 1);
 
   const shares = tokens.map((token, index) => {
@@ -42,8 +44,8 @@ test('3a: with one token each, ten nodes get the shares that our solution measur
     return (keyCount * Number(arcLength)) / 2 ** 64;
   });
 
-  assertNear(Math.min(...shares), 2072, 100);
-  assertNear(Math.max(...shares), 28804, 100);
+  assertNear(Math.min(...shares), measured.min, { margin: 100 });
+  assertNear(Math.max(...shares), measured.max, { margin: 100 });
 });
 
 test('3a: a fourth node takes about a quarter of the keys, and no others move', () => {
@@ -52,6 +54,6 @@ test('3a: a fourth node takes about a quarter of the keys, and no others move', 
   const after = tokensOf(['A', 'B', 'C', 'D'], 100);
 
   const moved = keys.filter((key) => ownerOnRing(before, key) !== ownerOnRing(after, key));
-  assertNear(moved.length, 250, 50);
+  assertNear(moved.length, keys.length / 4, { margin: 50 });
   assert(moved.every((key) => ownerOnRing(after, key) === 'D'));
 });

@@ -6,12 +6,15 @@ import { readFileSync } from 'node:fs';
 
 const root = new URL('../../../../../', import.meta.url);
 
-/** @param {string} path relative to the root of the tree */
+/**
+ * Reads one of the repository's files.
+ * @param {string} path relative to the root of the tree
+ */
 export function readFile(path) {
   return readFileSync(new URL(path, root), 'utf8');
 }
 
-/** Returns a repeatable substitute for Math.random, which is the same as std::minstd_rand. */
+/** Returns a repeatable substitute for Math.random, with the constants of std::minstd_rand. */
 export function seededRandom() {
   const multiplier = 48271;
   const modulus = 2 ** 31 - 1;
@@ -26,8 +29,8 @@ export function seededRandom() {
 /**
  * @param {number} actual
  * @param {number} expected
- * @param {number} margin
+ * @param {{margin: number}} tolerance
  */
-export function assertNear(actual, expected, margin) {
+export function assertNear(actual, expected, { margin }) {
   assert(Math.abs(actual - expected) <= margin, `expected about ${expected}, got ${actual}`);
 }

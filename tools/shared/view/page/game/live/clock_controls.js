@@ -8,7 +8,7 @@ const speedExponents = { min: -2, max: 4, value: 0 };
 
 export class ClockControls {
   #slider = element('input', { type: 'range', ...speedExponents, 'aria-label': 'Speed' });
-  #reading = span('quiet reading');
+  #readout = span('quiet reading');
   #nowMs = 0;
   #runButton;
   #stepButton;
@@ -20,12 +20,13 @@ export class ClockControls {
     this.#stepButton = button('Step', step);
     this.#stepButton.title = 'Stop when the next message has been sent or has arrived';
     this.#healButton = button('Heal the network', heal);
-    this.#slider.addEventListener('input', () => this.#showReading());
+    this.#slider.addEventListener('input', () => this.#showReadout());
 
     const buttons = [this.#runButton, this.#stepButton, this.#healButton];
-    this.box = element('div', { class: 'controls' }, ...buttons, this.#slider, this.#reading);
+    this.box = element('div', { class: 'controls' }, ...buttons, this.#slider, this.#readout);
   }
 
+  /** How many times faster than normal the player wants the game to run. */
   get speed() {
     return 2 ** Number(this.#slider.value);
   }
@@ -38,13 +39,14 @@ export class ClockControls {
     this.#healButton.disabled = isOver || !canHeal;
 
     this.#nowMs = nowMs;
-    this.#showReading();
+    this.#showReadout();
   }
 
-  #showReading() {
+  #showReadout() {
     const speed = `${speedText(this.speed)} speed`;
     this.#slider.ariaValueText = speed;
-    this.#reading.textContent = `${speed} · ${(this.#nowMs / 1000).toFixed(2)} s`;
+    const seconds = this.#nowMs / 1000;
+    this.#readout.textContent = `${speed} · ${seconds.toFixed(2)} s`;
   }
 }
 

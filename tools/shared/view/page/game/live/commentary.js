@@ -6,6 +6,7 @@
 /** @import {Snapshot} from './session.js' */
 import { withTags } from '../../text/prose.js';
 import { element } from '../../util/dom.js';
+import { separated } from '../../util/lists.js';
 import { button } from '../../util/widgets.js';
 
 const adviceOnControls =
@@ -13,6 +14,7 @@ const adviceOnControls =
   'deliver messages in any order.';
 
 /**
+ * Returns what the page says about a game whose clock is stopped.
  * @param {Snapshot} snapshot
  * @param {Display} display
  * @param {{taskList: HTMLElement, play: (name: string) => unknown}} page
@@ -20,7 +22,7 @@ const adviceOnControls =
  */
 export function commentOn({ game: { table }, verdict }, { names }, { taskList, play }) {
   const isOver = verdict !== '';
-  const waits = (table.other_moves ?? []).filter(({ name }) => name.startsWith('wait.'));
+  const ending = isOver ? element('p', { class: 'verdict bad' }, `✕ ${verdict}`) : null;
 
   return {
     introduction: [
@@ -29,14 +31,22 @@ export function commentOn({ game: { table }, verdict }, { names }, { taskList, p
       element('p', {}, element('b', {}, 'Click a message to drop it.'), adviceOnControls),
       linksToOtherGames(table),
     ],
-    tools: isOver ? [] : waits.map(({ name, label }) => button(label, () => play(name))),
+    tools: isOver ? [] : waitButtons(table, play),
     facts: [],
-    outcome: [
-      isOver ? element('p', { class: 'verdict bad' }, `✕ ${verdict}`) : pruningNotice(table),
-    ],
+    outcome: [ending ?? pruningNotice(table)],
     isOver,
     offersOtherEndings: true,
   };
+}
+
+/**
+ * Returns a button for each move that merely lets time pass.
+ * @param {LiveTable} table
+ * @param {(name: string) => unknown} play
+ */
+function waitButtons({ other_moves: moves = [] }, play) {
+  const waits = moves.filter(({ name }) => name.startsWith('wait.'));
+  return waits.map(({ name, label }) => button(label, () => play(name)));
 }
 
 /** @param {LiveTable} table */
@@ -44,8 +54,8 @@ function linksToOtherGames({ models, model }) {
   const others = models.filter((name) => name !== model);
   if (others.length === 0) return null;
 
-  const links = others.flatMap((name) => [', ', element('a', { href: name }, name)]);
-  return element('p', { class: 'quiet' }, 'Other games: ', ...links.slice(1));
+  const links = others.map((name) => element('a', { href: name }, name));
+  return element('p', { class: 'quiet' }, 'Other games: ', ...separated(links, ', '));
 }
 
 /** @param {LiveTable} table */

@@ -5,12 +5,12 @@
 // rest and ask for a new plan.
 
 /** @import {Part} from '../../part.js' */
-/** @import {Packet} from '../game.js' */
+/** @import {Packet, Turn} from '../game.js' */
 /** @import {Snapshot} from './session.js' */
 import { prefersReducedMotion } from '../../util/animation.js';
 import { setShowingScene } from '../../viewer/mode.js';
 import { displayOfGame, GameView } from '../game_view.js';
-import { Match } from '../match.js';
+import { Match, namesOf } from '../match.js';
 import { movesInAddress, storeMovesInAddress } from '../move_names.js';
 import { ClockControls } from './clock_controls.js';
 import { commentOn } from './commentary.js';
@@ -20,9 +20,13 @@ import { Traffic } from './traffic.js';
 
 /** A request lists all moves, and the server accepts a megabyte. */
 const maxMoves = 20_000;
+const tooLongNotice = `A game runs by itself for ${maxMoves} moves. Continue by hand, or start again.`;
 
-/** We ask for this much of the game's time, and ask again when both of the minimums are reached. */
-const planning = { ms: 10_000, minMs: 5000, minMoves: 30 };
+/** How much of the game's time each request adds to the plan. */
+const planAheadMs = 10_000;
+
+/** We extend the plan once less than both of these remain of it. */
+const planReserve = { ms: 5000, moves: 30 };
 
 /** A hidden tab gets no frames, and shouldn't catch up afterward. */
 const maxFrameMs = 100;
@@ -30,7 +34,11 @@ const maxFrameMs = 100;
 /** The game slows down while the pointer is on a message, so that the player can click it. */
 const hoverSlowdown = 8;
 
-/** @param {Part} part */
+/**
+ * Opens the game after the moves in the address, or after those of a counterexample. If there are
+ * none, it starts running by itself.
+ * @param {Part} part
+ */
 export async function startLiveGame(part) {
   const session = new Session();
   const first = await session.play([]);
@@ -41,15 +49,18 @@ export async function startLiveGame(part) {
 
   const { opening } = first.game.table;
   const moves = movesInAddress() ?? (opening.length > 0 ? opening : null);
-  if (moves) await page.go(moves);
-  else if (!first.verdict && !prefersReducedMotion()) await page.run([]);
+  if (moves) {
+    await page.go(moves);
+  } else if (!first.verdict && !prefersReducedMotion()) {
+    await page.run([]);
+  }
   return page;
 }
 
 export class LivePage {
   isRunning = false;
   /** The moves that the player wants. They are ahead of the match while a request is pending. */
-  #names = /** @type {string[]} */ ([]);
+  #wantedMoves = /** @type {string[]} */ ([]);
   #isPlanning = false;
   #isOver = false;
   #tasks = new TaskList();
@@ -66,7 +77,7 @@ export class LivePage {
     this.match = new Match(first.game);
 
     this.controls = new ClockControls({
-      toggle: () => (this.isRunning ? this.stop() : this.run(this.#names)),
+      toggle: () => (this.isRunning ? this.stop() : this.run(this.#wantedMoves)),
       step: () => this.step(),
       heal: () => this.play(...this.#isolatedNodes.map((id) => `reconnect.${id}`)),
     });
@@ -95,7 +106,7 @@ export class LivePage {
    */
   async go(names, now = 0) {
     this.#halt();
-    this.#want(names);
+    this.#setWantedMoves(names);
 
     const snapshot = await this.#request(names);
     if (!snapshot) return;
@@ -110,7 +121,7 @@ export class LivePage {
   play(...moves) {
     const hasTimePassed = this.isRunning || this.now > this.traffic.plan.end;
     const prefix = hasTimePassed ? `${Math.floor(this.now)}:` : '';
-    const names = [...this.#names, ...moves.map((name) => prefix + name)];
+    const names = [...this.#wantedMoves, ...moves.map((name) => prefix + name)];
     return this.isRunning ? this.run(names) : this.go(names);
   }
 
@@ -120,7 +131,7 @@ export class LivePage {
    */
   async run(names) {
     this.#halt();
-    this.#want(names);
+    this.#setWantedMoves(names);
     this.#setRunning(true);
     setShowingScene(true);
 
@@ -132,25 +143,21 @@ export class LivePage {
   }
 
   stop() {
-    return this.go(this.#names, this.now);
+    return this.go(this.#wantedMoves, this.now);
   }
 
   /** Plays up to the next instant at which a message leaves or arrives, and stops there. */
   async step() {
-    const madeCount = this.#names.length;
+    const madeCount = this.#wantedMoves.length;
     this.#halt();
-    if (!(await this.#planAfter(this.#names))) return;
+    if (!(await this.#planAfter(this.#wantedMoves))) return;
 
     const { turns, times, end } = this.traffic.plan;
-    const next = turns.findIndex(
-      ({ move, sent }, index) => index >= madeCount && (move.packet || sent.length > 0),
-    );
-    const time = times[next] ?? end;
+    const next = turns.findIndex((turn, index) => index >= madeCount && hasTraffic(turn));
+    const time = next >= 0 ? times[next] : end;
+
     const made = turns.slice(0, this.traffic.turnCountAt(time));
-    await this.go(
-      made.map(({ move }) => move.name),
-      time,
-    );
+    await this.go(namesOf(made), time);
   }
 
   async startAgain() {
@@ -165,28 +172,38 @@ export class LivePage {
    */
   async advance(elapsedMs) {
     const { traffic, view } = this;
-    const { turns, end, verdict } = traffic.plan;
-    const now = Math.min(this.now + elapsedMs, traffic.nextSendAfter(this.now), end);
-    const count = traffic.turnCountAt(now);
+    const now = Math.min(this.now + elapsedMs, traffic.nextSendAfter(this.now), traffic.plan.end);
+    const turnCount = traffic.turnCountAt(now);
 
     view.stage.now = now;
-    this.#reveal(count);
-    const packets = traffic.packetsAt(this.match, now, (packet) => this.#drop(packet));
-    view.stage.drawNetwork(packets, view.stage.notesOn(traffic.recentTurns(now)), {
-      isMoving: true,
-    });
+    this.#reveal(turnCount);
     this.#showControls();
 
-    const isFinalPlan = verdict !== '' || turns.length >= maxMoves;
-    const isRunningOut = turns.length - count < planning.minMoves && end - now < planning.minMs;
-    if (isFinalPlan && count === turns.length) {
-      await this.stop();
-      if (!verdict) {
-        view.say(`A game runs by itself for ${maxMoves} moves. Continue by hand, or start again.`);
-      }
-    } else if (!isFinalPlan && isRunningOut && !this.#isPlanning) {
-      await this.#planAfter(turns.map(({ move }) => move.name));
+    const packets = traffic.packetsAt(this.match, now, (packet) => this.#drop(packet));
+    const notes = view.stage.notesOn(traffic.recentTurns(now));
+    view.stage.drawNetwork(packets, notes, { isMoving: true });
+
+    await this.#extendOrFinishPlan(turnCount);
+  }
+
+  /**
+   * Asks for more moves before the plan runs out, or stops at its end if there can be no more.
+   * @param {number} turnCount how many of the plan's turns have been shown
+   */
+  async #extendOrFinishPlan(turnCount) {
+    const { turns, end, verdict } = this.traffic.plan;
+    const turnsLeft = turns.length - turnCount;
+
+    const canContinue = verdict === '' && turns.length < maxMoves;
+    if (canContinue) {
+      const isRunningOut = turnsLeft < planReserve.moves && end - this.now < planReserve.ms;
+      if (isRunningOut && !this.#isPlanning) await this.#planAfter(namesOf(turns));
+      return;
     }
+    if (turnsLeft > 0) return;
+
+    await this.stop();
+    if (!verdict) this.view.say(tooLongNotice);
   }
 
   get #isolatedNodes() {
@@ -206,32 +223,34 @@ export class LivePage {
   /** @param {Packet} packet */
   #drop(packet) {
     // A move's name refers to the position on the screen, which a pending move is about to change.
-    const isUpToDate = this.#names.length === this.match.turns.length;
+    const isUpToDate = this.#wantedMoves.length === this.match.turns.length;
     const move = this.view.moveForClickOn(packet);
     if (move && isUpToDate) this.play(move.name);
   }
 
   /** @param {string[]} names */
-  #want(names) {
-    this.#names = names;
+  #setWantedMoves(names) {
+    this.#wantedMoves = names;
     storeMovesInAddress(names);
   }
 
+  /** Stops the clock, and abandons any pending request. */
   #halt() {
     this.view.stage.animator.stop();
     this.session.cancel();
     this.isRunning = false;
   }
 
-  /** @param {boolean} isRunning while it runs, the page hides what describes a single position */
+  /** @param {boolean} isRunning */
   #setRunning(isRunning) {
     this.isRunning = isRunning;
-    document.body.classList.toggle('running', isRunning);
+    this.view.setRunning(isRunning);
     this.#showControls();
   }
 
   /**
-   * Returns null if the request has failed or has become obsolete.
+   * Has the server play the named moves. Returns null if the request has failed or has become
+   * obsolete.
    * @param {string[]} names
    */
   async #request(names) {
@@ -248,12 +267,12 @@ export class LivePage {
   }
 
   /**
-   * Returns whether there is a new plan.
+   * Has the server play ahead after the named moves. Returns whether there is a new plan.
    * @param {string[]} names
    */
   async #planAfter(names) {
     this.#isPlanning = true;
-    const plan = await this.#request([...names, `run.${Math.ceil(this.now + planning.ms)}`]);
+    const plan = await this.#request([...names, `run.${Math.ceil(this.now + planAheadMs)}`]);
     this.#isPlanning = false;
     return plan !== null;
   }
@@ -273,11 +292,14 @@ export class LivePage {
     return true;
   }
 
-  /** @param {number} count */
+  /**
+   * Shows the position of a running game after this many of the plan's turns.
+   * @param {number} count
+   */
   #reveal(count) {
     if (!this.#adoptTurns(count)) return;
 
-    this.#names = this.match.names;
+    this.#wantedMoves = this.match.names;
     this.view.stage.showCards({ isOver: false, isRunning: true });
     this.#showTask();
   }
@@ -288,7 +310,7 @@ export class LivePage {
    */
   #showStopped(snapshot, now) {
     this.#adoptTurns(snapshot.turns.length);
-    this.#names = this.match.names;
+    this.#wantedMoves = this.match.names;
     this.#isOver = snapshot.verdict !== '';
     this.view.stage.now = Math.max(now, snapshot.end);
 
@@ -312,4 +334,12 @@ export class LivePage {
       canHeal,
     });
   }
+}
+
+/**
+ * Whether a message leaves or arrives in this turn.
+ * @param {Turn} turn
+ */
+function hasTraffic({ move, sent }) {
+  return move.packet !== undefined || sent.length > 0;
 }

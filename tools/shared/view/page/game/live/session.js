@@ -13,7 +13,7 @@ import { requestTable } from './transport.js';
  * @property {Turn[]} turns
  * @property {number[]} times the time of each turn, in the game's milliseconds
  * @property {number} end the time up to which the game has been played
- * @property {string} verdict
+ * @property {string} verdict the violated invariant, or ''
  */
 
 export class Session {
@@ -37,7 +37,8 @@ export class Session {
     const result = this.idle.then(async () => {
       if (isObsolete()) return null;
 
-      const table = await requestTable(names, this.latest?.game.table.version ?? '');
+      const knownVersion = this.latest?.game.table.version ?? '';
+      const table = await requestTable(names, knownVersion);
       this.latest = this.#merge(table, names);
       return isObsolete() ? null : this.latest;
     });
@@ -53,6 +54,7 @@ export class Session {
   }
 
   /**
+   * Combines a response with the previous one, if it supplements that.
    * @param {LiveTable} table
    * @param {string[]} names
    * @returns {Snapshot}
@@ -67,7 +69,9 @@ export class Session {
     const oldTurns = previous?.turns ?? [];
     const firstChange = oldTurns.findIndex(({ move }, index) => move.name !== names[index]);
     const kept = firstChange < 0 ? oldTurns : oldTurns.slice(0, firstChange);
-    const added = game.follow(kept.at(-1)?.position ?? game.start, table.moves.slice(kept.length));
+
+    const lastKeptPosition = kept.at(-1)?.position ?? game.start;
+    const added = game.follow(lastKeptPosition, table.moves.slice(kept.length));
 
     const { times, now_ms: end, verdict } = table;
     return { game, turns: [...kept, ...added], times, end, verdict };
@@ -75,6 +79,7 @@ export class Session {
 }
 
 /**
+ * Extends the table in place. The supplement's other fields replace those of the table.
  * @param {LiveTable} table
  * @param {Partial<LiveTable>} supplement
  */

@@ -9,14 +9,16 @@ import { announce, element, setChildren } from '../../util/dom.js';
 
 export class TaskList {
   box = element('section', { id: 'task', 'aria-label': 'Your task' });
+  /** Identifies what the box shows. */
   #shownState = '';
   /** @type {Turn | undefined} the turn with which the task was completed */
   #finalTurn;
 
   /**
+   * Checks off the steps that are done. A completed task stays so unless the player undoes it.
    * @param {Match} match
    * @param {Display} display
-   * @param {{hasFailed: boolean}} state a solution that has broken a rule has shown nothing
+   * @param {{hasFailed: boolean}} state a game that has broken a rule can't complete the task
    */
   show(match, display, { hasFailed }) {
     const task = display.part.topic.sandbox;
@@ -33,16 +35,21 @@ export class TaskList {
     if (state === this.#shownState) return;
     this.#shownState = state;
 
-    const items = task.steps.map((text, index) => {
-      const attributes = {
-        class: index < doneCount && 'done',
-        'aria-current': index === doneCount && 'step',
-      };
-      return element('li', attributes, index < doneCount && '✓ ', text);
-    });
+    const items = task.steps.map((text, index) => stepItem(text, index, doneCount));
     setChildren(this.box, element('ol', {}, ...items), outcome && conclusion(outcome, task.lesson));
     if (outcome) announce(`You have done the task. ${outcome}`);
   }
+}
+
+/**
+ * @param {string} text
+ * @param {number} index
+ * @param {number} doneCount
+ */
+function stepItem(text, index, doneCount) {
+  if (index < doneCount) return element('li', { class: 'done' }, '✓ ', text);
+  if (index === doneCount) return element('li', { 'aria-current': 'step' }, text);
+  return element('li', {}, text);
 }
 
 /**

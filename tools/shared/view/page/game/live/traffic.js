@@ -38,8 +38,10 @@ export class Traffic {
   /** @param {Snapshot} plan */
   setPlan(plan) {
     const oldTurns = this.plan.turns;
+    const lastKept = plan.turns.findLastIndex((turn, index) => turn === oldTurns[index]);
+
     this.plan = plan;
-    this.#describeTurnsFrom(plan.turns.findLastIndex((turn, k) => turn === oldTurns[k]) + 1);
+    this.#describeTurnsFrom(lastKept + 1);
   }
 
   /**
@@ -70,13 +72,16 @@ export class Traffic {
   paceAt(flight, now) {
     const { game, turns, times } = this.plan;
     const isRoutine = flight.every((packet) => this.#details.get(packet)?.isRoutine);
-    const inFlight = game.table.latency_ms / (isRoutine ? realMs.routine : realMs.news);
-    if (flight.length > 0) return inFlight;
+    const flightPace = game.table.latency_ms / (isRoutine ? realMs.routine : realMs.news);
+    if (flight.length > 0) return flightPace;
 
     const count = this.turnCountAt(now);
     const lastArrival = turns.findLastIndex(({ move }, index) => index < count && move.packet);
-    const silence = this.nextSendAfter(now) - (times[lastArrival] ?? 0);
-    return clamp(silence / realMs.silence, inFlight, 1);
+    const silenceBegin = lastArrival >= 0 ? times[lastArrival] : 0;
+    const silenceMs = this.nextSendAfter(now) - silenceBegin;
+
+    // A silence passes no more slowly than a flight, and no faster than in real time.
+    return clamp(silenceMs / realMs.silence, flightPace, 1);
   }
 
   /**
@@ -91,7 +96,8 @@ export class Traffic {
   }
 
   /**
-   * A message on a cut link gets only halfway, and one that the player has dropped leaves a cross.
+   * Returns the packets to draw. A message on a cut link gets only halfway, and one that the player
+   * has dropped leaves a cross.
    * @param {Match} match
    * @param {number} now
    * @param {(packet: Packet) => unknown} drop
@@ -123,6 +129,7 @@ export class Traffic {
   }
 
   /**
+   * Returns a packet as it is drawn at this time.
    * @param {Packet} packet
    * @param {number} time
    * @returns {DrawnPacket}
@@ -145,7 +152,8 @@ export class Traffic {
   }
 
   /**
-   * A message is routine if its link has carried one with the same text before.
+   * Records the time and the text of each packet that is sent from this turn on. A message is
+   * routine if its link has carried one with the same text before.
    * @param {number} first
    */
   #describeTurnsFrom(first) {

@@ -1,7 +1,9 @@
-// The only module that knows where a live game's nodes run. Today that is the server of ./lab play
+// The only module that knows where a live game's nodes run. That is the server of ./lab play
 // (tools/student/play/main.cc).
 
 /** @import {LiveTable} from '../table.js' */
+
+const internalServerError = 500;
 
 /**
  * Runs the nodes through these moves, and returns the resulting table. If `version` is that of the
@@ -18,8 +20,7 @@ export async function requestTable(moves, version) {
   if (response.ok) return response.json();
 
   const reason = await response.text();
-  const isFaultOfSolution = response.status === 500;
-  throw new Error(
-    isFaultOfSolution ? `Your code has failed outside of a handler: ${reason}` : reason,
-  );
+  const isFaultOfSolution = response.status === internalServerError;
+  if (isFaultOfSolution) throw new Error(`Your code has failed outside of a handler: ${reason}`);
+  throw new Error(reason);
 }

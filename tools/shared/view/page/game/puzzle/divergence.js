@@ -1,4 +1,4 @@
-// Plays a puzzle's winning moves on the correct protocol, and shows where it behaves differently.
+// Shows where the correct protocol behaves differently when it is given a puzzle's winning moves.
 
 /** @import {Display} from '../../display.js' */
 /** @import {Json} from '../../json/parse.js' */
@@ -9,9 +9,8 @@ import { formatJson } from '../../json/format.js';
 import { childrenOf } from '../../json/inspect.js';
 import { parseJson } from '../../json/parse.js';
 import { bareSentence, effectClause } from '../../text/sentences.js';
-import { element, markedIf } from '../../util/dom.js';
+import { element } from '../../util/dom.js';
 import { unique } from '../../util/lists.js';
-import { parseMoveName } from '../move_names.js';
 import { viewIn } from '../story.js';
 import { eventOfEntry } from '../table.js';
 
@@ -24,60 +23,56 @@ const sideNames = { buggy: 'with the mistake', correct: 'correct' };
 const maxShownMoves = 2;
 
 /**
- * Names the same moves for another game. A crash within a handler is named by a count of effects,
- * which may differ there, so we look for the crash that prevents the same effect.
- * @param {Turn[]} turns
- * @param {Game} other
- */
-export function translateMoves(turns, other) {
-  /** @type {string[]} */
-  const names = [];
-
-  for (const { move, entries } of turns) {
-    const { base, crash } = parseMoveName(move.name);
-    const completed = crash
-      ? other.follow(other.start, [...names, base]).at(names.length)
-      : undefined;
-    const candidates = completed ? other.crashesWithin(completed.move) : [];
-
-    const sameCrash = candidates.find((candidate) => {
-      const lastEntry = other.table.rows[candidate.move.row ?? '']?.entries.at(-1);
-      return other.table.entries[lastEntry ?? -1]?.text === entries.at(-1)?.text;
-    });
-    names.push((sameCrash?.move ?? move).name);
-  }
-  return names;
-}
-
-/**
  * Shows the first moves whose results differ, and the first one that is no longer possible.
  * @param {Pair<Match>} matches
  * @param {Display} display
  */
 export function describeDivergence(matches, display) {
-  const { buggy, correct } = matches;
+  const sections = divergentMoves(matches, display).slice(0, maxShownMoves);
+  return [...sections.flat(), impossibleMoveNotice(matches, display)];
+}
+
+/**
+ * Returns a heading and the tables of differences for each move that has some.
+ * @param {Pair<Match>} matches
+ * @param {Display} display
+ */
+function divergentMoves(matches, display) {
   const sections = [];
 
   // A difference in a node's state persists, but deserves to be reported only once.
   const reported = new Set();
-  for (const [index, turn] of correct.turns.entries()) {
+  for (const [index, turn] of matches.correct.turns.entries()) {
+    /** @param {HTMLElement} table */
+    const keyOf = (table) => `${turn.move.node} ${table.outerHTML}`;
+
     const all = [...stateTables(matches, index, display), ...effectTables(matches, index, display)];
-    const tables = all.filter((table) => !reported.has(turn.move.node + table.outerHTML));
-    for (const table of tables) reported.add(turn.move.node + table.outerHTML);
+    const tables = all.filter((table) => !reported.has(keyOf(table)));
     if (tables.length === 0) continue;
+    for (const table of tables) reported.add(keyOf(table));
 
     const heading = element('h2', {}, `Move ${index + 1}: ${describeTurn(turn, display)}`);
     sections.push([heading, element('div', { class: 'sides' }, ...tables)]);
   }
-
-  const blocked = buggy.turns.at(correct.turns.length);
-  const number = correct.turns.length + 1;
-  const remark =
-    blocked && `Move ${number} is no longer possible: ${describeTurn(blocked, display)}.`;
-  return [...sections.slice(0, maxShownMoves).flat(), remark && element('p', {}, remark)];
+  return sections;
 }
 
 /**
+ * Returns null if the correct protocol allows all of the moves.
+ * @param {Pair<Match>} matches
+ * @param {Display} display
+ */
+function impossibleMoveNotice({ buggy, correct }, display) {
+  const index = correct.turns.length;
+  const turn = buggy.turns.at(index);
+  if (!turn) return null;
+
+  const description = describeTurn(turn, display);
+  return element('p', {}, `Move ${index + 1} is no longer possible: ${description}.`);
+}
+
+/**
+ * Compares the state of the turn's node afterward.
  * @param {Pair<Match>} matches
  * @param {number} index the turn
  * @param {Display} display
@@ -115,24 +110,31 @@ function effectTables(matches, index, display) {
 
   const tables = clauses.flatMap((clause) => {
     const contents = mapPair(effects, (side) => side.get(clause));
-    if (!contents.buggy || !contents.correct) {
-      return pairTable(
-        clause,
-        mapPair(contents, (content) => (content ? 'yes' : 'no')),
-      );
-    }
-
-    const fields = differences(contents);
-    /** @param {'buggy' | 'correct'} side */
-    const listFields = (side) =>
-      fields.map(({ path, texts }) => `${path} ${texts[side]}`).join(', ');
-    if (fields.length === 0) return [];
-    return pairTable(clause, { buggy: listFields('buggy'), correct: listFields('correct') });
+    const texts = compareContents(contents);
+    return texts ? [pairTable(clause, texts)] : [];
   });
   if (tables.length > 0) return tables;
 
   const orders = mapPair(effects, (side) => [...side.keys()].join(', then '));
   return orders.buggy === orders.correct ? [] : [pairTable('the order of effects', orders)];
+}
+
+/**
+ * Says how one effect differs between the protocols, or returns null if it doesn't.
+ * @param {Pair<Json | undefined>} contents undefined for a protocol that doesn't have the effect
+ * @returns {Pair<string> | null}
+ */
+function compareContents(contents) {
+  if (!contents.buggy || !contents.correct) {
+    return mapPair(contents, (content) => (content ? 'yes' : 'no'));
+  }
+
+  const fields = differences(contents);
+  if (fields.length === 0) return null;
+
+  /** @param {'buggy' | 'correct'} side */
+  const listFields = (side) => fields.map(({ path, texts }) => `${path} ${texts[side]}`).join(', ');
+  return { buggy: listFields('buggy'), correct: listFields('correct') };
 }
 
 /**
@@ -168,7 +170,8 @@ function differences(values, path = '') {
   const children = mapPair(values, (value) => new Map(childrenOf(value)));
   if (children.buggy.size === 0 || children.correct.size === 0) return [{ path, texts }];
 
-  return unique([...children.buggy.keys(), ...children.correct.keys()]).flatMap((name) => {
+  const names = unique([...children.buggy.keys(), ...children.correct.keys()]);
+  return names.flatMap((name) => {
     const inner = mapPair(children, (side) => side.get(name));
     return differences(inner, path ? `${path}.${name}` : name);
   });
@@ -181,7 +184,7 @@ function differences(values, path = '') {
 function pairTable(title, { buggy, correct }) {
   return captionedTable(title, '', [
     [sideNames.buggy, buggy],
-    [sideNames.correct, markedIf(correct, true)],
+    [sideNames.correct, element('mark', {}, correct)],
   ]);
 }
 

@@ -5,14 +5,19 @@
 /** @import {PuzzleTable} from '../table.js' */
 import { withRuleLinks, withTags } from '../../text/prose.js';
 import { element, findAll } from '../../util/dom.js';
-import { present } from '../../util/lists.js';
 import { button } from '../../util/widgets.js';
 import { Game } from '../game.js';
 import { displayOfGame, GameView } from '../game_view.js';
 import { Match } from '../match.js';
-import { movesInAddress, parseMoveName, storeMovesInAddress } from '../move_names.js';
-import { describeDivergence, translateMoves } from './divergence.js';
+import {
+  isCorrectProtocolInAddress,
+  movesInAddress,
+  parseMoveName,
+  storeMovesInAddress,
+} from '../move_names.js';
+import { describeDivergence } from './divergence.js';
 import { followUntilWon, searchWin, suggestMove, verdictOf } from './solver.js';
+import { translateMoves } from './translation.js';
 
 /** After every move, we search this far to warn a player who can no longer win. */
 const maxPositionsPerMove = 1000;
@@ -20,20 +25,21 @@ const maxPositionsPerMove = 1000;
 const advice = {
   lost: 'You can no longer win from this position. Undo some moves.',
   unknown: 'There is no short win from this position. Undo some moves.',
+  move: 'Try the marked move.',
+  moveAndCrash: 'Try the marked move, and then let the node crash within that handler.',
   crashes: 'A node can also crash within a handler: make the move first, and the page offers that.',
   correct: 'Now the nodes run the correct protocol. No sequence of moves can achieve this goal:',
 };
 
 /**
- * @param {PuzzleTable[]} tables
+ * Opens the puzzle at the position in the address.
+ * @param {PuzzleTable[]} tables the buggy protocol's, and possibly the correct one's
  * @param {Part} part
  */
 export function startPuzzle(tables, part) {
   const page = new PuzzlePage(tables, part);
-  const followAddress = () => page.show(movesInAddress() ?? []);
-
-  addEventListener('hashchange', followAddress);
-  followAddress();
+  addEventListener('hashchange', () => page.followAddress());
+  page.followAddress();
   return page;
 }
 
@@ -45,7 +51,7 @@ export class PuzzlePage {
   #offersCrashes;
 
   /**
-   * @param {PuzzleTable[]} tables
+   * @param {PuzzleTable[]} tables the buggy protocol's, and possibly the correct one's
    * @param {Part} part
    */
   constructor(tables, part) {
@@ -70,14 +76,24 @@ export class PuzzlePage {
     return verdictOf(this.game, this.match.position);
   }
 
-  /** @param {string[]} names */
+  /** Shows the protocol and the moves that the address names. */
+  followAddress() {
+    const correctGame = isCorrectProtocolInAddress() ? this.correctGame : undefined;
+    this.game = correctGame ?? this.buggyGame;
+    this.#show(movesInAddress() ?? []);
+  }
+
+  /**
+   * Shows the position after the named moves, and stores them in the address.
+   * @param {string[]} names
+   */
   go(names) {
-    storeMovesInAddress(names);
-    this.show(names);
+    storeMovesInAddress(names, { isCorrectProtocol: this.game === this.correctGame });
+    this.#show(names);
   }
 
   /** @param {string[]} names */
-  show(names) {
+  #show(names) {
     const { game } = this;
     if (this.match.game !== game) this.match = new Match(game);
     this.match.setTurns(followUntilWon(game, game.start, names));
@@ -107,10 +123,7 @@ export class PuzzlePage {
     }
 
     const { base, crash } = parseMoveName(prospect.move);
-    view.say(
-      'Try the marked move',
-      crash ? ', and then let the node crash within that handler.' : '.',
-    );
+    view.say(crash ? advice.moveAndCrash : advice.move);
     this.#markButton(base)?.focus();
 
     // The button for the crash appears only after the player has made the move.
@@ -130,6 +143,7 @@ export class PuzzlePage {
     this.view.remark.focus();
   }
 
+  /** Returns to the buggy protocol, at the position in which the player won. */
   backToPuzzle() {
     this.game = this.buggyGame;
     this.go(this.#winningMoves);
@@ -156,15 +170,14 @@ export class PuzzlePage {
 
   #facts() {
     const { solution, budgets } = this.game.table;
-    const { left } = this.match.position;
+    const { budgetsLeft } = this.match.position;
     const { names } = this.view.display;
 
-    return present([
-      solution && `the shortest solution has ${solution.length}`,
-      ...budgets.map(
-        ({ count, noun }, k) => count > 0 && `${withTags(noun, names)} left: ${left[k]}`,
-      ),
-    ]);
+    const facts = solution ? [`the shortest solution has ${solution.length}`] : [];
+    for (const [index, { count, noun }] of budgets.entries()) {
+      if (count > 0) facts.push(`${withTags(noun, names)} left: ${budgetsLeft[index]}`);
+    }
+    return facts;
   }
 
   #congratulation() {
@@ -180,6 +193,7 @@ export class PuzzlePage {
     ];
   }
 
+  /** Returns a warning if the player can no longer win, and otherwise null. */
   #warning() {
     const { game, match } = this;
     const lastMove = match.turns.at(-1)?.move;

@@ -6,7 +6,10 @@ import { ascending } from '../../util/lists.js';
 
 /** @typedef {Game<PuzzleTable>} Puzzle */
 
-/** @typedef {{outcome: 'won', move: string} | {outcome: 'lost' | 'unknown'}} Prospect */
+/**
+ * The first move toward a win, or whether a win is impossible or beyond the search's limit.
+ * @typedef {{outcome: 'won', move: string} | {outcome: 'lost' | 'unknown'}} Prospect
+ */
 
 const maxPositionsForHint = 30_000;
 
@@ -19,8 +22,12 @@ const maxPositionsForHint = 30_000;
 export function verdictOf({ table }, position) {
   const { branches, words } = table.verdicts;
 
+  // The root comes last. Each node's state selects a branch, and the last one selects the words.
   let next = branches.length - 1;
-  for (const host of position.hosts) next = branches[next][table.hosts[host].look ?? 0];
+  for (const host of position.hosts) {
+    const { look = 0 } = table.hosts[host];
+    next = branches[next][look];
+  }
   return words[next];
 }
 
@@ -46,7 +53,8 @@ export function followUntilWon(puzzle, start, names) {
 export function suggestMove(puzzle, position, made) {
   const remaining = [...(puzzle.table.solution ?? [])];
   for (const name of made) {
-    if (remaining.includes(name)) remaining.splice(remaining.indexOf(name), 1);
+    const index = remaining.indexOf(name);
+    if (index >= 0) remaining.splice(index, 1);
   }
 
   const end = followUntilWon(puzzle, position, remaining).at(-1);
@@ -82,7 +90,8 @@ export function searchWin(puzzle, start, maxPositions) {
 }
 
 /**
- * Losing a message never helps, since it can just as well stay in flight.
+ * Makes every move that may lead to a win. Losing a message never does, since the message can just
+ * as well stay in flight.
  * @param {Puzzle} puzzle
  * @param {Position} position
  */
@@ -91,15 +100,20 @@ function usefulTurns(puzzle, position) {
   const visible = { ...position, flight };
 
   const plain = puzzle.moves(visible).filter(({ verb }) => verb !== 'lose');
-  const all = plain.flatMap((move) => [
-    move,
-    ...puzzle.crashesWithin(move).map((crash) => crash.move),
-  ]);
+  const all = plain.flatMap((move) => {
+    const crashes = puzzle.crashesWithin(move).map((crash) => crash.move);
+    return [move, ...crashes];
+  });
+
   const affordable = all.filter((move) => puzzle.canAfford(visible, move));
   return affordable.map((move) => puzzle.make(visible, move));
 }
 
-/** @param {Position} position */
-function keyOf({ hosts, flight, left }) {
-  return [hosts, left, ascending(flight.map(({ message }) => message))].join(' ');
+/**
+ * Positions that differ only in the order of their packets have the same key.
+ * @param {Position} position
+ */
+function keyOf({ hosts, flight, budgetsLeft }) {
+  const messages = ascending(flight.map(({ message }) => message));
+  return [hosts, budgetsLeft, messages].join(' ');
 }
