@@ -11,7 +11,7 @@
 #include "runtime/http/client.h"
 #include "runtime/process/ports.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/ports.h"
+#include "stage8-capstone/apps/service/fleet/ports.h"
 
 namespace octet::bench {
 

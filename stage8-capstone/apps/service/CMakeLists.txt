@@ -4,13 +4,20 @@ if(NOT TARGET app_postgres OR NOT prometheus-cpp_FOUND)
   return()
 endif()
 embed_page(dashboard)
-set(patterns *.cc dashboard/*.cc frontend/*.cc gossip/*.cc logs/*.cc observing/*.cc office/*.cc store/*.cc supervisor/*.cc
-             tls/*.cc web/*.cc)
-list(TRANSFORM patterns PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-find_files(sources ${patterns})
+
+# The programs of the earlier stages, each of which is a main.cc, are declared in stages/.
+find_files(sources RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/*.cc)
+list(FILTER sources EXCLUDE REGEX "/service/(fuzz|programs|tests)/|/main[.]cc$")
 add_library(app_service STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
-group_by_folder(app_service ${sources})
 target_link_libraries(app_service
   PUBLIC app_postgres octet_crash_report octet_fleet octet_hosts octet_http octet_tcp OpenSSL::SSL prometheus-cpp::core
   PRIVATE octet_authority octet_resp octet_strict CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json)
-add_folders(fuzz pieces)
+
+# Compiling each top-level folder as one unit saves parsing the same headers for all of its subfolders.
+set_target_properties(app_service PROPERTIES UNITY_BUILD_MODE GROUP)
+foreach(file IN LISTS sources)
+  string(REGEX REPLACE ".*/apps/service/([^/]+)/.*" "\\1" folder ${file})
+  set_source_files_properties(${file} PROPERTIES UNITY_GROUP ${folder})
+endforeach()
+
+add_folders(fuzz stages)

@@ -13,7 +13,7 @@
 namespace octet::lab {
 namespace {
 
-/// A program that stage8-capstone/apps/service/pieces/CMakeLists.txt declares.
+/// A program that stage8-capstone/apps/service/stages/CMakeLists.txt declares.
 struct ServicePiece {
   std::string name;
   const char* variable;

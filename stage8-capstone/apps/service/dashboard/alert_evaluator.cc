@@ -9,7 +9,7 @@
 
 #include "runtime/http/client.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/observing/upstream_stats.h"
+#include "stage8-capstone/apps/service/metrics/upstream_stats.h"
 
 namespace octet::service::app {
 namespace {

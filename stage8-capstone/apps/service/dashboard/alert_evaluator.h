@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "stage8-capstone/apps/service/fleet.h"
-#include "stage8-capstone/apps/service/observing/alerts.h"
-#include "stage8-capstone/apps/service/observing/metrics.h"
+#include "stage8-capstone/apps/service/fleet/fleet.h"
+#include "stage8-capstone/apps/service/metrics/alerts.h"
+#include "stage8-capstone/apps/service/metrics/metrics.h"
 
 namespace octet::service::app {
 

@@ -9,7 +9,7 @@
 
 #include "stage8-capstone/api/box_office.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/parts.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
 namespace octet::service::app {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "stage8-capstone/apps/service/observing/upstream_stats.h"
+#include "stage8-capstone/apps/service/metrics/upstream_stats.h"
 #include "stage8-capstone/apps/service/web/failover_client.h"
 
 namespace octet::service::app {

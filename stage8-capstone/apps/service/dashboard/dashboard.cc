@@ -16,7 +16,7 @@
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/dashboard/page.h"
 #include "stage8-capstone/apps/service/dashboard/shop_urls.h"
-#include "stage8-capstone/apps/service/stages.h"
+#include "stage8-capstone/apps/service/stages/jobs.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 

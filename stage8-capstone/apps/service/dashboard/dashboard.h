@@ -7,13 +7,13 @@
 
 #include "runtime/http/message.h"
 #include "stage8-capstone/apps/service/dashboard/alert_evaluator.h"
-#include "stage8-capstone/apps/service/dashboard/books.h"
 #include "stage8-capstone/apps/service/dashboard/crowd.h"
-#include "stage8-capstone/apps/service/dashboard/groups.h"
 #include "stage8-capstone/apps/service/dashboard/history.h"
 #include "stage8-capstone/apps/service/dashboard/latest_purchase.h"
-#include "stage8-capstone/apps/service/dashboard/scaler.h"
 #include "stage8-capstone/apps/service/dashboard/scraper.h"
+#include "stage8-capstone/apps/service/electives/autoscaling/scaler.h"
+#include "stage8-capstone/apps/service/electives/shards/groups.h"
+#include "stage8-capstone/apps/service/stages/6-mapreduce/books.h"
 
 namespace octet::service::app {
 

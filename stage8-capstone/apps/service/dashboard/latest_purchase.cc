@@ -7,7 +7,7 @@
 
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/office/orders.h"
+#include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 
 namespace octet::service::app {
 namespace {

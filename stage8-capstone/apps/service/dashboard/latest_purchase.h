@@ -7,9 +7,9 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "stage8-capstone/apps/service/fleet.h"
-#include "stage8-capstone/apps/service/logs/collector_client.h"
-#include "stage8-capstone/apps/service/logs/log_record.h"
+#include "stage8-capstone/apps/service/fleet/fleet.h"
+#include "stage8-capstone/apps/service/stages/1-sockets/collector_client.h"
+#include "stage8-capstone/apps/service/stages/2-clocks/log_record.h"
 
 namespace octet::service::app {
 

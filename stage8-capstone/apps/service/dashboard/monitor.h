@@ -5,7 +5,7 @@
 
 #include "runtime/clock.h"
 #include "runtime/net/address.h"
-#include "stage8-capstone/apps/service/observing/upstream_stats.h"
+#include "stage8-capstone/apps/service/metrics/upstream_stats.h"
 
 namespace octet::service::app {
 

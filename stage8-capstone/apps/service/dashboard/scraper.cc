@@ -7,7 +7,7 @@
 #include "runtime/http/client.h"
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/control_port.h"
+#include "stage8-capstone/apps/service/security/control_port.h"
 
 namespace octet::service::app {
 namespace {

@@ -10,8 +10,8 @@
 
 #include "runtime/http/message.h"
 #include "stage8-capstone/apps/service/dashboard/monitor.h"
-#include "stage8-capstone/apps/service/fleet.h"
-#include "stage8-capstone/apps/service/observing/metrics.h"
+#include "stage8-capstone/apps/service/fleet/fleet.h"
+#include "stage8-capstone/apps/service/metrics/metrics.h"
 
 namespace octet::service::app {
 

@@ -1,3 +1,4 @@
 include(fuzz)
-add_fuzzers(CODECS otlp IN ../observing SOURCES runtime/text/untrusted_text.cc runtime/text/utf8.cc LIBRARIES utf8proc
+add_fuzzers(CODECS otlp IN ../electives/tracing
+            SOURCES runtime/text/untrusted_text.cc runtime/text/utf8.cc LIBRARIES utf8proc
             DEPENDS ../../../../runtime/support/fuzz.h ../../../../runtime/http/json.h)

@@ -2,7 +2,7 @@
 #include <exception>
 
 #include "runtime/support/fuzz.h"
-#include "stage8-capstone/apps/service/observing/otlp.h"
+#include "stage8-capstone/apps/service/electives/tracing/otlp.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const char* data, std::size_t size) {
   using namespace octet::service::app;

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "runtime/net/address.h"
-#include "stage8-capstone/apps/service/seal.h"
+#include "stage8-capstone/apps/service/security/seal.h"
 
 namespace octet::service::app {
 

@@ -11,7 +11,7 @@
 /// What a server and the sidecars that gossip for it say to each other.
 namespace octet::service::app {
 
-// The server sends its member (pieces/membership.cc) a JoinGroup, and then each SwimMessage that
+// The server sends its member (5-swim/main.cc) a JoinGroup, and then each SwimMessage that
 // arrives. The member sends FromMember.
 
 struct JoinGroup {
@@ -32,7 +32,7 @@ struct MemberList {
 
 using FromMember = std::variant<SwimMessage, MemberList>;
 
-// A frontend sends its replica of the audience (pieces/audience.cc) the number of sections, and
+// A frontend sends its replica of the audience (7-crdts/main.cc) the number of sections, and
 // then ToAudience. The replica responds to each ReportAudience with several FromAudience.
 
 struct SectionViewed {

@@ -9,10 +9,10 @@
 #include "runtime/process/crash_report.h"
 #include "runtime/process/descriptor_limit.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
-#include "stage8-capstone/apps/service/balancer.h"
-#include "stage8-capstone/apps/service/database_tier.h"
-#include "stage8-capstone/apps/service/launch.h"
-#include "stage8-capstone/apps/service/roles.h"
+#include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
+#include "stage8-capstone/apps/service/fleet/launch.h"
+#include "stage8-capstone/apps/service/servers/balancer.h"
+#include "stage8-capstone/apps/service/servers/web_servers.h"
 
 namespace octet::service::app {
 namespace {

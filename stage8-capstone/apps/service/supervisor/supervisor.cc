@@ -12,8 +12,8 @@
 #include "runtime/codec/bytes.h"
 #include "runtime/contains.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/next_packet.h"
-#include "stage8-capstone/apps/service/server.h"
+#include "stage8-capstone/apps/service/fleet/server.h"
+#include "stage8-capstone/apps/service/sidecar/next_packet.h"
 
 namespace octet::service::app {
 namespace {

@@ -1,12 +1,12 @@
-#include "stage8-capstone/apps/service/observing/alerts.h"
+#include "stage8-capstone/apps/service/metrics/alerts.h"
 
 #include <gtest/gtest.h>
 
 #include <chrono>
 
 #include "stage8-capstone/apps/service/dashboard/alert_evaluator.h"
-#include "stage8-capstone/apps/service/observing/request_counter.h"
-#include "stage8-capstone/apps/service/observing/upstream_stats.h"
+#include "stage8-capstone/apps/service/metrics/request_counter.h"
+#include "stage8-capstone/apps/service/metrics/upstream_stats.h"
 
 namespace octet::service::app {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "stage8-capstone/apps/service/office/orders.h"
+#include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 #include "stage8-capstone/apps/service/tests/programs.h"
 
 namespace octet::service::app {

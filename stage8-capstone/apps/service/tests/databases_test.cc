@@ -16,7 +16,7 @@
 #include "runtime/temporary_folder.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/postgres/layout.h"
-#include "stage8-capstone/apps/service/store/store.h"
+#include "stage8-capstone/apps/service/stages/4-raft/store.h"
 
 namespace octet::service {
 namespace {

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/service/fleet.h"
+#include "stage8-capstone/apps/service/fleet/fleet.h"
 
 #include <gtest/gtest.h>
 
@@ -9,8 +9,8 @@
 #include "runtime/http/client.h"
 #include "runtime/http/server.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/control_port.h"
-#include "stage8-capstone/apps/service/parts.h"
+#include "stage8-capstone/apps/service/security/control_port.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
 
 namespace octet::service::app {
 namespace {

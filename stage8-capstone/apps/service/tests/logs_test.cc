@@ -4,9 +4,9 @@
 #include "runtime/temporary_folder.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/gossip/gossip_socket.h"
-#include "stage8-capstone/apps/service/logs/log_file.h"
-#include "stage8-capstone/apps/service/logs/order_log.h"
-#include "stage8-capstone/apps/service/pieces/books_job.h"
+#include "stage8-capstone/apps/service/stages/1-sockets/log_file.h"
+#include "stage8-capstone/apps/service/stages/2-clocks/order_log.h"
+#include "stage8-capstone/apps/service/stages/6-mapreduce/books_job.h"
 
 namespace octet::service::app {
 namespace {

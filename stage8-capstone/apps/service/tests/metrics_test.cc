@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "stage8-capstone/apps/service/dashboard/monitor.h"
-#include "stage8-capstone/apps/service/observing/upstream_stats.h"
+#include "stage8-capstone/apps/service/metrics/upstream_stats.h"
 
 namespace octet::service::app {
 namespace {

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/service/observing/otlp.h"
+#include "stage8-capstone/apps/service/electives/tracing/otlp.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/service/observing/request_picture.h"
+#include "stage8-capstone/apps/service/electives/tracing/request_picture.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/service/routing.h"
+#include "stage8-capstone/apps/service/stages/3-hash-ring/routing.h"
 
 #include <gtest/gtest.h>
 

@@ -12,7 +12,7 @@
 #include "runtime/http/message.h"
 #include "runtime/process/fleet.h"
 #include "runtime/temporary_folder.h"
-#include "stage8-capstone/apps/service/pieces.h"
+#include "stage8-capstone/apps/service/fleet/programs.h"
 
 namespace octet::service::app {
 

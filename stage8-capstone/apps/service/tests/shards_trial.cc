@@ -20,7 +20,7 @@
 #include "runtime/tcp/spawn.h"
 #include "runtime/temporary_folder.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/store/store.h"
+#include "stage8-capstone/apps/service/stages/4-raft/store.h"
 
 namespace octet::service::app {
 namespace {

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/service/store/store.h"
+#include "stage8-capstone/apps/service/stages/4-raft/store.h"
 
 #include <gtest/gtest.h>
 

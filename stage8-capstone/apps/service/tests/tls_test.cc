@@ -12,7 +12,7 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/tls/terminator.h"
+#include "stage8-capstone/apps/service/electives/https/terminator.h"
 
 namespace octet::service::app {
 namespace {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "stage8-capstone/api/solution.h"
-#include "stage8-capstone/apps/service/parts.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 
 namespace octet::service::app {

@@ -4,7 +4,7 @@
 
 #include "runtime/clock.h"
 #include "runtime/http/message.h"
-#include "stage8-capstone/apps/service/observing/tracer.h"
+#include "stage8-capstone/apps/service/electives/tracing/tracer.h"
 
 namespace octet::service::app {
 

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "stage8-capstone/apps/service/parts.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 
 namespace octet::service::app {

@@ -11,7 +11,7 @@
 
 #include "runtime/http/server.h"
 #include "stage8-capstone/api/solution.h"
-#include "stage8-capstone/apps/service/observing/metrics.h"
+#include "stage8-capstone/apps/service/metrics/metrics.h"
 #include "stage8-capstone/apps/service/web/call_context.h"
 
 namespace octet::service::app {

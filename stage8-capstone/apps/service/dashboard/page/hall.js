@@ -28,7 +28,7 @@ function countChargesPerSeat({ sections, seatsPerSection, charges }) {
   const seatCount = sections * seatsPerSection;
   const counts = Array(seatCount).fill(0);
 
-  // An order's number modulo the number of seats identifies its seat (office/orders.h).
+  // An order's number modulo the number of seats identifies its seat (8-box-office/orders.h).
   for (const [order, count] of Object.entries(charges)) {
     counts[Number(order) % seatCount] += count;
   }

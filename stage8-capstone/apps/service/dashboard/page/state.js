@@ -145,7 +145,7 @@
  * @property {Counts} totals
  * @property {Record<string, Counts>} sections
  *
- * @typedef {Partial<Record<string, number>>} Counts by the names in pieces/books_job.h
+ * @typedef {Partial<Record<string, number>>} Counts by the names in 6-mapreduce/books_job.h
  */
 
 /**

@@ -1,0 +1,212 @@
+#include "stage8-capstone/apps/service/fleet/fleet.h"
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <cstdlib>
+#include <iterator>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "runtime/codec/bytes.h"
+#include "runtime/contains.h"
+#include "stage8-capstone/apps/demo/algorithms.h"
+#include "stage8-capstone/apps/service/sidecar/packets.h"
+
+namespace octet::service::app {
+namespace {
+
+constexpr int max_frontends = 6;  // more do not fit on the dashboard
+constexpr int delay_ms = 200;     // added by the "slow" action
+
+}  // namespace
+
+Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_(config) {
+  ask_supervisor({});
+  was_running_ = !processes_.empty();
+
+  for (const Server& server : initial_servers(config_)) add(server);
+  for (int i = 1; i <= max_frontends; ++i) {
+    const Server server = frontend_server(config_, i);
+    if (processes_.contains(server.name) && !find(server.name)) add(server);
+  }
+}
+
+/// A crash in the student's hash ring would take down both outer balancers, and thus everything.
+/// We restart such a balancer with an algorithm that doesn't need the ring.
+void Fleet::refresh() {
+  ask_supervisor({});
+
+  for (const auto& server : servers_) {
+    const bool is_ring_at_fault = server->process.failure.find("/placement/") != std::string::npos;
+    if (!server->is_balancer() || !is_ring_at_fault) continue;
+
+    ring_problem_ = "the hash ring (3a) has stopped: " + server->process.failure;
+    set_algorithm(server->name, "least-connections");
+    start(*server);
+  }
+}
+
+std::string Fleet::name_at(const std::string& address) const {
+  for (const auto& server : servers_) {
+    if (to_string(server->address()) == address) return server->name;
+  }
+  return address;
+}
+
+Fleet::Servers Fleet::tier(const std::string& name) const {
+  Servers all;
+  std::ranges::copy_if(servers_, std::back_inserter(all),
+                       [&](const auto& server) { return server->tier == name; });
+  return all;
+}
+
+Fleet::Servers Fleet::balancers_of(const std::string& tier) const {
+  Servers all;
+  std::ranges::copy_if(servers_, std::back_inserter(all),
+                       [&](const auto& server) { return server->upstream_tier == tier; });
+  return all;
+}
+
+std::vector<net::Address> Fleet::entrances() const {
+  std::vector<net::Address> addresses;
+  for (const auto& balancer : balancers_of("frontends")) {
+    if (!contains(addresses, balancer->address())) addresses.push_back(balancer->address());
+  }
+  return addresses;
+}
+
+bool Fleet::apply_action(const std::string& action, const std::string& name) {
+  static const std::map<std::string, ProcessAction> signals = {{"kill", ProcessAction::kill},
+                                                               {"pause", ProcessAction::pause},
+                                                               {"resume", ProcessAction::resume}};
+  static const std::map<std::string, ProcessAction> cuts = {
+      {"isolate", ProcessAction::isolate}, {"reconnect", ProcessAction::reconnect}};
+
+  const std::shared_ptr<Server> server = find(name);
+  if (!server) return false;
+  if (server->change_setting(action)) return true;
+  if (!config_.starts_servers) return false;
+
+  if (action == "start") {
+    start(*server);
+  } else if (action == "remove" && server->tier == "frontends") {
+    server->is_drained = server->is_leaving = true;
+  } else if (signals.contains(action)) {
+    ask_supervisor({.action = signals.at(action), .server = name});
+  } else if (cuts.contains(action) && config_.has_netns) {
+    ask_supervisor({.action = cuts.at(action), .server = name});
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool Fleet::set_algorithm(const std::string& balancer, const std::string& algorithm) {
+  const std::shared_ptr<Server> server = find(balancer);
+  if (!server || !server->is_balancer() || !algorithms().contains(algorithm)) return false;
+
+  for (const auto& twin : balancers_of(server->upstream_tier)) twin->algorithm = algorithm;
+  return true;
+}
+
+/// Assigns the first unused name to the new frontend.
+bool Fleet::scale_up(const std::string& tier) {
+  if (!config_.starts_servers || tier != "frontends") return false;
+
+  for (int i = 1; i <= max_frontends; ++i) {
+    Server server = frontend_server(config_, i);
+    if (find(server.name)) continue;
+
+    server.is_new = true;
+    add(std::move(server));
+    return true;
+  }
+  return false;
+}
+
+void Fleet::start_group(std::uint32_t group) {
+  for (const Server& server : replicas_of(config_, group)) add(server);
+}
+
+bool Fleet::has_run(std::uint32_t group) const {
+  const auto has_records = [&](const Server& server) { return exists(config_.data / server.name); };
+  return std::ranges::any_of(replicas_of(config_, group), has_records);
+}
+
+void Fleet::remove(const std::shared_ptr<Server>& server) {
+  ask_supervisor({.action = ProcessAction::remove, .server = server->name});
+  std::erase(servers_, server);
+}
+
+std::string Fleet::settings_for(const Server& server) const {
+  nlohmann::json settings;
+  if (server.is_balancer()) {
+    settings = {{"algorithm", server.algorithm}, {"weights", nlohmann::json::object()}};
+    for (const auto& upstream : upstreams_of(server)) {
+      if (upstream->is_new) continue;
+      settings["weights"][to_string(upstream->address())] = upstream->is_drained ? 0 : 1;
+    }
+    return settings.dump();
+  }
+
+  settings["delay_ms"] = server.is_slow ? delay_ms : 0;
+  if (server.tier == "frontends") {
+    settings["is_partitioned"] = server.is_partitioned;
+    for (const auto& peer : tier("frontends")) {
+      settings["peers"].push_back(to_string(peer->control_address()));
+    }
+  }
+  return settings.dump();
+}
+
+std::shared_ptr<Server> Fleet::find(const std::string& name) const {
+  const auto server = std::ranges::find(servers_, name, &Server::name);
+  return server == servers_.end() ? nullptr : *server;
+}
+
+void Fleet::add(Server server) {
+  server.host = config_.host_of(server.name);
+  const auto added = servers_.emplace_back(std::make_shared<Server>(std::move(server)));
+
+  if (!config_.starts_servers) {
+    asio::co_spawn(io_, probe(added), asio::detached);
+  } else if (processes_.contains(added->name)) {
+    added->process = processes_.at(added->name);
+  } else {
+    start(*added);
+  }
+}
+
+/// Passes a balancer its upstreams on the command line, so that it can serve immediately.
+void Fleet::start(Server& server) {
+  std::vector<std::string> command = server.command;
+  if (server.is_balancer()) {
+    command.insert(command.end(), {"--algorithm", server.algorithm});
+    for (const auto& upstream : upstreams_of(server)) {
+      if (upstream->is_drained || upstream->is_new) continue;
+      command.insert(command.end(), {"--next", to_string(upstream->address())});
+    }
+  }
+
+  server.settings.clear();
+  server.settings_error.clear();
+  ask_supervisor({.action = ProcessAction::start, .server = server.name, .command = command});
+}
+
+/// Blocking is fine, because the supervisor does nothing else and responds immediately.
+void Fleet::ask_supervisor(const ProcessRequest& request) {
+  if (!config_.starts_servers) return;
+
+  send_packet(supervisor_socket, encode(request));
+  const std::optional<Bytes> reply = receive_packet(supervisor_socket);
+  if (!reply) std::_Exit(0);  // the whole service is shutting down
+
+  processes_.clear();
+  decode(*reply, processes_);
+  for (const auto& server : servers_) {
+    if (processes_.contains(server->name)) server->process = processes_.at(server->name);
+  }
+}
+
+}  // namespace octet::service::app

@@ -1,0 +1,54 @@
+#include "stage8-capstone/apps/service/fleet/server.h"
+
+#include <fmt/format.h>
+
+#include <csignal>
+#include <fstream>
+
+#include "runtime/net/connect.h"
+#include "stage8-capstone/apps/demo/event_loop.h"
+
+namespace octet::service::app {
+
+bool Server::change_setting(const std::string& action) {
+  if (action == "slow" || action == "fast") {
+    is_slow = action == "slow";
+  } else if (tier == "frontends" && (action == "partition" || action == "heal")) {
+    is_partitioned = action == "partition";
+  } else if (action == "drain") {
+    is_drained = true;
+  } else if (action == "undrain") {
+    is_drained = is_leaving = is_idle = false;
+  } else {
+    return false;
+  }
+  return true;
+}
+
+std::string Server::problem() const {
+  if (is_up()) return settings_error;
+  if (process.failure.empty() || code.empty()) return process.failure;
+
+  // An exception that was caught on its way up has no location, but we know the folders.
+  const bool has_location = process.failure.find(".cc:") != std::string::npos ||
+                            process.failure.find(".h:") != std::string::npos;
+  return has_location ? process.failure : fmt::format("{}, running {}", process.failure, code);
+}
+
+asio::awaitable<void> probe(std::shared_ptr<Server> server) {
+  constexpr std::chrono::seconds connect_timeout(1);
+  constexpr std::chrono::milliseconds probe_interval(500);
+
+  const net::Address address = server->address();
+  for (;;) {
+    server->process.is_up = (co_await net::connect(address, connect_timeout)).has_value();
+    co_await wait_for(probe_interval);
+  }
+}
+
+void signal_children(pid_t process, int signal) {
+  std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", process));
+  for (pid_t child = 0; children >> child;) kill(child, signal);
+}
+
+}  // namespace octet::service::app

@@ -1,0 +1,221 @@
+#include "stage8-capstone/apps/service/servers/balancer.h"
+
+#include <asio/co_spawn.hpp>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+#include <system_error>
+
+#include "runtime/http/json.h"
+#include "runtime/http/server.h"
+#include "runtime/tcp/spawn.h"
+#include "stage8-capstone/api/box_office.h"
+#include "stage8-capstone/api/solution.h"
+#include "stage8-capstone/apps/demo/algorithms.h"
+#include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/demo/named_upstreams.h"
+#include "stage8-capstone/apps/service/electives/https/terminator.h"
+#include "stage8-capstone/apps/service/electives/tracing/tracer.h"
+#include "stage8-capstone/apps/service/metrics/request_counter.h"
+#include "stage8-capstone/apps/service/metrics/upstream_stats.h"
+#include "stage8-capstone/apps/service/security/control_port.h"
+#include "stage8-capstone/apps/service/stages/5-swim/membership.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
+#include "stage8-capstone/apps/service/web/shared_port.h"
+#include "stage8-capstone/apps/service/web/web_server.h"
+
+namespace octet::service::app {
+namespace {
+
+/// During a spike, over a thousand requests wait inside the box office. With a lower limit they
+/// would queue in the proxy instead, where the box office's admission control cannot see them.
+constexpr std::size_t max_upstream_connections = 2048;
+
+/// With only a few requests in progress, chance alone often puts a frontend above the usual 125% of
+/// its share, and each time a visitor would be sent elsewhere.
+constexpr std::uint32_t max_load_percent = 300;
+
+constexpr std::chrono::seconds upstream_timeout(3);
+constexpr std::chrono::milliseconds takeover_interval(200);
+
+/// Whether an attempt counts toward goodput. To a user, a rejection or a late response is as
+/// useless as a server error, even though neither makes the upstream unhealthy.
+bool is_served(const Attempt& attempt) {
+  return attempt.outcome != Outcome::failure && !attempt.is_shed &&
+         attempt.end - attempt.begin <= box_office::user_timeout;
+}
+
+class BalancerHost {
+ public:
+  BalancerHost(asio::io_context& io, const Options& options)
+      : io_(io),
+        options_(options),
+        control_(options.control, options.fleet.secret),
+        tracer_(io, options.name, options.dashboard),
+        gossip_(io, {.name = options.name, .gossip = options.gossip}, options.fleet.secret),
+        membership_(io, gossip_, options.fleet.pieces.membership, options.seeds),
+        names_(io, [this] { update_proxy(); }),
+        listed_(options.next) {
+    const std::string& chosen = options.fleet.algorithm;
+    set_algorithm(chosen.empty() ? default_algorithm(gossip_.is_open()) : chosen);
+
+    membership_.on_change = [this] { update_upstreams(); };
+    update_upstreams();
+  }
+
+  /// Starts the proxy. A student's proxy might not be able to share its port with a twin, in which
+  /// case this one is a hot standby that takes over the port as soon as the twin dies.
+  asio::awaitable<void> start_proxy() {
+    const auto make = has_proxy_ ? make_proxy : make_stand_in_proxy;
+    while (!proxy_) {
+      try {
+        proxy_ = make(io_, endpoint_of(options_.listen), proxy_config());
+      } catch (const std::system_error&) {
+        if (!options_.shares_port) throw;
+      }
+      if (!proxy_) co_await wait_for(takeover_interval);
+    }
+  }
+
+  /// If this throws, http::Server returns the error message to the client.
+  asio::awaitable<http::Response> answer(const http::Request& request) {
+    if (const auto refusal = control_.refusal(request)) co_return *refusal;
+    if (request.target == "/metrics") co_return metrics();
+    if (request.target == "/status") co_return json_response(status());
+    if (request.method != "POST" || request.target != "/settings") {
+      co_return error_response("there is no such page", 404);
+    }
+
+    apply_settings(http::parse_untrusted_json(request.body));
+    co_return http::Response();
+  }
+
+ private:
+  ProxyConfig proxy_config() {
+    ProxyConfig config{.upstreams = names_.upstreams(),
+                       .algorithm = algorithm_,
+                       .balancer = {.seed = static_cast<std::uint64_t>(options_.control.port),
+                                    .max_load_percent = max_load_percent},
+                       .shares_port = options_.shares_port,
+                       .max_connections = max_upstream_connections,
+                       .response_timeout = upstream_timeout};
+    if (!has_proxy_ || tracing_part.is_written()) {
+      config.on_attempt = std::bind_front(&BalancerHost::on_attempt, this);
+    }
+    return config;
+  }
+
+  void on_attempt(const Attempt& attempt) {
+    const std::string& target = names_.target_of(attempt.host);
+    traffic_[target].add(attempt.end - attempt.begin, /*has_failed=*/!is_served(attempt));
+    tracer_.finish(attempt, target);
+
+    const bool is_error = attempt.outcome == Outcome::failure || attempt.is_shed;
+    requests_.add(attempt.span.trace_id, is_error, attempt.end);
+  }
+
+  void set_algorithm(const std::string& name) {
+    if (!algorithms().contains(name)) throw std::runtime_error("unknown algorithm: " + name);
+
+    const std::string missing = missing_code(algorithms().at(name));
+    algorithm_ = missing.empty() ? algorithms().at(name) : Algorithm::round_robin;
+    algorithm_problem_ =
+        missing.empty() ? "" : "servers take turns, because " + name + " fails: " + missing;
+  }
+
+  void apply_settings(const nlohmann::json& settings) {
+    set_algorithm(settings.at("algorithm").get<std::string>());
+
+    // We remember the weight of a removed frontend, which is a member for a few more seconds.
+    listed_.clear();
+    for (const auto& weight : settings.at("weights").items()) {
+      listed_.push_back(net::parse_address(weight.key()));
+      weights_[weight.key()] = weight.value().get<std::uint32_t>();
+    }
+    update_upstreams();
+  }
+
+  void update_upstreams() {
+    std::vector<net::Address> addresses;
+    for (const Contact& frontend : membership_.frontends()) {
+      addresses.push_back({frontend.gossip.host, frontend.http_port});
+    }
+    if (addresses.empty()) addresses = listed_;
+
+    std::vector<NamedUpstreams::Target> targets;
+    for (const net::Address& address : addresses) {
+      const auto weight = weights_.find(to_string(address));
+      targets.push_back({address, weight == weights_.end() ? 1 : weight->second});
+    }
+    names_.set_targets(targets);
+    update_proxy();
+  }
+
+  void update_proxy() {
+    if (proxy_) proxy_->set_upstreams(names_.upstreams(), algorithm_);
+  }
+
+  /// Aggregates the upstreams that were resolved from the same name.
+  http::Response metrics() {
+    if (!proxy_) return error_response("this balancer is on standby", 503);
+
+    std::map<std::string, UpstreamStats> upstreams;
+    for (const UpstreamState& state : proxy_->upstreams()) {
+      const std::string& target = names_.target_of(state.host);
+      const auto [entry, is_first] = upstreams.emplace(target, traffic_[target]);
+      entry->second.is_usable = state.is_usable || (!is_first && entry->second.is_usable);
+      entry->second.in_progress += state.in_progress;
+    }
+
+    Metrics all = requests_.metrics(options_.name, Clock::now());
+    for (const auto& family : metrics_of(upstreams)) all.push_back(family);
+    return metrics_page(all);
+  }
+
+  nlohmann::json status() const {
+    return {{"isStandby", !proxy_},
+            {"members", membership_.statuses()},
+            {"problems", {{"5", membership_.problem()}, {"8", algorithm_problem_}}}};
+  }
+
+  asio::io_context& io_;
+  const Options& options_;
+  const bool has_proxy_ = proxy_part.is_written();
+  ControlPort control_;
+
+  Tracer tracer_;
+  RequestCounter requests_;
+  std::map<std::string, UpstreamStats> traffic_;  // by the upstream's HOST:PORT
+
+  GossipSocket gossip_;
+  Membership membership_;
+  NamedUpstreams names_;
+  std::vector<net::Address> listed_;              // the upstreams without a membership
+  std::map<std::string, std::uint32_t> weights_;  // by HOST:PORT; 1 if missing
+
+  Algorithm algorithm_ = Algorithm::round_robin;
+  std::string algorithm_problem_;
+  std::unique_ptr<AnyProxy> proxy_;  // null while on standby
+};
+
+void serve_https(asio::io_context& io, const Options& options) {
+  const auto& [host, port] = options.listen;
+  const auto plain = is_wildcard(options.listen) ? loopback(port) : endpoint_of(options.listen);
+  terminate_tls(listen_on(io, net::endpoint_of({host, https_port(port)}), options.shares_port),
+                {.certificate = {options.fleet.tls}, .server = plain});
+}
+
+}  // namespace
+
+void run_balancer(const Options& options) {
+  asio::io_context io(1);
+  BalancerHost balancer(io, options);
+  asio::co_spawn(io, balancer.start_proxy(), tcp::rethrow);
+  if (!options.fleet.tls.empty()) serve_https(io, options);
+
+  const http::Server control(io, endpoint_of(options.control),
+                             std::bind_front(&BalancerHost::answer, &balancer));
+  run_until_stopped(io);
+}
+
+}  // namespace octet::service::app

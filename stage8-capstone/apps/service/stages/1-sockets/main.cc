@@ -1,0 +1,97 @@
+// Receives the servers' log records through your Listener, Connection and FrameDecoder (part 1a).
+#include <CLI/CLI.hpp>
+#include <asio/io_context.hpp>
+
+#include "echo/frame_codec.h"
+#include "echo/listener.h"
+#include "runtime/net/options.h"
+#include "runtime/net/resolve.h"
+#include "runtime/parse.h"
+#include "runtime/support/run_main.h"
+#include "stage8-capstone/apps/service/sidecar/host.h"
+#include "stage8-capstone/apps/service/stages/1-sockets/collector_protocol.h"
+#include "stage8-capstone/apps/service/stages/1-sockets/log_file.h"
+
+namespace octet::service::app {
+namespace {
+
+class LogCollector {
+ public:
+  LogCollector(const std::filesystem::path& folder, const std::string& secret)
+      : file_(folder), seal_(collector_seal(secret)) {}
+
+  /// Answers each request in order, and hangs up after an invalid one.
+  asio::awaitable<void> serve(std::shared_ptr<sockets::Connection> client) {
+    sockets::FrameDecoder requests(max_collector_request);
+    for (;;) {
+      const std::optional<std::string> request = co_await next_request(*client, requests);
+      const std::optional<std::string> reply = request ? answer(*request) : std::nullopt;
+      if (!reply) co_return;
+
+      std::string frame;
+      sockets::append_frame(frame, seal_.close(*reply));
+      client->send(frame);
+      co_await client->drain();
+    }
+  }
+
+ private:
+  /// Returns nullopt if the client has left or has announced an oversized request.
+  static asio::awaitable<std::optional<std::string>> next_request(sockets::Connection& client,
+                                                                  sockets::FrameDecoder& requests) {
+    for (;;) {
+      limit_processor_time(max_handler_time);
+      std::optional<std::string> request = requests.next();
+      if (request || requests.too_long()) co_return request;
+
+      const std::string_view received = co_await client.read();
+      if (received.empty()) co_return std::nullopt;
+      requests.feed(received);
+    }
+  }
+
+  std::optional<std::string> answer(std::string_view sealed) {
+    const std::string request = seal_.open(sealed).value_or("");
+    if (request.starts_with(append_verb)) {
+      file_.append(request.substr(append_verb.size()));
+      return "";
+    }
+
+    if (!request.starts_with(read_verb)) return std::nullopt;
+    const auto max_bytes = to_integer<std::size_t>(request.substr(read_verb.size()));
+    if (!max_bytes) return std::nullopt;
+    return file_.tail(*max_bytes);
+  }
+
+  LogFile file_;
+  Seal seal_;
+};
+
+}  // namespace
+}  // namespace octet::service::app
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  using namespace octet::service::app;
+  begin_piece();
+
+  net::Address address;
+  std::string folder;
+  std::string secret;
+  CLI::App app("Collect the log records of the service's servers.");
+  net::add_address(app, "--listen", address, "address for the servers")->required();
+  app.add_option("--data", folder, "the folder for the records")->required();
+  app.add_option("--secret", secret, "authenticates the servers")->envname("OCTET_SECRET");
+
+  return run_main(app, argc, argv, [&] {
+    if (secret.empty() && !is_loopback(address)) {
+      throw std::runtime_error("other machines could forge records: set OCTET_SECRET");
+    }
+
+    asio::io_context io(1);
+    LogCollector collector(folder, secret);
+    const sockets::Listener listener(io, net::endpoint_of(address),
+                                     std::bind_front(&LogCollector::serve, &collector));
+    io.run();
+  });
+}

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <memory>
+#include <string>
+
+#include "runtime/http/client.h"
+#include "stage8-capstone/apps/service/metrics/upstream_stats.h"
+#include "stage8-capstone/apps/service/stages/4-raft/store.h"
+#include "stage8-capstone/apps/service/stages/8-box-office/node_runner.h"
+#include "stage8-capstone/apps/service/web/workers.h"
+
+namespace octet::service::app {
+
+/// Runs an application server of part 8k and carries out its outputs, as the grader does in the
+/// simulator. Work occupies one of `cores`, a kv::Call goes to `store`, and a Charge goes to the
+/// PaymentProvider at `payments`.
+class ServerHost {
+ public:
+  ServerHost(asio::io_context& io, const NodeOptions& options, Workers& cores,
+             std::unique_ptr<Store> store, const net::Address& payments, OrderLog& log);
+
+  /// Reports the load on the cores in the format that a balancer uses for an upstream, counting
+  /// each Work as one attempt.
+  Metrics metrics(const std::string& server) const;
+
+ private:
+  asio::awaitable<void> perform(box_office::Work work);
+  asio::awaitable<void> perform(box_office::Charge charge);
+  asio::awaitable<void> perform(kv::Call call);
+  void deliver(const box_office::ServerInput& input);
+
+  asio::io_context& io_;
+  OrderLog& log_;
+  tcp::Runner runner_;
+  Workers& cores_;
+  std::unique_ptr<Store> store_;
+  http::Client payments_;
+  UpstreamStats work_;
+  int store_calls_ = 0;  // calls to the store that have not completed
+  bool is_store_failing_ = false;
+};
+
+}  // namespace octet::service::app

@@ -1,0 +1,29 @@
+# The programs that run the code of earlier stages for the service (README.md). Each links only its own parts, so that
+# a missing stage or a broken draft affects nothing else.
+
+# add_piece(NAME FOLDER PARTS ... [LIBRARIES ...]): builds FOLDER/main.cc as piece_NAME_starter and piece_NAME_reference,
+# for whichever of these solutions the tree has.
+function(add_piece name folder)
+  cmake_parse_arguments(PIECE "" "" "PARTS;LIBRARIES" ${ARGN})
+  string(SUBSTRING "${PIECE_PARTS}" 0 1 stage)
+
+  foreach(solution starter reference)
+    set(library stage${stage}_${solution})
+    if(NOT TARGET ${library})
+      continue()
+    endif()
+
+    set(program piece_${name}_${solution})
+    solution_libraries(code ${library} ${PIECE_PARTS})
+    add_executable(${program} EXCLUDE_FROM_ALL ${folder}/main.cc)
+    target_compile_options(${program} PRIVATE $<TARGET_PROPERTY:${library},INTERFACE_COMPILE_OPTIONS>)
+    target_link_libraries(${program} PRIVATE ${code} ${PIECE_LIBRARIES} octet_codec octet_crash_report octet_strict)
+    set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/stage8-capstone)
+  endforeach()
+endfunction()
+
+add_piece(collector 1-sockets PARTS 1a LIBRARIES octet_http CLI11::CLI11)
+add_piece(clock 2-clocks PARTS 2a)
+add_piece(membership 5-swim PARTS 5b)
+add_piece(books 6-mapreduce PARTS 6a 6b LIBRARIES app_wordcount CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json)
+add_piece(audience 7-crdts PARTS 7a 7b)

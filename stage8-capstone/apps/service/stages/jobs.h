@@ -1,0 +1,36 @@
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "stage8-capstone/apps/service/fleet/topology.h"
+
+namespace octet::service::app {
+
+enum class Origin : std::uint8_t {
+  yours,
+  borrowed,
+  missing,
+  unused,  // another database has taken its place
+};
+
+/// What the code of one stage does in the service.
+struct StageJob {
+  int stage = 0;
+  std::string_view topic;        // "SWIM"
+  std::string_view parts;        // "5b"
+  std::string_view job;          // "finds the frontends"
+  std::string_view degradation;  // what happens without it
+  Origin origin = Origin::yours;
+};
+
+/// Returns all eight stages.
+std::vector<StageJob> stage_jobs(const FleetConfig& config);
+
+std::string_view name_of(Origin origin);
+
+/// Prints the earlier stages that the service runs without, and the consequences.
+void print_missing_stages(const FleetConfig& config);
+
+}  // namespace octet::service::app
