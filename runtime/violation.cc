@@ -88,7 +88,8 @@ Violation::Violation(const Citation& citation)
       is_timeout(citation.is_timeout) {}
 
 bool Violation::is_like(const Violation& other) const {
-  return !empty() && !other.empty() && property == other.property && rule() == other.rule();
+  if (empty() || other.empty()) return false;
+  return property == other.property && location == other.location && rule() == other.rule();
 }
 
 Violation& Violation::operator+=(const Violation& more) {
@@ -96,6 +97,7 @@ Violation& Violation::operator+=(const Violation& more) {
   if (rules.empty() && !kind) kind = more.kind;
   is_timeout = is_timeout || more.is_timeout;
   if (property.empty()) property = more.property;
+  if (location.empty()) location = more.location;
 
   rules.insert(rules.end(), more.rules.begin(), more.rules.end());
   witnesses.insert(witnesses.end(), more.witnesses.begin(), more.witnesses.end());

@@ -57,6 +57,9 @@ Citation cite(const char* rule, const auto*... related) {
 ///
 /// Text converts to a violation that cites no rule. There is no conversion back, so that a rule
 /// can't get lost along the way. A check that succeeds returns an empty violation.
+///
+/// After a missed deadline, the report follows the first running node that the text mentions, so a
+/// check should begin with the node that it has been waiting for.
 struct Violation {
   Violation() = default;
   Violation(const char* message) : text(message) {}
@@ -82,7 +85,8 @@ struct Violation {
   /// Empty until the harness has looked up the rule, unless the check knows better.
   std::optional<FailureKind> kind;
   bool is_timeout = false;  // the test gave up waiting, so no single event is to blame
-  std::string property;     // names the check
+  std::string property;     // names the invariant, or whatever else has been violated
+  std::string location;     // the file and line of the check, if it belongs to a test
 
   /// The trace's numbers for the events that show the violation. A world fills this in, unless the
   /// check has done so because it noticed the violation late.

@@ -34,9 +34,9 @@ void FailedExpectation::operator=(const Explanation& explanation) const {
   Violation violation = explanation.pieces_;
   const std::string message = comparison + (sentence.empty() ? "" : "\n" + sentence);
   violation.text = {plain_message(message) + location_marker + location, violation.text.mentions};
+  violation.location = location;
 
   if (expectation_listener) {
-    violation.property = location;
     expectation_listener(std::move(violation));
     return;
   }

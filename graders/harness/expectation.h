@@ -14,7 +14,7 @@
 namespace octet::grading {
 
 /// Scope guard that hands failed expectations to a listener instead of failing the test (not
-/// thread-safe). Each violation's property is the source location of its expectation.
+/// thread-safe).
 class ExpectationRedirect {
  public:
   using Listener = std::function<void(Violation)>;

@@ -82,19 +82,22 @@ bool is_claimed(std::string_view rule) {
   return contains(claimed_rules(), rule);
 }
 
-void fail(Violation violation) {
+void fail(Violation violation, CallSite site) {
+  if (violation.location.empty())
+    violation.location = std::string(site.file) + ":" + std::to_string(site.line);
+
   // A zero byte would cut off what().
   Description& text = violation.text;
   if (text.find('\0') != text.npos) text = {printable(text), text.mentions};
   throw Failed(std::move(violation));
 }
 
-void fail_as(FailureKind kind, Violation violation) {
-  fail(of_kind(kind, std::move(violation)));
+void fail_as(FailureKind kind, Violation violation, CallSite site) {
+  fail(of_kind(kind, std::move(violation)), site);
 }
 
-void fail_claim(const Violation& violation) {
-  fail(violation + Citation{.rules = claimed_rules()});
+void fail_claim(const Violation& violation, CallSite site) {
+  fail(violation + Citation{.rules = claimed_rules()}, site);
 }
 
 namespace detail {

@@ -15,6 +15,7 @@ inline void to_json(nlohmann::json& json, const Violation& violation) {
           {"kind", violation.kind ? to_string(*violation.kind) : ""},
           {"is_timeout", violation.is_timeout},
           {"property", violation.property},
+          {"location", violation.location},
           {"witnesses", violation.witnesses},
           {"nodes", nodes},
           {"values", violation.text.mentions.values},
@@ -26,6 +27,7 @@ inline void from_json(const nlohmann::json& json, Violation& violation) {
   violation.kind = parse_failure_kind(json.at("kind").get<std::string>());
   json.at("is_timeout").get_to(violation.is_timeout);
   json.at("property").get_to(violation.property);
+  json.at("location").get_to(violation.location);
   json.at("witnesses").get_to(violation.witnesses);
 
   Mentions mentions{.values = json.at("values")};

@@ -39,6 +39,7 @@ void Report::StoredViolation::set(const Violation& violation) {
   kind.set(violation.kind ? to_string(*violation.kind) : "");
   is_timeout = violation.is_timeout ? 1 : 0;
   property.set(violation.property);
+  location.set(violation.location);
 
   rules.count = witnesses.count = nodes.count = values.count = 0;
   for (const std::string& rule : violation.rules) rules.add().set(rule);
@@ -52,6 +53,7 @@ Violation Report::StoredViolation::get() const {
   violation.kind = parse_failure_kind(kind.get());
   violation.is_timeout = is_timeout != 0;
   violation.property = printable(property.get());
+  violation.location = printable(location.get());
 
   Mentions& mentions = violation.text.mentions;
   rules.visit([&](const Word& rule) { violation.rules.push_back(printable(rule.get())); });

@@ -97,6 +97,7 @@ struct Report {
     Word kind;
     char is_timeout;  // not a bool, which the solution could overwrite with an invalid value
     Line property;
+    Line location;
     HeadTailBuffer<std::uint64_t, 8, 8> witnesses;
     HeadTailBuffer<std::uint32_t, 8, 8> nodes;
     HeadTailBuffer<Line, 8, 8> values;

@@ -8,8 +8,8 @@ namespace octet::grading {
 
 /// Wraps a scenario so that a failure ends only the current run, which lets us rerun the scenario
 /// for shrinking. A failed expectation or a call to fail() becomes a failure of the world, which
-/// stops within one more event. To recognize the same failure in another run, we use the
-/// expectation's source location or the message of fail(). log_step() adds a note to the trace.
+/// stops within one more event. We recognize the same failure in another run by its location and
+/// its rule. log_step() adds a note to the trace.
 std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play);
 
 }  // namespace octet::grading

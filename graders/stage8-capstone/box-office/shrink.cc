@@ -37,7 +37,7 @@ std::vector<User> fewest_users(const std::vector<User>& users, const Play& play,
     sim::World world(experiment.seed, experiment.options);
     experiment.play(world);
     spent += world.events();
-    return world.property() == failed.property();
+    return world.violation().is_like(failed.violation());
   };
 
   // We first try the buyers alone, who are a tenth of the users but enough for most violations.
@@ -79,7 +79,7 @@ void simulate_users(const Scenario& scenario, const Play& play) {
     const Experiment shrunk = experiment_with(scenario.seed, few, play);
     sim::World small(shrunk.seed, shrunk.options);
     shrunk.play(small);
-    if (small.property() == world.property()) {  // always true for deterministic nodes
+    if (small.violation().is_like(world.violation())) {  // always true for deterministic nodes
       grading::log_step(fmt::format("        (day {} with only {} of its {} users)",
                                     scenario.day + 1, few.size(), users.size()));
       grading::report_without_shrinking(shrunk, small, handlers, traced_events);
