@@ -13,6 +13,7 @@
  */
 
 /**
+ * Replays the edits on any text that has these two methods.
  * @param {Edit[]} edits
  * @param {object} text
  * @param {(position: number, count: number) => void} text.delete

@@ -14,10 +14,13 @@ import { loaders } from './libraries.mjs';
 /** @import {Edit} from './libraries.mjs' */
 
 /**
+ * An editing trace, whose fields have the names that its publishers chose.
  * @typedef {object} Typing
- * @property {{patches: Edit[]}[]} txns
- * @property {string} endContent
+ * @property {{patches: Edit[]}[]} txns the transactions
+ * @property {string} endContent the final text
  */
+
+const microsecondsPerSecond = 1e6;
 
 /**
  * Returns the result of some work, and the CPU time that it took.
@@ -28,9 +31,10 @@ function timed(work) {
   const start = process.cpuUsage();
   const result = work();
   const { user, system } = process.cpuUsage(start);
-  return { result, seconds: (user + system) / 1e6 };
+  return { result, seconds: (user + system) / microsecondsPerSecond };
 }
 
+/** Returns the size of all live objects, including the memory of WebAssembly modules. */
 function bytesInUse() {
   const collectGarbage = globalThis.gc;
   if (!collectGarbage) throw new Error('this script needs the option --expose-gc');
@@ -44,6 +48,9 @@ function bytesInUse() {
 }
 
 const [folder, libraryName, typingFile] = process.argv.slice(2);
+if (!typingFile || !Object.hasOwn(loaders, libraryName)) {
+  throw new Error(`usage: others.mjs FOLDER ${Object.keys(loaders).join('|')} TYPING.json`);
+}
 
 /** @type {Typing} */
 const typing = JSON.parse(readFileSync(typingFile, 'utf8'));

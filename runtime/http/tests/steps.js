@@ -32,11 +32,13 @@ export async function step(claim, run) {
   }
 }
 
+/** Tells the test's program that there are no more steps. */
 export function finish() {
   return post('/next', '');
 }
 
 /**
+ * Fails the current step unless the condition holds.
  * @param {boolean} condition
  * @param {string} problem
  */
@@ -49,7 +51,10 @@ export function pause() {
   return new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
 }
 
-/** @param {() => boolean | Promise<boolean>} condition */
+/**
+ * Polls until the condition holds. If it never does, the failure quotes its source code.
+ * @param {() => boolean | Promise<boolean>} condition
+ */
 export async function waitUntil(condition) {
   const deadline = Date.now() + 1000 * timeoutSeconds;
 

@@ -34,6 +34,13 @@ const bufferTop = 130;
 const messagesTop = 178;
 const byteWidth = 23;
 const cellHeight = 28;
+const cellMargin = 1;
+
+const bracket = { labelY: 10, top: 23, bottom: 28, inset: 3 };
+const handle = { unusedRadius: 5, cutRadius: 7, cutTop: streamTop - 6 };
+const captionY = serverTop + 12;
+const bufferFrame = { x: 4, y: bufferTop - 5, width: 351, height: cellHeight + 10 };
+const messageSlot = { firstX: 96, spacing: 56, width: 48 };
 
 // A read slides into the buffer, rests there, and is then decoded. These are fractions of its turn.
 const arrivesAt = 0.25;
@@ -72,7 +79,8 @@ function labelOf(byte) {
 function drawBytes({ start, end, top, style }) {
   const shapes = [];
   for (let position = start; position < end; position++) {
-    const cell = { x: xOf(position) + 1, y: top, width: byteWidth - 2, height: cellHeight };
+    const x = xOf(position) + cellMargin;
+    const cell = { x, y: top, width: byteWidth - 2 * cellMargin, height: cellHeight };
     shapes.push(
       box(cell, `hollow ${style}`),
       text([xOf(position + 0.5), top + cellHeight / 2], labelOf(stream[position])),
@@ -88,17 +96,18 @@ function drawFrames() {
 
   for (const message of sent) {
     const end = start + frameOf(message).length;
-    const from = xOf(start) + 3;
-    const to = xOf(end) - 3;
+    const from = xOf(start) + bracket.inset;
+    const to = xOf(end) - bracket.inset;
 
     /** @type {Point[]} */
-    const bracket = [
-      [from, 28],
-      [from, 23],
-      [to, 23],
-      [to, 28],
+    const corners = [
+      [from, bracket.bottom],
+      [from, bracket.top],
+      [to, bracket.top],
+      [to, bracket.bottom],
     ];
-    shapes.push(text([(from + to) / 2, 10], `frame ${quote(message)}`), polyline(bracket, 'grid'));
+    const label = text([(from + to) / 2, bracket.labelY], `frame ${quote(message)}`);
+    shapes.push(label, polyline(corners, 'grid'));
     start = end;
   }
   return shapes;
@@ -111,8 +120,11 @@ function drawFrames() {
 function drawCuts(cuts) {
   return possibleCuts.flatMap((cut) => {
     const x = xOf(cut);
-    if (!cuts.includes(cut)) return [circle([x, handleY], 5, 'hollow gray')];
-    return [line([x, streamTop - 6], [x, handleY], 'orange'), circle([x, handleY], 7, 'orange')];
+    if (!cuts.includes(cut)) return [circle([x, handleY], handle.unusedRadius, 'hollow gray')];
+    return [
+      line([x, handle.cutTop], [x, handleY], 'orange'),
+      circle([x, handleY], handle.cutRadius, 'orange'),
+    ];
   });
 }
 
@@ -125,7 +137,8 @@ function drawMessages({ messages, rejectedLength }) {
   const shapes = [text([left, y], 'messages', 'start')];
 
   for (const [index, expected] of sent.entries()) {
-    const slot = { x: 96 + 56 * index, y: messagesTop, width: 48, height: cellHeight };
+    const x = messageSlot.firstX + messageSlot.spacing * index;
+    const slot = { x, y: messagesTop, width: messageSlot.width, height: cellHeight };
     const found = messages.at(index);
 
     if (found === undefined) {
@@ -161,11 +174,10 @@ function drawServer(reads, states) {
   const start = reads.slice(0, turn).flat().length;
   const end = start + reads[turn].length;
 
-  const captionY = serverTop + 12;
   const shapes = [
     text([left, captionY], 'buffer', 'start'),
     text([right, captionY], `read ${turn + 1} of ${reads.length}`, 'end blue'),
-    box({ x: 4, y: bufferTop - 5, width: 351, height: cellHeight + 10 }, 'hollow grid'),
+    box(bufferFrame, 'hollow grid'),
     ...drawBytes({ start, end, top: streamTop, style: 'blue bold' }),
   ];
 

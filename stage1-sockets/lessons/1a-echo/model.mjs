@@ -16,8 +16,9 @@ const maxPayload = 1 << 20;
  * @param {string} payload
  */
 export function frameOf(payload) {
-  const lengthBytes = [24, 16, 8, 0].map((shift) => (payload.length >> shift) & 0xff);
-  return [...lengthBytes, ...new TextEncoder().encode(payload)];
+  const header = new Uint8Array(lengthSize);
+  new DataView(header.buffer).setUint32(0, payload.length);
+  return [...header, ...new TextEncoder().encode(payload)];
 }
 
 /**
@@ -47,8 +48,8 @@ class Decoder {
   next() {
     if (this.buffer.length < lengthSize) return null;
 
-    const lengthBytes = this.buffer.slice(0, lengthSize);
-    const length = lengthBytes.reduce((value, byte) => 256 * value + byte);
+    const header = Uint8Array.from(this.buffer.slice(0, lengthSize));
+    const length = new DataView(header.buffer).getUint32(0);
     if (length > maxPayload) this.rejectedLength = length;
 
     const frameSize = lengthSize + length;

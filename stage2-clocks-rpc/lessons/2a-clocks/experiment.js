@@ -24,10 +24,15 @@ const left = 2;
 const right = 358;
 const firstRowY = 52;
 const rowHeight = 68;
-const legendY = 252;
+const lineStartX = 38;
+const timeZeroX = 4;
 const slotWidth = 50;
 const slotCount = 6;
 const eventRadius = 12;
+const legend = { y: 252, sampleX: 10, sampleRadius: 7, textX: 22 };
+
+/** The picture highlights the past of this event. */
+const referenceEvent = 'd';
 
 /** How far below its event each timestamp goes, to stay clear of arrows and other timestamps. */
 const labelOffsets = { a: -24, b: 24, c: 24, d: -24, e: 40, f: -40 };
@@ -44,7 +49,7 @@ function yOf(process) {
  * @returns {Point}
  */
 function positionOf(name) {
-  return [4 + slotWidth * timeOf(settings, name), yOf(events[name].process)];
+  return [timeZeroX + slotWidth * timeOf(settings, name), yOf(events[name].process)];
 }
 
 /**
@@ -61,7 +66,7 @@ function timestampOf(name) {
 /** @param {string} process */
 function drawProcess(process) {
   const y = yOf(process);
-  return [text([left, y], process, 'start'), line([38, y], [right, y], 'grid')];
+  return [text([left, y], process, 'start'), line([lineStartX, y], [right, y], 'grid')];
 }
 
 /**
@@ -76,7 +81,7 @@ function drawMessage(name) {
 /** @param {EventName} name */
 function drawEvent(name) {
   const [x, y] = positionOf(name);
-  const isHighlighted = happenedBefore(settings, name, 'd');
+  const isHighlighted = happenedBefore(settings, name, referenceEvent);
 
   return [
     circle([x, y], eventRadius, isHighlighted ? 'blue' : 'hollow'),
@@ -87,9 +92,9 @@ function drawEvent(name) {
 
 function drawLegend() {
   return [
-    circle([10, legendY], 7, 'blue'),
-    text([22, legendY], 'happened before d', 'start'),
-    text([right, legendY], 'time →', 'end'),
+    circle([legend.sampleX, legend.y], legend.sampleRadius, 'blue'),
+    text([legend.textX, legend.y], `happened before ${referenceEvent}`, 'start'),
+    text([right, legend.y], 'time →', 'end'),
   ];
 }
 
@@ -106,7 +111,7 @@ function describeOrder(one, other) {
 function summarize() {
   // The nonbreaking spaces keep each timestamp next to its event's name.
   const timestamps = eventNames.map((name) => `${name}\u00a0=\u00a0${timestampOf(name)}`);
-  return `Here, ${describeOrder('c', 'd')}. The timestamps are ${timestamps.join(', ')}.`;
+  return `Here, ${describeOrder('c', referenceEvent)}. The timestamps are ${timestamps.join(', ')}.`;
 }
 
 /** @param {string} [changedSetting] */

@@ -55,6 +55,7 @@ export const vectorClock = {
 };
 
 /**
+ * Returns when an event happens, measured in slots.
  * @param {Slots} slots
  * @param {EventName} name
  */
@@ -104,6 +105,7 @@ export function timestampsOf(slots, clock) {
 }
 
 /**
+ * Whether there is a causal chain from the first event to the second.
  * @param {Slots} slots
  * @param {EventName} first
  * @param {EventName} second

@@ -35,7 +35,8 @@ import {
 
 /** @type {Record<string, string>} */
 const nodeColors = { A: 'blue', B: 'orange', C: 'green', D: 'purple', E: 'olive', F: 'gray' };
-const keyPositions = Array.from({ length: 1000 }, (_, index) => hash(`photo${index}`));
+const keyCount = 1000;
+const keyPositions = Array.from({ length: keyCount }, (_, index) => hash(`photo${index}`));
 const replicaCount = 3;
 
 /** This prefix gives the nodes typical shares, and first tokens whose labels don't overlap. */
@@ -49,9 +50,21 @@ const ringRadius = 116;
 const lookupRadius = 135;
 const segmentsPerTurn = 90;
 const maxLabeledTokens = 18;
+const dotRadius = { key: 1.2, movedKey: 2.6, readersKey: 5, token: 10 };
+
+/** A tick across the walk's end points at the token that it has found. */
+const tickRadius = { outer: lookupRadius + 1, inner: lookupRadius - 10 };
+
+/** The middle of the ring has four lines of text. */
+const captionY = {
+  key: centerY - 30,
+  owner: centerY - 12,
+  heading: centerY + 10,
+  replicas: centerY + 28,
+};
 
 // A bar chart of the nodes' shares goes below the ring.
-const bars = { bottom: 332, maxHeight: 44, width: 40, spacing: 58 };
+const bars = { bottom: 332, maxHeight: 44, width: 40, spacing: 58, labelY: 344 };
 
 const settings = { placement: 'ring', nodes: ['A', 'B', 'C'], tokensPerNode: 1, key: 'sunset.jpg' };
 
@@ -110,7 +123,7 @@ function drawRing(tokens) {
 
   const labels = tokens.flatMap(({ node, position }) => {
     const center = pointAt(angleOf(position), ringRadius);
-    return [circle(center, 10, `hollow ${nodeColors[node]}`), text(center, node)];
+    return [circle(center, dotRadius.token, `hollow ${nodeColors[node]}`), text(center, node)];
   });
   return [...arcs, ...labels];
 }
@@ -127,17 +140,18 @@ function drawLookup(tokens, position) {
 
   return [
     arc({ from: angleOf(position), to, radius: lookupRadius, style: 'dashed' }),
-    line(pointAt(to, lookupRadius + 1), pointAt(to, lookupRadius - 10)),
-    text([centerX, centerY + 10], 'preference list:'),
-    text([centerX, centerY + 28], replicas.join(', ')),
+    line(pointAt(to, tickRadius.outer), pointAt(to, tickRadius.inner)),
+    text([centerX, captionY.heading], 'preference list:'),
+    text([centerX, captionY.replicas], replicas.join(', ')),
   ];
 }
 
 /** @param {PlacedKey[]} keys */
 function drawKeys(keys) {
   return keys.map(({ position, owner, hasMoved }, index) => {
-    const radius = keyBand.radius + (index % keyBand.width);
-    return circle(pointAt(angleOf(position), radius), hasMoved ? 2.6 : 1.2, nodeColors[owner]);
+    // Spreading the keys across the band keeps them from hiding each other.
+    const center = pointAt(angleOf(position), keyBand.radius + (index % keyBand.width));
+    return circle(center, hasMoved ? dotRadius.movedKey : dotRadius.key, nodeColors[owner]);
   });
 }
 
@@ -147,9 +161,9 @@ function drawKeys(keys) {
  */
 function drawReadersKey(position, owner) {
   return [
-    circle(pointAt(angleOf(position), lookupRadius), 5),
-    text([centerX, centerY - 30], '● your key'),
-    text([centerX, centerY - 12], `belongs to ${owner}`),
+    circle(pointAt(angleOf(position), lookupRadius), dotRadius.readersKey),
+    text([centerX, captionY.key], '● your key'),
+    text([centerX, captionY.owner], `belongs to ${owner}`),
   ];
 }
 
@@ -162,17 +176,18 @@ function drawShares(shares) {
     const x = centerX + bars.spacing * (index - middleIndex);
     const height = heightPerKey * shares[index];
     const bar = { x: x - bars.width / 2, y: bars.bottom - height, width: bars.width, height };
-    return [box(bar, nodeColors[node]), text([x, bars.bottom + 12], `${node}: ${shares[index]}`)];
+    return [box(bar, nodeColors[node]), text([x, bars.labelY], `${node}: ${shares[index]}`)];
   });
 }
 
 /** @param {PlacedKey[]} keys */
 function describeMoves(keys) {
   const moved = keys.filter((key) => key.hasMoved);
-  if (moved.length === 0) return 'Each dot is one of 1,000 keys.';
+  const total = keyCount.toLocaleString('en-US');
+  if (moved.length === 0) return `Each dot is one of ${total} keys.`;
 
   const destinations = [...new Set(moved.map((key) => key.owner))].sort();
-  return `${moved.length} of 1,000 keys moved (large dots), to ${destinations.join(', ')}.`;
+  return `${moved.length} of ${total} keys moved (large dots), to ${destinations.join(', ')}.`;
 }
 
 /** @param {number[]} shares */

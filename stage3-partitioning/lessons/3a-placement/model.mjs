@@ -73,6 +73,7 @@ export function indexOfNextToken(tokens, position) {
 }
 
 /**
+ * Returns the owner under consistent hashing, which is the node with the next token.
  * @param {Token[]} tokens
  * @param {bigint} position
  */
@@ -81,6 +82,7 @@ export function ownerOnRing(tokens, position) {
 }
 
 /**
+ * Returns the owner under the naive placement, hash % n.
  * @param {string[]} nodes
  * @param {bigint} position
  */

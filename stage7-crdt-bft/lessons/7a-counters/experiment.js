@@ -22,6 +22,13 @@ const phoneWidth = 112;
 const phoneHeight = 80;
 const lineHeight = 25;
 
+/** How far an arrow stays from the centers of the phones, and its label from its middle. */
+const arrowMargin = { horizontal: 60, slanted: 56 };
+const labelOffset = { aboveHorizontal: 16, aboveSlanted: 12, besideSlanted: 14 };
+
+/** @type {Record<string, Point>} the true number of visitors goes into the top left corner */
+const totalPosition = { heading: [2, 18], number: [2, 42] };
+
 /** @type {Step[]} */
 const opening = [
   { kind: 'count', phone: 'Ann', visitors: 5 },
@@ -66,7 +73,7 @@ function drawMessage({ from, to, state }, { isDuplicate }) {
   const [toX, toY] = centers[to];
   const isHorizontal = fromY === toY;
 
-  const margin = isHorizontal ? 60 : 56;
+  const margin = isHorizontal ? arrowMargin.horizontal : arrowMargin.slanted;
   const shaft = arrow(centers[from], centers[to], margin, isDuplicate ? 'blue dashed' : 'blue');
 
   // The label goes above a horizontal arrow, and on the outer side of a slanted one.
@@ -75,9 +82,11 @@ function drawMessage({ from, to, state }, { isDuplicate }) {
   const y = (fromY + toY) / 2;
   const [apexX] = centers.Ann;
 
-  if (isHorizontal) return [shaft, text([x, y - 16], label, 'blue')];
-  if (x < apexX) return [shaft, text([x - 14, y - 12], label, 'blue end')];
-  return [shaft, text([x + 14, y - 12], label, 'blue start')];
+  if (isHorizontal) return [shaft, text([x, y - labelOffset.aboveHorizontal], label, 'blue')];
+
+  const labelY = y - labelOffset.aboveSlanted;
+  if (x < apexX) return [shaft, text([x - labelOffset.besideSlanted, labelY], label, 'blue end')];
+  return [shaft, text([x + labelOffset.besideSlanted, labelY], label, 'blue start')];
 }
 
 function countVisitors() {
@@ -117,7 +126,10 @@ function draw() {
   }));
 
   const total = countVisitors();
-  const shapes = [text([2, 18], 'visitors', 'start'), text([2, 42], total, 'start large')];
+  const shapes = [
+    text(totalPosition.heading, 'visitors', 'start'),
+    text(totalPosition.number, total, 'start large'),
+  ];
 
   const lastStep = steps[steps.length - 1];
   if (lastStep.kind !== 'count') {

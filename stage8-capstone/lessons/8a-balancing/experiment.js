@@ -12,13 +12,21 @@ import { algorithms, Shop, samplePeriodMs } from './model.mjs';
 /** @import {Host} from './model.mjs' */
 
 // Requests flow from left to right: into the balancer, along a wire, and into a host.
+const left = 2;
 const right = 358;
 const headingY = 10;
 const balancer = { left: 46, width: 68, y: 92 };
 const hostColumn = { left: 268, width: 52, firstY: 42, spacing: 50 };
 const boxHeight = 38;
 const requestRadius = 5.5;
-const maxVisibleWaiting = 9;
+
+const incoming = { count: 3, spacing: 22, endX: balancer.left + 6 };
+const queue = { bendX: 146, headX: 258, spacing: 13, maxVisible: 9, labelX: 262, labelRise: 16 };
+
+/** Inside its box, a host has its current request on the left and its name on the right. */
+const insideHost = { requestX: hostColumn.left + 18, maxRadius: 13, nameX: hostColumn.left + 41 };
+
+const latencyChart = { titleX: 198, titleY: 182, top: 200, axisStep: 200 };
 
 const settings = { algorithm: 'round robin', rate: 100, A: 20, B: 20, C: 60 };
 let shop = openShop();
@@ -32,17 +40,17 @@ function openShop() {
 
 /** The nearest request disappears behind the balancer at the moment when it arrives. */
 function drawIncomingRequests() {
-  return [0, 1, 2].map((place) => {
-    const distance = 22 * (place + shop.waitForNextRequest);
-    return circle([balancer.left + 6 - distance, balancer.y], requestRadius, 'blue');
+  return Array.from({ length: incoming.count }, (_, place) => {
+    const distance = incoming.spacing * (place + shop.waitForNextRequest);
+    return circle([incoming.endX - distance, balancer.y], requestRadius, 'blue');
   });
 }
 
 function drawBalancer() {
-  const { left, width, y } = balancer;
+  const { left: x, width, y } = balancer;
   return [
-    box({ x: left, y: y - boxHeight / 2, width, height: boxHeight }, 'hollow'),
-    text([left + width / 2, y], 'balancer'),
+    box({ x, y: y - boxHeight / 2, width, height: boxHeight }, 'hollow'),
+    text([x + width / 2, y], 'balancer'),
   ];
 }
 
@@ -57,17 +65,17 @@ function drawQueue(host, y) {
   /** @type {Point[]} */
   const wire = [
     [start, balancer.y],
-    [start + 32, y],
+    [queue.bendX, y],
     [hostColumn.left, y],
   ];
   const shapes = [polyline(wire, host === shop.lastChosen ? 'blue' : 'grid')];
 
   const waitingCount = host.load - 1;
-  for (let place = 0; place < Math.min(waitingCount, maxVisibleWaiting); place++) {
-    shapes.push(circle([hostColumn.left - 10 - 13 * place, y], requestRadius, 'orange'));
+  for (let place = 0; place < Math.min(waitingCount, queue.maxVisible); place++) {
+    shapes.push(circle([queue.headX - queue.spacing * place, y], requestRadius, 'orange'));
   }
   if (waitingCount > 0) {
-    shapes.push(text([hostColumn.left - 6, y - 16], `${waitingCount} waiting`, 'end'));
+    shapes.push(text([queue.labelX, y - queue.labelRise], `${waitingCount} waiting`, 'end'));
   }
   return shapes;
 }
@@ -77,18 +85,19 @@ function drawQueue(host, y) {
  * @param {number} row
  */
 function drawHost(host, row) {
-  const { left, width } = hostColumn;
+  const { left: x, width } = hostColumn;
   const y = hostColumn.firstY + hostColumn.spacing * row;
   const shapes = [
     ...drawQueue(host, y),
-    box({ x: left, y: y - boxHeight / 2, width, height: boxHeight }, 'hollow'),
-    text([left + 41, y], host.name),
+    box({ x, y: y - boxHeight / 2, width, height: boxHeight }, 'hollow'),
+    text([insideHost.nameX, y], host.name),
   ];
 
   // The current request shrinks, so that its area is proportional to the work that remains.
   if (host.load > 0) {
     const remaining = Math.max(0, 1 - host.workedMs / settings[host.name]);
-    shapes.push(circle([left + 18, y], 13 * Math.sqrt(remaining), 'blue'));
+    const radius = insideHost.maxRadius * Math.sqrt(remaining);
+    shapes.push(circle([insideHost.requestX, y], radius, 'blue'));
   }
 
   shapes.push(text([right, y], host.receivedCount, 'end'));
@@ -97,14 +106,18 @@ function drawHost(host, row) {
 
 function drawHeadings() {
   const seconds = (shop.now / 1000).toFixed(2);
-  return [text([2, headingY], `${seconds} s`, 'start'), text([right, headingY], 'received', 'end')];
+  return [
+    text([left, headingY], `${seconds} s`, 'start'),
+    text([right, headingY], 'received', 'end'),
+  ];
 }
 
 function drawLatencies() {
+  const { titleX, titleY, top, axisStep } = latencyChart;
   const series = [{ style: 'orange', values: shop.worstLatencies }];
   return [
-    text([198, 182], 'worst latency of new requests, in ms'),
-    ...chart({ top: 200, axisStep: 200, series }),
+    text([titleX, titleY], 'worst latency of new requests, in ms'),
+    ...chart({ top, axisStep, series }),
   ];
 }
 

@@ -60,7 +60,10 @@ function inTurn({ hosts, lastChosen }) {
   return [...hosts.slice(first), ...hosts.slice(0, first)];
 }
 
-/** @param {Balancer} balancer */
+/**
+ * As in nginx, each host earns its weight in credit, and the richest one pays for the request.
+ * @param {Balancer} balancer
+ */
 export function smoothWeightedRoundRobin({ hosts }) {
   let totalWeight = 0;
   for (const host of hosts) {
@@ -73,7 +76,10 @@ export function smoothWeightedRoundRobin({ hosts }) {
   return chosen;
 }
 
-/** @param {Balancer} balancer */
+/**
+ * Picks two different hosts at random, and returns the one with the lower load.
+ * @param {Balancer} balancer
+ */
 export function twoChoices({ hosts, random }) {
   /** @param {Host[]} candidates */
   const pickFrom = (candidates) => candidates[Math.floor(random() * candidates.length)];
@@ -119,7 +125,10 @@ export class Shop {
     return this.#unitsUntilArrival / unitsPerInterval;
   }
 
-  /** @param {number} ms may include a fraction, which carries over to the next call */
+  /**
+   * Lets time pass.
+   * @param {number} ms may include a fraction, which carries over to the next call
+   */
   advance(ms) {
     this.#targetTime += ms;
     while (this.now < this.#targetTime) this.#step();

@@ -17,6 +17,13 @@ const workerBox = { x: 300, y: 22, width: 56, height: 74 };
 // The queue is a grid of dots, which fills column by column from the right.
 const dots = { firstX: 276, firstY: 31, spacing: 11, radius: 4, perColumn: 6, maxCount: 150 };
 
+const queueLegend = { y: 110, waitingX: 8, expiredX: 168, textOffset: 10 };
+const rateChart = { titleX: 198, titleY: 144, top: 164, axisStep: 200 };
+const chartLegend = { y: 262, offeredX: 44, goodputX: 230, lineLength: 22, textOffset: 28 };
+
+const warmUpMs = 5000;
+const spikePreviewMs = 1000;
+
 const styles = {
   waiting: 'blue',
   expired: 'hollow red',
@@ -30,7 +37,7 @@ let server = startServer();
 /** Returns a server that has run long enough for the chart to show its normal state. */
 function startServer() {
   const started = new Server(settings, Math.random);
-  started.advance(5000);
+  started.advance(warmUpMs);
   return started;
 }
 
@@ -64,12 +71,12 @@ function drawQueue() {
 }
 
 function drawQueueLegend() {
-  const y = 110;
+  const { y, waitingX, expiredX, textOffset } = queueLegend;
   return [
-    circle([8, y], dots.radius, styles.waiting),
-    text([18, y], 'customer is waiting', 'start'),
-    circle([168, y], dots.radius, styles.expired),
-    text([178, y], 'has timed out', 'start'),
+    circle([waitingX, y], dots.radius, styles.waiting),
+    text([waitingX + textOffset, y], 'customer is waiting', 'start'),
+    circle([expiredX, y], dots.radius, styles.expired),
+    text([expiredX + textOffset, y], 'has timed out', 'start'),
   ];
 }
 
@@ -88,24 +95,25 @@ function drawWorker() {
 }
 
 function drawChart() {
+  const { titleX, titleY, top, axisStep } = rateChart;
   const series = [
     { style: styles.offered, values: server.history.map((counts) => counts.offered) },
     { style: styles.goodput, values: server.history.map((counts) => counts.served) },
   ];
 
   return [
-    text([198, 144], `requests per second, over the last ${visibleValueCount} s`),
-    ...chart({ top: 164, axisStep: 200, series }),
+    text([titleX, titleY], `requests per second, over the last ${visibleValueCount} s`),
+    ...chart({ top, axisStep, series }),
   ];
 }
 
 function drawChartLegend() {
-  const y = 262;
+  const { y, offeredX, goodputX, lineLength, textOffset } = chartLegend;
   return [
-    line([44, y], [66, y], styles.offered),
-    text([72, y], 'offered, with retries', 'start'),
-    line([230, y], [252, y], styles.goodput),
-    text([258, y], 'goodput', 'start'),
+    line([offeredX, y], [offeredX + lineLength, y], styles.offered),
+    text([offeredX + textOffset, y], 'offered, with retries', 'start'),
+    line([goodputX, y], [goodputX + lineLength, y], styles.goodput),
+    text([goodputX + textOffset, y], 'goodput', 'start'),
   ];
 }
 
@@ -155,7 +163,7 @@ panel.addButton('Spike', () => {
   server.startSpike();
 
   // The button must have a visible effect even while the clock is stopped.
-  if (!clock.isPlaying) server.advance(1000);
+  if (!clock.isPlaying) server.advance(spikePreviewMs);
 });
 
 panel.addButton('Restart', () => {

@@ -18,6 +18,7 @@
  * @typedef {Record<'offered' | 'served' | 'late' | 'rejected', number>} Counts
  */
 
+const msPerSecond = 1000;
 const timeoutMs = 1000;
 const minWorkMs = 5;
 const maxWorkMs = 15;
@@ -73,12 +74,18 @@ export class Server {
     this.#spikeEndTime = this.#now + spikeMs;
   }
 
-  /** @param {Attempt} request */
+  /**
+   * Whether the customer has stopped waiting for this attempt.
+   * @param {Attempt} request
+   */
   isExpired(request) {
     return this.#now >= request.deadline;
   }
 
-  /** @param {number} ms may include a fraction, which carries over to the next call */
+  /**
+   * Lets time pass.
+   * @param {number} ms may include a fraction, which carries over to the next call
+   */
   advance(ms) {
     this.#targetTime += ms;
     while (this.#now < this.#targetTime) this.#step();
@@ -91,7 +98,7 @@ export class Server {
     this.#dispatch();
 
     this.#now += 1;
-    if (this.#now % 1000 === 0) {
+    if (this.#now % msPerSecond === 0) {
       this.history.push(this.#counts);
       this.#counts = emptyCounts();
     }
@@ -100,7 +107,7 @@ export class Server {
   /** Arrivals are a Poisson process, so the gaps between them are exponentially distributed. */
   #admitNewCustomers() {
     const rate = this.isInSpike ? spikeRate : this.settings.rate;
-    const meanGapMs = 1000 / rate;
+    const meanGapMs = msPerSecond / rate;
 
     while (this.#nextArrivalTime <= this.#now) {
       this.#offer(1);

@@ -64,7 +64,10 @@ function describeBroker(broker, partitions) {
   return isCaughtUp ? 'has copies' : 'copies what it has missed';
 }
 
-/** @param {State} state */
+/**
+ * Shows which partitions each broker leads.
+ * @param {State} state
+ */
 export function showBrokers({ brokers, partitions }) {
   for (const [index, { isUp }] of brokers.entries()) {
     const broker = index + 1;
@@ -72,7 +75,10 @@ export function showBrokers({ brokers, partitions }) {
   }
 }
 
-/** @param {State} state */
+/**
+ * Shows which partitions each worker reads, and removes the cards of workers that have left.
+ * @param {State} state
+ */
 export function showWorkers({ workers, partitions }) {
   const retired = findAll('#workers article').slice(workers.length);
   for (const card of retired) card.remove();
@@ -112,7 +118,10 @@ function createCopy({ leader, inSync }, broker) {
   return copy;
 }
 
-/** @param {State} state */
+/**
+ * Shows each partition's latest line or backlog, and which brokers have a current copy.
+ * @param {State} state
+ */
 export function showPartitions({ brokers, partitions }) {
   for (const [number, partition] of partitions.entries()) {
     const card = cardOf('partition', number);

@@ -80,7 +80,10 @@ function showCaption({ totals, checkpoint }) {
   find('#checkpoint').textContent = checkpoint ? `checkpoint ${checkpoint} is complete` : '';
 }
 
-/** @param {State} state */
+/**
+ * Updates the bars, the watermark and the totals below them.
+ * @param {State} state
+ */
 export function showChart(state) {
   const { minutes } = state;
   const columnCount = Math.max(minColumnCount, minutes.length);

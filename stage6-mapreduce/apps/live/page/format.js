@@ -3,7 +3,10 @@
 // Unlike the American style, the British one has no comma before "and".
 const listFormat = new Intl.ListFormat('en-GB');
 
-/** @param {number} count */
+/**
+ * Returns a number such as "12,500".
+ * @param {number} count
+ */
 export function formatCount(count) {
   return count.toLocaleString('en');
 }

@@ -56,14 +56,17 @@ function curveOf({ from, to }, canvas) {
   return `M${startX},${startY}C${middleX},${startY},${middleX},${endY},${endX},${endY}`;
 }
 
-/** @param {State} state */
+/**
+ * Redraws the links, which requires that the cards are already in place.
+ * @param {State} state
+ */
 export function drawLinks(state) {
   const links = linksOf(state);
   previousLineCounts = state.partitions.map(({ lines }) => lines);
 
   // We reuse the paths, because a new one would restart the animation of its dots.
   const svg = find('#links');
-  while (svg.children.length < 2 * state.partitions.length) {
+  while (svg.children.length < links.length) {
     svg.append(document.createElementNS('http://www.w3.org/2000/svg', 'path'));
   }
 

@@ -26,6 +26,7 @@ function showSliderValue() {
   find('#load output').textContent = formatCount(findSlider().valueAsNumber);
 }
 
+/** Makes the slider set the source's rate when the user releases it. */
 export function connectSlider() {
   const slider = findSlider();
   slider.addEventListener('input', showSliderValue);
@@ -63,7 +64,10 @@ function showPlot(row, values, minAxisEnd) {
   find('b', row).textContent = formatCount(Math.round(latest));
 }
 
-/** @param {State} state */
+/**
+ * Updates the slider and the plots.
+ * @param {State} state
+ */
 export function showLoad(state) {
   updateSlider(state);
   find('#capacity').textContent = formatCount(state.capacity);

@@ -42,18 +42,28 @@
  * @typedef {MinuteLabel & Counts} Minute
  */
 
-/** @returns {Promise<State>} */
+/**
+ * Returns the job's current state. It rejects once the job's process has ended.
+ * @returns {Promise<State>}
+ */
 export async function fetchState() {
   const response = await fetch('/state');
+  if (!response.ok) throw new Error(`cannot get the state: status ${response.status}`);
   return response.json();
 }
 
-/** @param {string} name such as "broker-2" */
+/**
+ * Kills a broker or a worker, which the server restarts a little later.
+ * @param {string} name such as "broker-2"
+ */
 export function killProcess(name) {
   return fetch(`/kill/${name}`, { method: 'POST' });
 }
 
-/** @param {number} linesPerSecond */
+/**
+ * Changes how fast the source sends lines.
+ * @param {number} linesPerSecond
+ */
 export function setRate(linesPerSecond) {
   return fetch(`/rate/${linesPerSecond}`, { method: 'POST' });
 }

@@ -35,6 +35,7 @@ export class Editor {
     area.addEventListener('beforeinput', (event) => this.#handleMenuCommand(event));
   }
 
+  /** The position of the user's cursor, in code points. */
   get cursor() {
     return this.#positionOf(this.#area.selectionEnd);
   }
@@ -48,7 +49,10 @@ export class Editor {
     this.#area.readOnly = true;
   }
 
-  /** @param {Reply} reply */
+  /**
+   * Applies the server's updates, and moves the selection along with its characters.
+   * @param {Reply} reply
+   */
   applyUpdates(reply) {
     let start = this.#positionOf(this.#area.selectionStart);
     let end = this.cursor;
@@ -63,6 +67,7 @@ export class Editor {
     this.#onChange();
   }
 
+  /** Works out what the user has changed in the text area, and applies that to the draft. */
   #readEdit() {
     const before = this.#draft.characters.map(({ value }) => value);
     const { at, erasedCount, text } = findEdit(before, [...this.#area.value], this.cursor);

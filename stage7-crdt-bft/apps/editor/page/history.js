@@ -9,7 +9,10 @@ import { applyEdit, editOf } from './text.js';
 /** @import {Step} from './server.js' */
 /** @import {Character} from './text.js' */
 
-/** @param {Step[]} steps */
+/**
+ * Returns the text after these steps.
+ * @param {Step[]} steps
+ */
 function replay(steps) {
   /** @type {Character[]} */
   const characters = [];
@@ -56,9 +59,9 @@ export class HistorySlider {
   #showLabel() {
     const { valueAsNumber: version, max } = this.#slider;
 
-    /** @type {Step | undefined} */
-    const step = this.#steps[version - 1];
-    const author = step ? this.#draft.people[step[0]] : '';
+    // No step leads to version 0.
+    const [authorIndex] = this.#steps[version - 1] ?? [];
+    const author = this.#draft.people[authorIndex] ?? '';
 
     const label = this.isInPast ? `${version} of ${max}: ${author}` : `${max} changes`;
     find('#moment').textContent = label;

@@ -43,7 +43,10 @@ function renderCursor(author, name) {
   return cursor;
 }
 
-/** @param {Pick<Draft, 'characters' | 'cursors' | 'people'>} content */
+/**
+ * Replaces the layer's content with a version of the text.
+ * @param {Pick<Draft, 'characters' | 'cursors' | 'people'>} content
+ */
 export function drawPaper({ characters, cursors, people }) {
   const leftToRight = [...cursors].sort(([, a], [, b]) => a - b);
 

@@ -34,11 +34,11 @@
  */
 
 /** The server is running, but has rejected a request. */
-export class Refusal extends Error {}
+export class RejectedRequest extends Error {}
 
 /** @param {Response} response */
 async function readJson(response) {
-  if (!response.ok) throw new Refusal(await response.text());
+  if (!response.ok) throw new RejectedRequest(await response.text());
   return response.json();
 }
 
@@ -51,6 +51,7 @@ function post(address, body) {
 }
 
 /**
+ * Sends the user's edits, and returns the updates that bring her text up to date.
  * @param {ExchangeRequest} request
  * @returns {Promise<Reply>}
  */
@@ -58,12 +59,16 @@ export function exchange(request) {
   return post('exchange', request);
 }
 
-/** @param {boolean} isCut */
+/**
+ * Disconnects the server from its peers, or reconnects it.
+ * @param {boolean} isCut
+ */
 export function setCut(isCut) {
   return post('cut', isCut);
 }
 
 /**
+ * Returns the rest of the history.
  * @param {number} first the number of steps to skip
  * @returns {Promise<Step[]>}
  */
@@ -72,6 +77,7 @@ export function fetchHistory(first) {
 }
 
 /**
+ * Returns the details of one of the merges that a reply lists.
  * @param {number} number
  * @returns {Promise<Merge>}
  */

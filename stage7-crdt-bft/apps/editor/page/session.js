@@ -1,6 +1,6 @@
 // Sends the user's edits to the server and receives its updates, 20 times per second.
 
-import { exchange, Refusal } from './server.js';
+import { exchange, RejectedRequest } from './server.js';
 import { showProblem } from './status.js';
 
 /** @import {Draft} from './draft.js' */
@@ -14,7 +14,8 @@ export class Session {
   #editor;
   #onNews;
 
-  #pageName = Math.random().toString(36).slice(2);
+  /** A random name, by which the server tells this page from the user's others. */
+  #pageName = crypto.getRandomValues(new Uint32Array(2)).join('-');
   #acknowledgedEditCount = 0;
   #appliedOffer = 0;
 
@@ -35,14 +36,14 @@ export class Session {
     this.#onNews = onNews;
   }
 
-  /** Runs until the server refuses a request, as it does after a restart. */
+  /** Runs until the server rejects a request, as it does after a restart. */
   async run() {
     for (;;) {
       try {
         const reply = await this.#sendEdits();
         this.#considerOffer(reply);
       } catch (error) {
-        if (error instanceof Refusal) {
+        if (error instanceof RejectedRequest) {
           this.#editor.makeReadOnly();
           showProblem(error.message);
           return;
@@ -76,7 +77,10 @@ export class Session {
     return reply;
   }
 
-  /** @param {Reply} reply */
+  /**
+   * Applies the reply's updates, unless they are already out of date.
+   * @param {Reply} reply
+   */
   #considerOffer(reply) {
     // Updates apply only to the text that they were computed for. If the user has typed since, we
     // wait for the next offer.

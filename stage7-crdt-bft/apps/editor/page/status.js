@@ -10,12 +10,16 @@ function findCutSwitch() {
   return find('#cut');
 }
 
+/** Makes the switch disconnect and reconnect the server. */
 export function connectCutSwitch() {
   const checkbox = findCutSwitch();
   checkbox.addEventListener('change', () => setCut(checkbox.checked));
 }
 
-/** @param {string} text an empty string hides the message */
+/**
+ * Shows an error above the text.
+ * @param {string} text an empty string hides the message
+ */
 export function showProblem(text) {
   const box = find('#problem');
   box.textContent = text;
@@ -31,7 +35,10 @@ function describeConnection({ isCut, waiting, people }) {
   return `${condition}, unsent changes: ${backlogs.join(', ')}`;
 }
 
-/** @param {Reply} reply */
+/**
+ * Updates the user's name, the switch, and the description of the connection.
+ * @param {Reply} reply
+ */
 export function showStatus(reply) {
   const { people, self, isCut, waiting } = reply;
 

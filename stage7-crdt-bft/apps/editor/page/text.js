@@ -18,6 +18,7 @@
  */
 
 /**
+ * Splits the server's runs into characters.
  * @param {Run[]} runs
  * @returns {Character[]}
  */
@@ -28,6 +29,7 @@ export function charactersOf(runs) {
 }
 
 /**
+ * Converts one of the server's updates into an edit.
  * @param {Update} update
  * @returns {Edit}
  */
@@ -35,7 +37,10 @@ export function editOf([at, erasedCount, runs]) {
   return { at, erasedCount, inserted: charactersOf(runs) };
 }
 
-/** @param {Character[]} characters */
+/**
+ * Joins characters into a string.
+ * @param {Character[]} characters
+ */
 export function textOf(characters) {
   return characters.map(({ value }) => value).join('');
 }

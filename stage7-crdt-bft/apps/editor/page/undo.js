@@ -46,7 +46,10 @@ export class UndoManager {
     this.#draft = draft;
   }
 
-  /** @param {Change} change */
+  /**
+   * Remembers a change by the user, after which there is nothing to redo.
+   * @param {Change} change
+   */
   record(change) {
     this.#undoStack.push(change);
     this.#redoStack = [];

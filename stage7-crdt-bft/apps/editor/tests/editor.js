@@ -1,5 +1,5 @@
 // Three users edit a text at the same time. `./lab test editor` runs this script in a browser
-// (visit_editor.cc).
+// (visit_editor.cc). The steps tell one story, so each starts from the text that the last one left.
 
 import { expect, finish, step, waitUntil } from '../../../../runtime/http/tests/steps.js';
 import { typeConcurrently, User } from './user.js';
@@ -29,7 +29,7 @@ await step('each page reaches its server', async () => {
   await waitUntil(() => users.every((user) => user.isConnected));
 });
 
-await step('all see what everybody types at the same time and place', async () => {
+await step('all users see what each of them types at the same time and place', async () => {
   const greetings = ['Hello from Ann. ', 'Hello from Bob. ', 'Grüße von Cem. '];
   await typeConcurrently([ann, greetings[0]], [bob, greetings[1]], [cem, greetings[2]]);
 
@@ -37,7 +37,7 @@ await step('all see what everybody types at the same time and place', async () =
   expectIntact(greetings);
 });
 
-await step('a server that is cut off goes on alone, and says what it has not sent', async () => {
+await step('a server that is cut off continues alone, and says what it has not sent', async () => {
   const status = ann.find('#status');
   ann.find('#cut').click();
   await waitUntil(() => status.textContent.startsWith('cut off'));
@@ -50,7 +50,7 @@ await step('a server that is cut off goes on alone, and says what it has not sen
   await waitUntil(() => ann.read('#marks .unsent').join('') === 'I am alone 🙂');
 });
 
-await step('they agree when it is connected again', async () => {
+await step('the texts converge once the server is reconnected', async () => {
   ann.find('#cut').click();
   await waitUntil(haveConverged);
 
@@ -61,7 +61,7 @@ await step('they agree when it is connected again', async () => {
   ]);
 });
 
-await step('everybody sees the cursors of the others', async () => {
+await step('every user sees the cursors of the others', async () => {
   await waitUntil(() => users.every((user) => user.read('#marks .cursor').length === 2));
 });
 

@@ -18,6 +18,7 @@ import { RunPage } from './viewer/run_page.js';
  */
 
 /**
+ * Builds the kind of page that fits the recording, and returns the object that controls it.
  * @param {Recording} recording
  * @param {Part} part
  */

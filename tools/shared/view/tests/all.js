@@ -3,14 +3,16 @@
 import { finishReport, started } from './support/report.js';
 import { openFrame } from './support/user.js';
 
-/** @type {string[]} */
+// The tests need a layout, but not the cost of painting it.
+const invisibleFrame = { width: 1400, height: 760, style: 'opacity: 0' };
+
+/** @type {string[]} the pages that tools/maintainer/selftest/view.cc has prepared */
 const names = await started();
 
 for (const name of names) {
-  // The tests need a layout, but not the cost of painting it.
-  const attributes = { src: `${name}.html`, width: 1400, height: 760, style: 'opacity: 0' };
-  const { frame, inner } = await openFrame(attributes);
+  const { frame, inner } = await openFrame({ ...invisibleFrame, src: `${name}.html` });
 
+  // A test delays its page's load event until it has finished (support/report.js).
   const result = inner.document.getElementById('selftest');
   if (result) {
     const copy = document.importNode(result, true);

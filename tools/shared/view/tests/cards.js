@@ -35,57 +35,72 @@ function textOf(rows) {
   return texts.filter(Boolean).join(' | ').replaceAll('\n', ' ');
 }
 
-check('the coordinator shows that a crash has undone a finished map task', () => {
-  const display = displayWith({ topic: 'scheduling' }, { 1: 'coordinator', 2: 'worker' });
-  const end = endOf(
-    display,
-    [1, 2],
-    [
-      { kind: 'input', node: 1, name: 'StartJob', content: { splits: [[2]], reduce_tasks: 1 } },
-      { kind: 'emit', node: 2, name: 'Execute', content: { task: { phase: 'map', number: 0 } } },
-      { kind: 'input', node: 2, name: 'Executed', content: { records: 1 } },
-      { kind: 'crash', node: 2 },
-    ],
-  );
+/**
+ * Returns the text of the card that the topic shows for the node.
+ * @param {Display} display
+ * @param {Moment} moment
+ */
+function cardText(display, moment) {
+  return textOf(display.part.topic.cards?.node(moment));
+}
 
-  assertIncludes(
-    textOf(display.part.topic.cards?.node(end)),
-    'map 0 lost on W2 | reduce 0 waiting',
-  );
+/** @type {Record<string, Partial<RunEvent>>} the events of a job with one task in each phase */
+const job = {
+  start: { kind: 'input', node: 1, name: 'StartJob', content: { splits: [[2]], reduce_tasks: 1 } },
+  mapStarts: {
+    kind: 'emit',
+    node: 2,
+    name: 'Execute',
+    content: { task: { phase: 'map', number: 0 } },
+  },
+  mapEnds: { kind: 'input', node: 2, name: 'Executed', content: { records: 1 } },
+  mapperCrashes: { kind: 'crash', node: 2 },
+  reduceStarts: {
+    kind: 'emit',
+    node: 3,
+    name: 'Execute',
+    content: { task: { phase: 'reduce', number: 0 } },
+  },
+  reduceEnds: { kind: 'input', node: 3, name: 'Executed', content: { records: 1 } },
+  isAnnounced: { kind: 'emit', node: 1, name: 'JobDone', content: { records: 1 } },
+};
+
+/**
+ * Returns the coordinator's card after the map task has finished, and then these events.
+ * @param {...Partial<RunEvent>} ending
+ */
+function coordinatorAfter(...ending) {
+  const nouns = { 1: 'coordinator', 2: 'worker', 3: 'worker' };
+  const display = displayWith({ topic: 'scheduling' }, nouns);
+  const events = [job.start, job.mapStarts, job.mapEnds, ...ending];
+  return cardText(display, endOf(display, [1, 2, 3], events));
+}
+
+check('the coordinator shows that a crash has undone a finished map task', () => {
+  const card = coordinatorAfter(job.mapperCrashes);
+  assertIncludes(card, 'map 0 lost on W2 | reduce 0 waiting');
 });
 
-check('a lost map output stops mattering only once the job is really complete', () => {
-  const display = displayWith(
-    { topic: 'scheduling' },
-    { 1: 'coordinator', 2: 'worker', 3: 'worker' },
+check('a lost map output stops mattering once the job is complete', () => {
+  const card = coordinatorAfter(
+    job.reduceStarts,
+    job.mapperCrashes,
+    job.reduceEnds,
+    job.isAnnounced,
   );
-  /** @type {Partial<RunEvent>[]} */
-  const beginning = [
-    { kind: 'input', node: 1, name: 'StartJob', content: { splits: [[2]], reduce_tasks: 1 } },
-    { kind: 'emit', node: 2, name: 'Execute', content: { task: { phase: 'map', number: 0 } } },
-    { kind: 'input', node: 2, name: 'Executed', content: { records: 1 } },
-    { kind: 'emit', node: 3, name: 'Execute', content: { task: { phase: 'reduce', number: 0 } } },
-    { kind: 'crash', node: 2 },
-  ];
-  /** @type {Partial<RunEvent>} */
-  const reduced = { kind: 'input', node: 3, name: 'Executed', content: { records: 1 } };
-  /** @type {Partial<RunEvent>} */
-  const announced = { kind: 'emit', node: 1, name: 'JobDone', content: { records: 1 } };
+  assertIncludes(card, 'map 0 was done on W2');
+});
 
-  /** @param {Partial<RunEvent>[]} ending */
-  const cardAfter = (ending) =>
-    textOf(display.part.topic.cards?.node(endOf(display, [1, 2, 3], [...beginning, ...ending])));
-  assertIncludes(cardAfter([reduced, announced]), 'map 0 was done on W2');
-  assertIncludes(cardAfter([announced]), 'map 0 lost on W2');
+check('a lost map output still matters if the end of the job is announced too early', () => {
+  const card = coordinatorAfter(job.reduceStarts, job.mapperCrashes, job.isAnnounced);
+  assertIncludes(card, 'map 0 lost on W2');
 });
 
 check('a log counts toward a majority even while its server is down', () => {
   const cited = new Citations({ values: ['a'] });
-  const display = displayWith(
-    { topic: 'persistence' },
-    { 1: 'server', 2: 'server', 3: 'server' },
-    { cited },
-  );
+  const nouns = { 1: 'server', 2: 'server', 3: 'server' };
+  const display = displayWith({ topic: 'persistence' }, nouns, { cited });
+
   const log = [{ term: 1, command: 'a' }];
   const end = endOf(
     display,
@@ -115,7 +130,7 @@ check('a client shows the call that has ended last, however many have begun sinc
     [...calls, { kind: 'emit', node: 7, name: 'Returned', content: { tag: 1, result: 'x' } }],
   );
 
-  assertIncludes(textOf(display.part.topic.cards?.node(end)), 'call 1 | returned "x"');
+  assertIncludes(cardText(display, end), 'call 1 | returned "x"');
 });
 
 check('the deliveries of a member that lags still line up with the others', () => {

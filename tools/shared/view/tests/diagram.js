@@ -16,6 +16,7 @@ const page = await started();
 const { run } = page.activePane;
 if (isShowingScene()) find('#toggle').click();
 
+// The checks of the opening come first, since the others scroll and select.
 checkOpening(page);
 checkPicture(page);
 checkKeys(page);

@@ -25,12 +25,15 @@ await started();
  * @param {object[]} views
  */
 function draw(options, views, cited = new Citations()) {
-  const subjects = views.map((view, k) => ({
-    id: k + 1,
+  const subjects = views.map((view, index) => ({
+    id: index + 1,
     name: '',
     view: parseJson(JSON.stringify(view)),
   }));
-  return drawFields(subjects, [1, 2, 3], displayWith({ fields: { x: options } }, {}, { cited }))[0];
+
+  const display = displayWith({ fields: { x: options } }, {}, { cited });
+  const [field] = drawFields(subjects, [1, 2, 3], display);
+  return field;
 }
 
 /** @type {DrawingOptions} */
@@ -70,6 +73,7 @@ const examples = [
     words: '2 suspect',
   },
   {
+    // After a marker, the command has the count 2 and the ids 1 and 3, in four bytes each.
     options: { as: 'members', encoded_in: 'log' },
     view: { log: [{ command: '!\x02\0\0\0\x01\0\0\0\x03\0\0\0' }, { command: 'a command' }] },
     words: '1, 3',
@@ -99,11 +103,12 @@ check('a committed entry that was truncated is missing rather than compacted', (
 });
 
 check('long logs stay aligned, and keep their first conflict', () => {
-  const long = range(500).map((k) => ({ term: k + 1 < 40 ? 1 : 2 }));
+  const conflictIndex = 40;
+  const long = range(500).map((position) => ({ term: position + 1 < conflictIndex ? 1 : 2 }));
   const short = range(90).map(() => ({ term: 1 }));
   const table = document.body.appendChild(fieldTable(draw(log, [{ x: long }, { x: short }])));
 
-  const boxes = findAll(table, '[title^="index 40,"]');
+  const boxes = findAll(table, `[title^="index ${conflictIndex},"]`);
   const [one, other] = boxes.map((box) => Math.round(box.getBoundingClientRect().left));
   assert(one > 0, 'the conflict is not shown');
   assertEqual(one, other);
@@ -116,9 +121,9 @@ check('terms 1 and 9 have different colors', () => {
 });
 
 check('a long log keeps the index and the value that a violation cites', () => {
-  const entries = range(99).map((k) => ({ term: 1, text: `c${k + 1}` }));
-  const { words } = draw(log, [{ x: entries }], new Citations({ indexes: [24], values: ['c7'] }))
-    .rows[0];
+  const entries = range(99).map((position) => ({ term: 1, text: `c${position + 1}` }));
+  const cited = new Citations({ indexes: [24], values: ['c7'] });
+  const [{ words }] = draw(log, [{ x: entries }], cited).rows;
 
   assertIncludes(words, 'index 7,');
   assertIncludes(words, 'index 24,');
@@ -126,18 +131,16 @@ check('a long log keeps the index and the value that a violation cites', () => {
 
 check('different commands get different labels', () => {
   const labels = new BoxLabels();
-  const texts = [
-    'command 3 xxxxxxx',
-    'command 9 xxx',
-    'command 9',
-    'xxxxxxx12',
-    'a long text',
-    'a long test',
-  ];
-  assertEqual(
-    texts.map((text) => labels.of(text)),
-    ['c3', 'c9', 'co…2', 'x12', 'a lo…', 'a …2'],
-  );
+  const expectedLabels = {
+    'command 3 xxxxxxx': 'c3',
+    'command 9 xxx': 'c9',
+    'command 9': 'co…2',
+    xxxxxxx12: 'x12',
+    'a long text': 'a lo…',
+    'a long test': 'a …2',
+  };
+
+  for (const [text, label] of Object.entries(expectedLabels)) assertEqual(labels.of(text), label);
 });
 
 finishReport();

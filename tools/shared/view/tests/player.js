@@ -1,7 +1,7 @@
 // Tests the animation of whichever run the page has.
 
 /** @import {RunPage} from '../page/viewer/run_page.js' */
-import { isClientEvent } from '../page/run/events.js';
+import { isClientEvent, noNode } from '../page/run/events.js';
 import { actorOf } from '../page/text/sentences.js';
 import { findAll } from '../page/util/dom.js';
 import { isShowingScene } from '../page/viewer/mode.js';
@@ -45,39 +45,59 @@ if (run.head.violation) {
   });
 }
 
-if (run.head.violation && run.witnesses.length > 1) {
-  check('only the last witness is labeled as the violation', () => {
-    /** @param {string} world */
-    const badgesIn = (world) =>
-      [run.witnesses[0], run.witnesses[run.witnesses.length - 1]].map((witness) => {
-        run.head.world = world;
-        player.jumpTo(witness);
-        return find('.step', player.caption).textContent;
-      });
+/**
+ * Returns the badges of the first and the last witness, as if the run came from another world.
+ * @param {string} world
+ */
+const badgesIn = (world) => {
+  const realWorld = run.head.world;
+  run.head.world = world;
 
+  const ends = [run.witnesses[0], run.witnesses[run.witnesses.length - 1]];
+  const badges = ends.map((witness) => {
+    player.jumpTo(witness);
+    return find('.step', player.caption).textContent;
+  });
+
+  run.head.world = realWorld;
+  return badges;
+};
+
+if (run.head.violation && run.witnesses.length > 1) {
+  check('in a search, the earlier witnesses are injected faults', () => {
     assertEqual(badgesIn('search'), ['Injected fault', 'Violation']);
+  });
+
+  check('in a simulation, the earlier witnesses are evidence', () => {
     assertEqual(badgesIn('simulator'), ['Evidence', 'Violation']);
   });
 }
 
-check('the slider reaches each event, describes it, and shows who is down', () => {
-  for (const event of run.events.slice(start + 1, maxVisitedEvents)) {
-    const { index } = event;
-    slideTo(index);
-    assertEqual(player.shownIndex, index);
-    const { names } = pane.display;
-    const actor =
-      isClientEvent(event) || event.node === 0 ? actorOf(event, names) : names.tag(event.node);
-    assertIncludes(slider.ariaValueText, actor);
+const visitedEvents = run.events.slice(start + 1, maxVisitedEvents);
 
-    const areDown = run.head.nodes.map((id) => run.isDown(id, index));
-    assertEqual(
-      scene.cards.map(({ box }) => box.matches('.down')),
-      areDown,
-    );
+check('the slider reaches each event, and says where it happens', () => {
+  const { names } = pane.display;
+
+  for (const event of visitedEvents) {
+    slideTo(event.index);
+    assertEqual(player.shownIndex, event.index);
+
+    const isAtNode = !isClientEvent(event) && event.node !== noNode;
+    assertIncludes(slider.ariaValueText, isAtNode ? names.tag(event.node) : actorOf(event, names));
   }
-  assertNothingHasRun();
 });
+
+check('the cards show which nodes are down', () => {
+  for (const { index } of visitedEvents) {
+    slideTo(index);
+
+    const lookDown = scene.cards.map(({ box }) => box.matches('.down'));
+    const areDown = run.head.nodes.map((id) => run.isDown(id, index));
+    assertEqual(lookDown, areDown);
+  }
+});
+
+check('no markup from the trace has been executed', assertNothingHasRun);
 
 check('the button plays and pauses, and no caption competes with the motion', () => {
   slideTo(start);
@@ -89,8 +109,10 @@ check('the button plays and pauses, and no caption competes with the motion', ()
   assertEqual(button.textContent, 'Play');
 });
 
+// From here on, the page believes that the reader prefers reduced motion.
+Object.assign(window, { matchMedia: () => ({ matches: true }) });
+
 check('with reduced motion, each press arrives at the next stop', () => {
-  Object.assign(window, { matchMedia: () => ({ matches: true }) });
   slideTo(start);
 
   for (const { last } of player.stops.slice(1)) {

@@ -1,5 +1,7 @@
-// Plays a puzzle with clicks and keys.
+// Plays a puzzle with clicks and keys. The checks share the page, and follow one player's session:
+// she wins, inspects the result, tries the correct protocol, and starts over.
 
+/** @import {Position} from '../page/game/game.js' */
 /** @import {PuzzlePage} from '../page/game/puzzle/puzzle_page.js' */
 import { drawFields } from '../page/drawings/fields.js';
 import { parseMoveName } from '../page/game/move_names.js';
@@ -14,13 +16,22 @@ import {
   finishReport,
   started,
 } from './support/report.js';
-import { assertNothingHidden, assertWellFormed, click, find, press } from './support/user.js';
+import {
+  assertExists,
+  assertNothingHidden,
+  assertWellFormed,
+  click,
+  find,
+  press,
+} from './support/user.js';
 
 /** What the cards must say after the win, for the puzzles whose point is on a card. */
 const expectedCardTexts = new Map([
   ['A candidate that counts votes', /2 of 5 votes/],
   ['A call that runs twice', /executions of "call \d" ?2/],
 ]);
+
+const randomGames = { count: 5, maxMoves: 20 };
 
 /** @type {PuzzlePage} */
 const page = await started();
@@ -32,6 +43,34 @@ const { title, story, task, solution = [] } = page.game.table;
 /** @param {string} name */
 const clickMove = (name) => find(`[data-move="${CSS.escape(name)}"]`).click();
 const assertWon = () => assertIncludes(remark.textContent, 'You have won');
+
+/**
+ * Returns the different lists of members that the cards show in a position.
+ * @param {Position} position
+ */
+function memberListsIn(position) {
+  const { nodes } = page.game;
+  const subjects = nodes.map((id, node) => ({
+    id,
+    name: '',
+    view: viewIn(page.match, position, node),
+  }));
+
+  const members = drawFields(subjects, nodes, display).find((field) => field.title === 'members');
+  return unique(members?.rows.map(({ words }) => words) ?? []);
+}
+
+/** Returns Park and Miller's generator with a fixed seed, so that the games are repeatable. */
+function seededRandom() {
+  const multiplier = 48271;
+  const modulus = 2 ** 31 - 1;
+
+  let state = 1;
+  return () => {
+    state = (state * multiplier) % modulus;
+    return state;
+  };
+}
 
 /**
  * Changes the address, without waiting for the browser to announce it.
@@ -65,16 +104,21 @@ check('a move is announced, and the focus stays with its node', () => {
   assertIncludes(find('#status').textContent, 'Move 1: ');
 });
 
-check('nothing is hidden on the way to the win, and a click on a message delivers it', () => {
-  for (const [count, next] of solution.entries()) {
+check('nothing is hidden on the way to the win', () => {
+  for (const count of range(solution.length)) {
     page.go(solution.slice(0, count));
     view.fit();
     assertNothingHidden(scene);
-    if (!next.startsWith('deliver')) continue;
-
-    find('.dart.clickable').click();
-    assertEqual(page.match.turns.at(count)?.move.verb, 'deliver');
   }
+});
+
+check('a click on a message delivers it', () => {
+  const count = solution.findIndex((name) => name.startsWith('deliver'));
+  page.go(solution.slice(0, count));
+  view.fit();
+
+  find('.dart.clickable').click();
+  assertEqual(page.match.turns.at(count)?.move.verb, 'deliver');
 });
 
 page.go([]);
@@ -85,7 +129,12 @@ check('the diagram is one click away', () => {
 
 check('the shortest solution wins', () => {
   // A crash within a handler takes two clicks: one for the move, and one to change its ending.
-  for (const name of solution) unique([parseMoveName(name).base, name]).forEach(clickMove);
+  for (const name of solution) {
+    const { base } = parseMoveName(name);
+    clickMove(base);
+    if (name !== base) clickMove(name);
+  }
+
   view.diagram.pane.paintNow();
   assertWon();
 });
@@ -95,8 +144,8 @@ check('the win leaves the cards on the screen', () => {
 });
 
 check('it links to its lesson and to a rule', () => {
-  find('h1 a');
-  find('a', remark);
+  assertExists('h1 a');
+  assertExists('a', remark);
 });
 
 check('the address holds the moves', () => {
@@ -105,19 +154,8 @@ check('the address holds the moves', () => {
 
 if (display.part.fields.members) {
   check('the cards disagree about the members at some point', () => {
-    const { nodes } = page.game;
-    const opinionCounts = page.match.turns.map(({ position }) => {
-      const subjects = nodes.map((id, node) => ({
-        id,
-        name: '',
-        view: viewIn(page.match, position, node),
-      }));
-      const members = drawFields(subjects, nodes, display).find(
-        (field) => field.title === 'members',
-      );
-      return unique(members?.rows.map(({ words }) => words) ?? []).length;
-    });
-    assert(Math.max(...opinionCounts) > 1, 'they always agree');
+    const disagree = page.match.turns.some(({ position }) => memberListsIn(position).length > 1);
+    assert(disagree, 'they always agree');
   });
 }
 
@@ -143,7 +181,7 @@ if (page.correctGame) {
   check('the correct protocol differs', () => {
     page.compare();
     assertEqual(page.verdict, '');
-    find('.said .drawn, .said p', remark);
+    assertExists('.said .drawn, .said p', remark);
   });
 
   check('the address says which protocol is selected', () => {
@@ -161,32 +199,34 @@ if (page.correctGame) {
 // The remaining checks make many moves, and none depends on the layout.
 document.body.style.display = 'none';
 
-check('u takes moves back, and hints lead to the win', () => {
+check('the key u takes moves back', () => {
   for (const _ of solution) press('u');
   assertEqual(page.match.names, []);
+});
 
-  for (let clicks = 0; clicks < 2 * solution.length && !page.verdict; clicks += 1) {
+check('hints lead to the win', () => {
+  const maxClicks = 2 * solution.length; // a move with a crash takes two
+
+  for (let clicks = 0; clicks < maxClicks && !page.verdict; clicks += 1) {
     if (!board.querySelector('.hinted')) press('h');
 
     // A hint survives a click that makes no move.
     const promisesCrash = remark.textContent.includes('and then let the node crash');
     board.click();
     find('.hinted').click();
-    if (promisesCrash) find('.ways .hinted');
+    if (promisesCrash) assertExists('.ways .hinted');
   }
   assertWon();
 });
 
-check('every button that a player can reach has its row', () => {
-  // Park and Miller's generator, so that every run plays the same games.
-  let random = 1;
+check('no button that a player can reach leads to an impossible move', () => {
+  const random = seededRandom();
 
-  for (const _ of range(5)) {
+  for (const _ of range(randomGames.count)) {
     page.go([]);
-    for (let moves = 0; moves < 20 && !page.verdict; moves += 1) {
+    for (let moves = 0; moves < randomGames.maxMoves && !page.verdict; moves += 1) {
       const buttons = findAll(board, '.move:enabled');
-      random = (random * 48271) % 2147483647;
-      buttons.at(random % buttons.length)?.click();
+      buttons.at(random() % buttons.length)?.click();
       assert(!remark.querySelector('.said'), remark.textContent);
     }
   }

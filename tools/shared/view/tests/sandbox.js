@@ -1,5 +1,6 @@
 // Plays the sandbox of ./lab play 4b with the page's own controls. We advance the game's clock
-// ourselves, so nothing depends on the speed of the machine.
+// ourselves, so nothing depends on the speed of the machine. The checks follow a single game,
+// which does the sandbox's task and then tries the remaining controls.
 
 /** @import {LivePage} from '../page/game/live/live_page.js' */
 import {
@@ -12,7 +13,12 @@ import {
 } from './support/report.js';
 import { assertNothingHidden, click, find, openFrame, textsOf } from './support/user.js';
 
-const phoneWidth = 390;
+const phone = { width: 390, height: 760 };
+
+// These are in the game's milliseconds. A wait is long enough for several elections.
+const frameMs = 50;
+const maxWaitMs = 5000;
+const longAfterRejectionMs = 2000;
 
 /**
  * A file can't script a page from another origin, so we run a copy. The server accepts its moves
@@ -22,6 +28,8 @@ const phoneWidth = 390;
  */
 async function openCopyOfPage(serverAddress) {
   const address = serverAddress.replace('127.0.0.1', 'game.test');
+
+  // The copy sends its requests to the server, and neither animates nor changes its address.
   const prelude = `<script>
     const originalFetch = fetch;
     fetch = (target, options) => originalFetch('${address}' + target.slice(target.indexOf('?')), options);
@@ -29,11 +37,7 @@ async function openCopyOfPage(serverAddress) {
   </script>`;
 
   const html = await (await fetch(address)).text();
-  return openFrame({
-    width: phoneWidth,
-    height: 760,
-    srcdoc: html.replace('<head>', `<head>${prelude}`),
-  });
+  return openFrame({ ...phone, srcdoc: html.replace('<head>', `<head>${prelude}`) });
 }
 
 const [serverAddress] = await started();
@@ -58,6 +62,8 @@ function commandsOf(node) {
 /** Waits until the page has handled the server's response, if it is expecting one. */
 async function settle() {
   await page.session.idle;
+
+  // The page reacts in promise callbacks, all of which run before the next task.
   await new Promise((resolve) => setTimeout(resolve));
 }
 
@@ -65,17 +71,20 @@ async function settle() {
  * @param {string} text
  * @param {HTMLElement} box
  */
-async function use(text, box) {
+async function clickAndSettle(text, box) {
   click(text, box);
   await settle();
 }
 
-/** @param {() => boolean} isMet */
+/**
+ * Advances the clock until the condition holds. If it never does, the next check fails.
+ * @param {() => boolean} isMet
+ */
 async function runUntil(isMet) {
-  const deadline = page.now + 5000;
+  const deadline = page.now + maxWaitMs;
   while (!isMet() && page.isRunning && page.now < deadline) {
     await page.session.idle;
-    await page.advance(50);
+    await page.advance(frameMs);
   }
 }
 
@@ -83,35 +92,36 @@ check('the heading names the part and whose code runs', () => {
   assertEqual(inner.document.title, '4b Log replication, with our solution');
 });
 
-if (!page.isRunning) await use('Run', controls);
+if (!page.isRunning) await clickAndSettle('Run', controls);
 await runUntil(() => leaders().length > 0);
-const [old] = leaders();
+const [oldLeader] = leaders();
 
-const follower = cards[(old + 1) % cards.length];
-await use('propose', follower);
-await runUntil(() => page.now > 2000);
+const follower = cards[(oldLeader + 1) % cards.length];
+await clickAndSettle('propose', follower);
+await runUntil(() => page.now > longAfterRejectionMs);
 check('a follower keeps saying that it has rejected a proposal', () => {
   assertIncludes(follower.textContent, 'not the leader');
 });
 
-for (const action of ['isolate', 'propose', 'propose', 'propose']) await use(action, cards[old]);
-await runUntil(() => leaders().length === 2 && commandsOf(old).length === 3);
-const piledUp = commandsOf(old);
-const [successor] = leaders().filter((node) => node !== old);
+for (const action of ['isolate', 'propose', 'propose', 'propose'])
+  await clickAndSettle(action, cards[oldLeader]);
+await runUntil(() => leaders().length === 2 && commandsOf(oldLeader).length === 3);
+const piledUp = commandsOf(oldLeader);
+const [successor] = leaders().filter((node) => node !== oldLeader);
 check('an isolated leader piles up entries', () => {
   assertEqual([piledUp.length, commandsOf(successor)], [3, []]);
   assertEqual(textsOf('#task .done', inner.document).length, 1);
 });
 
-await use('propose', cards[successor]);
+await clickAndSettle('propose', cards[successor]);
 await runUntil(() => commandsOf(successor).length > 0);
-await use('Heal', controls);
+await clickAndSettle('Heal', controls);
 await runUntil(
-  () => commandsOf(old).length === 1 && inner.document.querySelector('.conclusion') !== null,
+  () => commandsOf(oldLeader).length === 1 && inner.document.querySelector('.conclusion') !== null,
 );
 check('they are overwritten after the network has healed', () => {
-  assertEqual(commandsOf(old), commandsOf(successor));
-  assertEqual(textsOf('.chip.bad', cards[old]), piledUp);
+  assertEqual(commandsOf(oldLeader), commandsOf(successor));
+  assertEqual(textsOf('.chip.bad', cards[oldLeader]), piledUp);
 });
 check('the page says that the task is done, and what came of it', () => {
   assertIncludes(find('.conclusion', inner.document).textContent, `overwrote "${piledUp[0]}"`);
@@ -129,25 +139,29 @@ check('a click drops a message', () => {
 });
 
 // A step takes two requests: one for the plan, and one to stop the game.
-await use('Step', controls).then(settle);
+await clickAndSettle('Step', controls);
+await settle();
 const stoppedAt = page.now;
-await use('Step', controls).then(settle);
+await clickAndSettle('Step', controls);
+await settle();
 check('a step advances the clock and stops it again', () => {
   assert(page.now > stoppedAt && !page.isRunning, `the clock is at ${page.now}`);
 });
 
-await use('Run', controls);
+await clickAndSettle('Run', controls);
 check('the page can follow every move of a plan that was made twice', () => {
   assertEqual(page.traffic.plan.turns.length, page.traffic.plan.times.length);
 });
 
-await use('Stop', controls);
+await clickAndSettle('Stop', controls);
 check('nothing is hidden on a phone', () => {
   assertNothingHidden(scene);
-  assert(inner.document.documentElement.scrollWidth <= phoneWidth, 'the page scrolls sideways');
+  assert(inner.document.documentElement.scrollWidth <= phone.width, 'the page scrolls sideways');
 });
 
 const supplemented = textsOf('.card', scene.box);
+
+// If the page forgets its version, the server has to send the whole table.
 page.traffic.plan.game.table.version = '';
 await page.go(page.match.names);
 check('replaying all moves gives the same cards as the supplements', () => {

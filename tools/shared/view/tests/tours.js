@@ -7,12 +7,13 @@ import { findAll } from '../page/util/dom.js';
 import { range } from '../page/util/lists.js';
 import { assert, assertEqual, check, finishReport, started } from './support/report.js';
 import { assertNothingHidden, assertWellFormed, openFrame, textsOf } from './support/user.js';
+import { checksOfParts } from './tour_stories.js';
 
 const phone = { width: 390, height: 700 };
 const laptop = { width: 1366, height: 768 };
 
-/** @type {Record<string, (player: Player) => void>} */
-const checksOfParts = { '4a': checkElection, '4d': checkStore };
+/** The player's button may move by this much between two captions, due to rounding. */
+const maxButtonShift = 2;
 
 /** @type {string[]} */
 const parts = await started();
@@ -50,6 +51,7 @@ for (const part of parts) {
 finishReport();
 
 /**
+ * Goes to a caption, and checks that its text, its event and the whole scene can be seen.
  * @param {Player} player
  * @param {number} number the caption's, from 1
  */
@@ -62,20 +64,22 @@ function assertLegible(player, number) {
   assertEqual(caption.textContent, `${number} of ${run.captions.length} ${text}`);
 
   const event = run.witnesses[number - 1];
-  const words =
-    timeline.narrator.plainWords(run.messageOf.get(event)?.send ?? event, true) ?? event.name;
+  const labeled = run.messageOf.get(event)?.send ?? event;
+  const words = timeline.narrator.plainWords(labeled, { isFocus: true }) ?? event.name;
   const isLabeled = textsOf('.label.focus', scene.box).some((label) => label.includes(words));
   assert(isLabeled, `no label shows "${words}" at caption ${number}`);
 
-  assert(
-    Math.abs(button.getBoundingClientRect().top - oldTop) <= 2,
-    `the button has moved at caption ${number}`,
-  );
+  const shift = Math.abs(button.getBoundingClientRect().top - oldTop);
+  assert(shift <= maxButtonShift, `the button has moved at caption ${number}`);
+
   assertNothingHidden(scene);
   assertCutsVisible(scene.network.box);
 }
 
-/** @param {Player} player */
+/**
+ * Checks that the topic has cards and words for everything that the tour shows.
+ * @param {Player} player
+ */
 function assertIllustrated(player) {
   const { run, scene, timeline, stops } = player;
 
@@ -84,7 +88,7 @@ function assertIllustrated(player) {
     assertWellFormed(scene.box.textContent);
     if (event.kind !== 'send') continue;
 
-    const words = timeline.narrator.plainWords(event, true);
+    const words = timeline.narrator.plainWords(event, { isFocus: true });
     assert(words !== undefined, `the topic has no words for ${event.name}`);
     assertWellFormed(words);
   }
@@ -122,40 +126,4 @@ function assertCutsVisible(network) {
       `labels hide ${hidden.length} of ${exposed.length} pixels of a cut`,
     );
   }
-}
-
-/** @param {Player} player */
-function checkElection(player) {
-  const { box, cards, network } = player.scene;
-  /** @param {number} number */
-  const ringAtCaption = (number) => {
-    player.goTo(player.stops[number]);
-    return Math.round(100 * Number(network.discs[0].style.getPropertyValue('--left')));
-  };
-
-  check('4a shows a timer running out, and then the votes coming in', () => {
-    const [first, second, third] = [1, 2, 3].map(ringAtCaption);
-    assert(first > second && second > 0 && third === 0, `the ring is at ${[first, second, third]}`);
-
-    player.goTo(player.stops[5]);
-    assertEqual(findAll(cards[0].box, '.chip.good').length, 3);
-  });
-
-  check('4a shows two leaders, one of them behind four cut links', () => {
-    player.goTo(player.stops[5]);
-    assertEqual(textsOf('.disc.notable', box), ['S2', 'S37']);
-    assertEqual(findAll(box, '.cut').length, 4);
-    assertEqual(textsOf('.card .fault', box), ['isolated']);
-  });
-}
-
-/** @param {Player} player */
-function checkStore(player) {
-  check('4d shows followers that have logged the call but not applied it', () => {
-    const counts = [1, 2, 4].map((number) => {
-      player.goTo(player.stops[number]);
-      return textsOf('.card', player.scene.box).filter((text) => /unset.*logged/.test(text)).length;
-    });
-    assertEqual(counts, [0, 4, 0]);
-  });
 }

@@ -25,6 +25,7 @@ export function text([x, y], content, style = '') {
 }
 
 /**
+ * A circle, which is filled unless its style is "hollow".
  * @param {Point} center
  * @param {number} radius
  * @param {string} [style]
@@ -43,6 +44,7 @@ export function box({ x, y, width, height }, style) {
 }
 
 /**
+ * Straight lines through the points.
  * @param {Point[]} points
  * @param {string} [style]
  */
@@ -51,6 +53,7 @@ export function polyline(points, style = '') {
 }
 
 /**
+ * A straight line.
  * @param {Point} from
  * @param {Point} to
  * @param {string} [style]
@@ -60,6 +63,7 @@ export function line(from, to, style = '') {
 }
 
 /**
+ * A straight line with a head at its end.
  * @param {Point} from
  * @param {Point} to
  * @param {number} margin the gap between each of these points and the arrow

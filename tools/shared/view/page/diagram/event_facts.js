@@ -32,6 +32,7 @@ const outcomeMeanings = {
 };
 
 /**
+ * Returns the facts that apply to this kind of event.
  * @param {Run} run
  * @param {RunEvent} event
  * @param {Names} names
@@ -56,6 +57,7 @@ export function factsAbout(run, event, names) {
 }
 
 /**
+ * Returns the event's vector and Lamport timestamps.
  * @param {Run} run
  * @param {RunEvent} event
  * @returns {Fact[]}
@@ -72,6 +74,7 @@ export function clockFacts(run, event) {
 }
 
 /**
+ * Lays out the facts as a table, in which a click on a link chooses that event.
  * @param {Fact[]} facts
  * @param {(event: RunEvent) => void} choose
  */
@@ -101,6 +104,7 @@ function timerFact(run, event) {
 }
 
 /**
+ * Links to the other events in the life of the event's message.
  * @param {Run} run
  * @param {RunEvent} event
  */
@@ -148,6 +152,7 @@ function operationFacts(run, event, operation, names) {
 }
 
 /**
+ * Links the two ends of a write to each other.
  * @param {Run} run
  * @param {RunEvent} event
  * @returns {Fact | null}

@@ -49,13 +49,17 @@ export class Filter {
     this.#hiddenKinds = new Set([...timerBookkeeping, ...(keepsWrites ? [] : diskWrites)]);
   }
 
-  /** @param {Lane} lane */
+  /**
+   * Whether the diagram has a line for this node or client.
+   * @param {Lane} lane
+   */
   showsLane({ id, isClient }) {
     if (isClient) return this.showsClients && !this.#hiddenClients.has(id);
     return !this.#hiddenNodes.has(id);
   }
 
   /**
+   * Whether the diagram has the event. Witnesses stay even if their kind is hidden.
    * @param {Run} run
    * @param {RunEvent} event
    */
@@ -67,6 +71,7 @@ export class Filter {
   }
 
   /**
+   * Creates the checkboxes and menus for the toolbar.
    * @param {Run[]} runs
    * @param {Names} names
    */
@@ -85,6 +90,7 @@ export class Filter {
     ]);
   }
 
+  /** Creates the only menu that a game has too. */
   detailMenu() {
     return menu('Detail', [
       this.#settingBox('all fields', 'showsAllFields'),
@@ -113,7 +119,8 @@ export class Filter {
   #typeMenu(runs) {
     /** @type {Map<string, number>} */
     const counts = new Map();
-    for (const { name } of runs.flatMap((run) => run.log.find(['send', 'fire'], Infinity))) {
+    const events = runs.flatMap((run) => run.log.find(['send', 'fire'], Infinity));
+    for (const { name } of events) {
       counts.set(name, (counts.get(name) ?? 0) + 1);
     }
 
@@ -145,8 +152,11 @@ export class Filter {
   #hidingBox(text, hidden, values) {
     return checkbox(text, !hidden.has(values[0]), (isChecked) => {
       for (const value of values) {
-        if (isChecked) hidden.delete(value);
-        else hidden.add(value);
+        if (isChecked) {
+          hidden.delete(value);
+        } else {
+          hidden.add(value);
+        }
       }
       this.#onChange();
     });

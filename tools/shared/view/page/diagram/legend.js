@@ -50,6 +50,7 @@ const samples = [
   ['thin', 'a call or a result'],
 ];
 
+/** Creates a list with a sample of each symbol and line. */
 export function legend() {
   const list = element('ul', { class: 'legend' });
 

@@ -49,14 +49,7 @@ export class Pane {
     this.filter = filter;
     this.layout = new Layout(run, filter, display.names);
 
-    const alternative = run.isGame
-      ? 'The list of moves describes it.'
-      : 'The up and down arrow keys read its events.';
-    this.canvas = element('canvas', { role: 'img' });
-    this.canvas.ariaLabel = `Space-time diagram. ${alternative}`;
-    this.canvas.addEventListener('click', (click) => onClick(this.#eventAt(click)));
-    this.canvas.addEventListener('mousemove', (move) => this.#point(move));
-    this.canvas.addEventListener('mouseleave', hideTooltip);
+    this.canvas = this.#createCanvas(onClick);
 
     // The canvas is only as high as the screen. It sticks inside a spacer as high as the diagram.
     this.spacer = element('div', { class: 'spacer' }, this.canvas);
@@ -77,7 +70,8 @@ export class Pane {
   rearrange() {
     const { rows } = this.layout;
     const { scrollTop } = this.scroller;
-    const anchor = rows.instants[rows.instantPositionAt(scrollTop + comfortMargin.top)]?.events[0];
+    const topInstant = rows.instants.at(rows.instantPositionAt(scrollTop + comfortMargin.top));
+    const anchor = topInstant?.events[0];
     const offset = rows.y(anchor) - scrollTop;
 
     this.layout = new Layout(this.run, this.filter, this.display.names);
@@ -85,6 +79,7 @@ export class Pane {
     this.scroller.scrollTop = this.layout.rows.y(anchor) - offset;
   }
 
+  /** Adapts the layout and the canvas to the pane's current size. */
   resize() {
     this.layout.fitInto(this.scroller.clientWidth);
 
@@ -96,6 +91,7 @@ export class Pane {
     this.requestPaint();
   }
 
+  /** Paints in the next frame, however often this is called until then. */
   requestPaint() {
     if (this.#isPaintPending) return;
 
@@ -109,6 +105,7 @@ export class Pane {
   }
 
   /**
+   * Selects an event, or ends the selection.
    * @param {RunEvent | null} event
    * @param {{fadesUnrelated?: boolean}} options whether to fade what is concurrent with the event
    */
@@ -126,7 +123,10 @@ export class Pane {
     return this.chosen !== null && events.includes(this.chosen);
   }
 
-  /** @param {RunEvent} event */
+  /**
+   * Events that are concurrent with the chosen one fade, unless they are witnesses.
+   * @param {RunEvent} event
+   */
   opacityOf(event) {
     const { run, chosen } = this;
     if (!chosen || !this.#fadesUnrelated || run.witnesses.includes(event)) return 1;
@@ -143,15 +143,35 @@ export class Pane {
     const { scrollTop, clientHeight } = this.scroller;
     const y = this.layout.rows.y(event) - scrollTop;
 
-    if (y < comfortMargin.top || y > clientHeight - comfortMargin.bottom) this.center(event);
-    else this.#revealSideways(event);
+    if (y < comfortMargin.top || y > clientHeight - comfortMargin.bottom) {
+      this.center(event);
+    } else {
+      this.#revealSideways(event);
+    }
   }
 
-  /** @param {RunEvent | undefined} event undefined stands for the end of the run */
+  /**
+   * Scrolls the event to the middle of the pane.
+   * @param {RunEvent | undefined} event undefined stands for the end of the run
+   */
   center(event) {
     this.scroller.scrollTop = this.layout.rows.y(event) - this.scroller.clientHeight / 2;
     if (event) this.#revealSideways(event);
     this.requestPaint();
+  }
+
+  /** @param {(event: RunEvent | null) => void} onClick */
+  #createCanvas(onClick) {
+    const alternative = this.run.isGame
+      ? 'The list of moves describes it.'
+      : 'The up and down arrow keys read its events.';
+    const canvas = element('canvas', { role: 'img' });
+    canvas.ariaLabel = `Space-time diagram. ${alternative}`;
+
+    canvas.addEventListener('click', (click) => onClick(this.#eventAt(click)));
+    canvas.addEventListener('mousemove', (move) => this.#hover(move));
+    canvas.addEventListener('mouseleave', hideTooltip);
+    return canvas;
   }
 
   /** @param {RunEvent} event */
@@ -166,11 +186,14 @@ export class Pane {
   }
 
   /** @param {MouseEvent} pointer */
-  #point(pointer) {
+  #hover(pointer) {
     const event = this.#eventAt(pointer);
     this.canvas.style.cursor = event ? 'pointer' : '';
-    if (event) showTooltip(this.run, event, this.display.names, pointer);
-    else hideTooltip();
+    if (event) {
+      showTooltip(this.run, event, this.display.names, pointer);
+    } else {
+      hideTooltip();
+    }
   }
 
   /**

@@ -17,6 +17,7 @@ import { legend } from './legend.js';
 /** @typedef {(event: RunEvent) => void} Choose selects another event */
 
 /**
+ * Describes the pane's chosen event, or explains the diagram if there is none.
  * @param {Pane} pane
  * @param {Choose} choose
  */
@@ -37,17 +38,14 @@ function introduction(pane) {
   const advice =
     'Everything that could have caused it, and everything that it could have caused, stays ' +
     'bright. The rest fades until you press Esc.';
+  const keys = 'Keys: j k next and previous event, ← → node, / search, f failure, ? all keys.';
 
   return [
     drawings.length > 0 && element('h2', {}, 'At the failure'),
     ...drawings,
     element('h2', {}, 'Click an event, an arrow or a bar'),
     element('p', {}, advice),
-    element(
-      'p',
-      {},
-      'Keys: j k next and previous event, ← → node, / search, f failure, ? all keys.',
-    ),
+    element('p', {}, keys),
     element('h3', {}, 'Legend'),
     legend(),
   ];
@@ -63,7 +61,7 @@ function describeEvent(pane, event, choose) {
   const details = [
     ...relations(pane, event, choose),
     ...printedText(event),
-    ...content(event),
+    ...contentOf(event),
     ...stateOfNode(pane, event, choose),
   ];
 
@@ -114,7 +112,7 @@ function printedText(event) {
 }
 
 /** @param {RunEvent} event */
-function content(event) {
+function contentOf(event) {
   const payload = payloadOf(event);
   if (payload.content === '') return [];
 

@@ -25,6 +25,7 @@ export function eventLine(run, event, names) {
 }
 
 /**
+ * Shows the tooltip next to the pointer, but inside the window.
  * @param {Run} run
  * @param {RunEvent} event
  * @param {Names} names
@@ -41,6 +42,7 @@ export function showTooltip(run, event, names, { clientX, clientY }) {
   tooltip.hidden = false;
 }
 
+/** Hides the tooltip until the pointer is over another event. */
 export function hideTooltip() {
   byId('tooltip').hidden = true;
 }

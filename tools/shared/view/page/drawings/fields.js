@@ -38,7 +38,10 @@ import { vectorDrawing } from './vector.js';
  * @property {Json | null} [before] whatever differs from this view is outlined
  */
 
-/** @typedef {{options: DrawingOptions, nodes: number[], display: Display}} Setting */
+/**
+ * What a drawing needs to know apart from the views. `nodes` has all ids in the run.
+ * @typedef {{options: DrawingOptions, nodes: number[], display: Display}} Setting
+ */
 
 /**
  * @template Data
@@ -140,6 +143,7 @@ export function fieldsOfView(view) {
 }
 
 /**
+ * Returns the fields of a view that none of the drawings covers.
  * @param {Json | null} view
  * @param {DrawnField[]} drawn
  */
@@ -163,6 +167,7 @@ export function fieldTable({ title, rows, ruler, legend }) {
 }
 
 /**
+ * Creates a table with a name and a content in each row.
  * @param {string} title
  * @param {string} legend
  * @param {[name: string, content: Node | string][]} cells

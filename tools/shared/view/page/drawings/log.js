@@ -6,6 +6,7 @@ import { classNames, element, span } from '../util/dom.js';
 import { ascending, present, range, unique } from '../util/lists.js';
 import { chooseColumns, readLog, slotAt } from './log_model.js';
 
+/** Neighboring terms get hues that are far apart on the color wheel. */
 const termHues = [0, 137, 274, 51, 200, 320, 25, 235];
 const defaultHue = termHues[1];
 
@@ -19,7 +20,10 @@ export const logDrawing = { read: readLog, draw, ruler, legend };
  */
 function draw(log, { old, all }, setting) {
   const columns = chooseColumns(all, setting);
-  const slots = all.flatMap((each) => present(columns).map((index) => slotAt(each, index)));
+  const indexes = present(columns);
+
+  // All logs use the same hues, so we choose them for every term that any of them shows.
+  const slots = all.flatMap((each) => indexes.map((index) => slotAt(each, index)));
   const hues = chooseHues(present(slots).map(({ term }) => term));
 
   const shapes = columns.map((index) => {
@@ -60,7 +64,8 @@ function drawSlot(log, index, hues, { options, display }) {
     `index ${shownIndex(index, options.base)}`,
     term && `${options.term} ${term}`,
     text,
-    isCompacted ? 'compacted' : isCommitted && 'committed',
+    isCompacted && 'compacted',
+    isCommitted && !isCompacted && 'committed',
   ];
   box.title = facts.filter(Boolean).join(', ');
   return box;
@@ -98,8 +103,12 @@ function chooseHues(terms) {
   const hues = new Map();
 
   for (const term of ascending(unique(terms.filter(Boolean).map(Number)))) {
-    const usual = term || 1;
-    const choices = range(termHues.length).map((k) => termHues[(usual + k) % termHues.length]);
+    // Term 0 would be red, which suggests an error.
+    const usual = Math.max(term, 1);
+    const choices = range(termHues.length).map(
+      (step) => termHues[(usual + step) % termHues.length],
+    );
+
     const taken = [...hues.values()];
     hues.set(String(term), choices.find((hue) => !taken.includes(hue)) ?? choices[0]);
   }
@@ -107,6 +116,7 @@ function chooseHues(terms) {
 }
 
 /**
+ * Converts an index to the protocol's own numbering.
  * @param {number} index counted from 1
  * @param {number} base
  */

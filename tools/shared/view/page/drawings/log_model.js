@@ -25,6 +25,7 @@ const maxColumns = 8;
 const maxColumnsWithGaps = 6;
 
 /**
+ * Returns the log in a field, or null if the field holds something else.
  * @param {Json | undefined} field either the entries or the last index
  * @param {Json} view
  * @param {Setting} setting
@@ -89,7 +90,9 @@ export function chooseColumns(logs, setting) {
   ];
 
   const existing = unique(byImportance).filter((index) => index > 0 && index <= last);
-  const chosen = ascending(existing.slice(0, last > maxColumns ? maxColumnsWithGaps : maxColumns));
+  const columnCount = last > maxColumns ? maxColumnsWithGaps : maxColumns;
+  const chosen = ascending(existing.slice(0, columnCount));
+
   return chosen.flatMap((index, position) => {
     const previous = chosen[position - 1] ?? 0;
     return index > previous + 1 ? [null, index] : [index];
@@ -97,6 +100,7 @@ export function chooseColumns(logs, setting) {
 }
 
 /**
+ * Returns the indexes that the verdict names, and those of the commands that it quotes.
  * @param {Log[]} logs
  * @param {Setting} setting
  */
@@ -114,8 +118,8 @@ function citedIndexes(logs, { options, display: { cited } }) {
  */
 function firstConflict(log, logs) {
   for (const [index, entry] of log.entries ?? []) {
-    const rivals = present(logs.map((other) => other.entries?.get(index)));
-    if (rivals.some(({ term, text }) => term !== entry.term || text !== entry.text)) return index;
+    const others = present(logs.map((other) => other.entries?.get(index)));
+    if (others.some(({ term, text }) => term !== entry.term || text !== entry.text)) return index;
   }
   return undefined;
 }

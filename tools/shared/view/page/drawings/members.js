@@ -126,9 +126,11 @@ function lastEncodedSet(log, nodes) {
  */
 function decodeSet(bytes, offset, nodes) {
   const count = decodeNumber(bytes, offset);
-  if (!(count > 0 && count <= nodes.length)) return null;
+  const isPlausible = count > 0 && count <= nodes.length;
+  if (!isPlausible) return null;
 
-  const ids = range(count).map((k) => decodeNumber(bytes, offset + bytesPerNumber * (k + 1)));
+  const start = offset + bytesPerNumber;
+  const ids = range(count).map((index) => decodeNumber(bytes, start + index * bytesPerNumber));
   return ids.every((id) => nodes.includes(id)) ? ids : null;
 }
 
@@ -139,6 +141,8 @@ function decodeSet(bytes, offset, nodes) {
  */
 function decodeNumber(bytes, offset) {
   let number = 0;
-  for (const k of range(bytesPerNumber)) number += bytes.charCodeAt(offset + k) * 256 ** k;
+  for (const place of range(bytesPerNumber)) {
+    number += bytes.charCodeAt(offset + place) * 256 ** place;
+  }
   return number;
 }

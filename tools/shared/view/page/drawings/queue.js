@@ -14,7 +14,7 @@ const maxBoxes = 8;
 export const queueDrawing = {
   read(field) {
     const length = field?.items?.length ?? Number(field?.text);
-    if (!(length >= 0)) return null;
+    if (Number.isNaN(length) || length < 0) return null;
 
     const texts = range(Math.min(length, maxBoxes)).map((index) => unquoted(field?.items?.[index]));
     return { length, texts };

@@ -5,6 +5,7 @@
 /** @import {Fault} from '../scene/card_content.js' */
 /** @import {Game, Turn} from './game.js' */
 import { EventLog } from '../run/event_log.js';
+import { noNode } from '../run/events.js';
 import { Moment } from '../topics/moment.js';
 import { eventOfEntry } from './table.js';
 
@@ -92,7 +93,7 @@ export class Match {
    * @param {Display} display
    */
   moment(display) {
-    return new Moment(this.log, display, this.period.last, 0);
+    return new Moment(this.log, display, this.period.last, noNode);
   }
 
   /**

@@ -10,7 +10,10 @@ import { createHead } from '../run/trace.js';
 import { eventsOfTurn } from './match.js';
 import { VectorClocks } from './vector_clocks.js';
 
-/** @param {Match} match */
+/**
+ * Returns a new run with the events of all turns, including those of the prelude.
+ * @param {Match} match
+ */
 export function matchAsRun({ game, turns }) {
   const all = [...game.prelude, ...turns];
   const builder = new RunBuilder(game, all);

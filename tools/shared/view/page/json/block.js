@@ -11,6 +11,7 @@ const maxInlineLength = 43;
 const absent = { text: '' };
 
 /**
+ * Returns a <pre> with the indented value.
  * @param {Json} value
  * @param {Json} before the parts of `value` that differ from this are highlighted
  */
@@ -38,12 +39,14 @@ function appendValue(block, value, before, indent) {
     return;
   }
 
+  const isObject = value.fields !== undefined;
   const oldChildren = new Map(childrenOf(before));
   const innerIndent = `${indent}  `;
-  block.append(value.fields ? '{' : '[');
+
+  block.append(isObject ? '{' : '[');
   for (const [name, child] of children) {
-    block.append('\n', innerIndent, value.fields ? `${printable(name)}: ` : '');
+    block.append('\n', innerIndent, isObject ? `${printable(name)}: ` : '');
     appendValue(block, child, oldChildren.get(name) ?? absent, innerIndent);
   }
-  block.append('\n', indent, value.fields ? '}' : ']');
+  block.append('\n', indent, isObject ? '}' : ']');
 }

@@ -5,6 +5,9 @@ import { stringIn } from './inspect.js';
 
 const shownDigestDigits = 8;
 
+/** Matches one character in the source of a string: an escaped byte, another escape, or itself. */
+const sourceCharacter = /\\u00..|\\.|./gsu;
+
 /**
  * Formats a value on one line without quoting its names, as in {number: 1, entry: "one"}.
  * @param {Json | null | undefined} value
@@ -45,7 +48,7 @@ export function shortDigest({ fields }) {
   const [[name, bytes]] = fields;
   if (name !== 'bytes' || stringIn(bytes) === undefined) return undefined;
 
-  const characters = unquoted(bytes).match(/\\u00..|\\.|./gsu) ?? [];
+  const characters = unquoted(bytes).match(sourceCharacter) ?? [];
   const digits = characters.map(hexDigitsOf).join('');
   return digits.length > shownDigestDigits ? digits.slice(0, shownDigestDigits) : undefined;
 }

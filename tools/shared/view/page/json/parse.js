@@ -11,11 +11,19 @@
 
 /** @typedef {[name: string, value: Json]} Field */
 
+/** Matches a string, including its quotes and any escapes. */
 export const stringLiteral = /"[^"\\]*(?:\\.[^"\\]*)*"/;
+
+const bracket = /[[\]{}]/;
+
+/** Matches a number, a Boolean or null. */
+const bareLiteral = /[^\s,:[\]{}"]+/;
+
+const anyToken = [stringLiteral, bracket, bareLiteral].map(({ source }) => source).join('|');
 
 /** Splits JSON into strings, brackets and other literals, skipping the commas and colons. */
 class Tokens {
-  #pattern = new RegExp(`${stringLiteral.source}|[[\\]{}]|[^\\s,:[\\]{}"]+`, 'g');
+  #pattern = new RegExp(anyToken, 'g');
   #source;
 
   /** The next token, or '' at the end. */
@@ -31,6 +39,7 @@ class Tokens {
     this.#advance();
   }
 
+  /** Returns the next token, and moves past it. */
   take() {
     const token = this.next;
     if (token === '') throw new SyntaxError('the JSON ends too early');
@@ -47,7 +56,10 @@ class Tokens {
   }
 }
 
-/** @param {string} source */
+/**
+ * Parses text that is known to be valid JSON.
+ * @param {string} source
+ */
 export function parseJson(source) {
   return readValue(new Tokens(source));
 }
@@ -80,15 +92,18 @@ function readValue(tokens) {
   if (token === '[') {
     const items = [];
     while (tokens.next !== ']') items.push(readValue(tokens));
-    tokens.take();
+    tokens.take(); // the closing bracket
     return { items };
   }
 
   if (token === '{') {
     /** @type {Field[]} */
     const fields = [];
-    while (tokens.next !== '}') fields.push([JSON.parse(tokens.take()), readValue(tokens)]);
-    tokens.take();
+    while (tokens.next !== '}') {
+      const name = JSON.parse(tokens.take());
+      fields.push([name, readValue(tokens)]);
+    }
+    tokens.take(); // the closing brace
     return { fields };
   }
 

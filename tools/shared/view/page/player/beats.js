@@ -53,9 +53,10 @@ export class Beats {
         this.#outputArrival = beat + durations.flight;
       }
 
-      if (!lastEvents.has(event.index)) continue;
-      beat += durations.departure;
-      this.#ofStops.set(event.index, beat);
+      if (lastEvents.has(event.index)) {
+        beat += durations.departure;
+        this.#ofStops.set(event.index, beat);
+      }
     }
   }
 
@@ -63,12 +64,18 @@ export class Beats {
     return this.#ofEvents.at(-1) ?? 0;
   }
 
-  /** @param {RunEvent} event */
+  /**
+   * Returns the beat at which an event happens.
+   * @param {RunEvent} event
+   */
   of(event) {
     return this.#ofEvents[event.index];
   }
 
-  /** @param {Pick<Stop, 'last'>} stop */
+  /**
+   * Returns the beat at which the player pauses for a stop.
+   * @param {Pick<Stop, 'last'>} stop
+   */
   ofStop({ last }) {
     return this.#ofStops.get(last) ?? this.#ofEvents[last] ?? 0;
   }
@@ -93,10 +100,12 @@ export class Beats {
     if (!event || !next) return event?.at ?? 0;
 
     const begin = this.ofStop({ last });
-    return interpolate(event.at, next.at, clamp((beat - begin) / (this.of(next) - begin), 0, 1));
+    const share = (beat - begin) / (this.of(next) - begin);
+    return interpolate(event.at, next.at, clamp(share, 0, 1));
   }
 
   /**
+   * Returns when an event can happen, given what the reader has to see before it.
    * @param {RunEvent} event
    * @param {number} now the beat of the previous event or stop
    */

@@ -14,22 +14,33 @@ import { classNames, span } from '../util/dom.js';
 const maxSentenceLength = 240;
 
 /**
+ * Returns the children of the caption's paragraph: a badge, if there is one, and the text.
  * @param {Run} run
  * @param {Stop} stop
  * @param {Display} display
  */
 export function captionOf(run, { focus, caption }, display) {
-  if (caption !== undefined) {
-    const number = run.captions.indexOf(caption) + 1;
-    const badge = focus ? `${number} of ${run.captions.length}` : 'End';
-    return [number > 0 && span('step', badge), ' ', withTags(caption, display.names)];
-  }
-  if (!focus) return [];
+  if (caption === undefined) return focus ? captionOfEvent(run, focus, display) : [];
 
+  // The opening caption isn't one of the tour's, and has no number.
+  const text = withTags(caption, display.names);
+  const number = run.captions.indexOf(caption) + 1;
+  if (number === 0) return [text];
+
+  const badge = focus ? `${number} of ${run.captions.length}` : 'End';
+  return [span('step', badge), ' ', text];
+}
+
+/**
+ * @param {Run} run
+ * @param {RunEvent} focus
+ * @param {Display} display
+ */
+function captionOfEvent(run, focus, display) {
   const kind = witnessKind(run, focus);
   const sentences = [`Event ${focus.index + 1}: ${describe(focus, display)}.`];
 
-  // An effect can't be understood without the event whose handler has had it.
+  // An effect can't be understood without the event whose handler caused it.
   const handler = kind ? handlerOf(focus) : null;
   if (handler) {
     sentences.push(`The cause is event ${handler.index + 1}: ${describe(handler, display)}.`);
@@ -43,6 +54,7 @@ export function captionOf(run, { focus, caption }, display) {
 }
 
 /**
+ * Describes an event in one sentence of limited length.
  * @param {RunEvent} event
  * @param {Display} display
  */
@@ -59,9 +71,8 @@ export function describe(event, { names }) {
 function describeWait({ head, log }, { node, index, at }, { names }) {
   if (at === head.end) return 'The test gives up at this moment.';
 
-  const sends = log
-    .find(['send'], Infinity)
-    .filter((send) => send.node === node && send.index > index);
+  const allSends = log.find(['send'], Infinity);
+  const sends = allSends.filter((send) => send.node === node && send.index > index);
   const traffic = sends.length > 0 ? countOf(sends.length, 'more message') : 'no more messages';
   const wait = durationText(head.end - at);
   return `The test gives up ${wait} later, and until then ${names.tag(node)} sends ${traffic}.`;

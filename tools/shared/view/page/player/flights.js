@@ -13,11 +13,11 @@ import { durations } from './beats.js';
  * @typedef {object} Flight
  * @property {RunEvent} send the event that has the message's content
  * @property {RunEvent | undefined} end its arrival or loss
- * @property {number} copy
+ * @property {number} copy 0 for the original, and 1 for a duplicate
  * @property {number} from
  * @property {number} to
- * @property {number} leaves
- * @property {number} lands
+ * @property {number} leaves the beat at which it is sent
+ * @property {number} lands the beat at which it arrives or is lost
  * @property {number} vanishes a lost message leaves a cross, which lingers for a while
  */
 
@@ -28,6 +28,7 @@ const crossBeats = 0.8;
 const beatsPastEnd = 2;
 
 /**
+ * Returns the flights of all messages, and of the events that are drawn like them (far_ends.js).
  * @param {Run} run
  * @param {Beats} beats
  * @param {Map<RunEvent, number>} farEnds
@@ -36,22 +37,26 @@ const beatsPastEnd = 2;
 export function findFlights(run, beats, farEnds) {
   const flights = run.messages.flatMap((message) => flightsOf(message, run, beats));
 
-  for (const [event, farEnd] of farEnds) {
-    const isOutput = event.kind === 'emit';
-    const own = run.laneOfNode(event.node);
-    const lands = beats.of(event) + (isOutput ? durations.flight : 0);
-    flights.push({
-      send: event,
-      end: event,
-      copy: 0,
-      from: isOutput ? own : farEnd,
-      to: isOutput ? farEnd : own,
-      leaves: lands - durations.flight,
-      lands,
-      vanishes: lands,
-    });
-  }
+  for (const [event, farEnd] of farEnds) flights.push(oneEndedFlight(event, farEnd, run, beats));
   return flights;
+}
+
+/**
+ * An output leaves when its event happens, whereas an input or a delivery lands then.
+ * @param {RunEvent} event
+ * @param {number} farEnd
+ * @param {Run} run
+ * @param {Beats} beats
+ * @returns {Flight}
+ */
+function oneEndedFlight(event, farEnd, run, beats) {
+  const isOutput = event.kind === 'emit';
+  const nearEnd = run.laneOfNode(event.node);
+  const [from, to] = isOutput ? [nearEnd, farEnd] : [farEnd, nearEnd];
+
+  const lands = beats.of(event) + (isOutput ? durations.flight : 0);
+  const leaves = lands - durations.flight;
+  return { send: event, end: event, copy: 0, from, to, leaves, lands, vanishes: lands };
 }
 
 /**

@@ -38,11 +38,12 @@ export class Narrator {
   }
 
   /**
+   * Returns the label of a message in flight.
    * @param {RunEvent} send
    * @param {{isFocus: boolean, isLost: boolean}} state
    */
   packetText(send, { isFocus, isLost }) {
-    const words = this.plainWords(send, isFocus);
+    const words = this.plainWords(send, { isFocus });
     if (isLost) return `lost: ${words ?? send.name}`;
     return words ?? this.#summary(send, isFocus ? this.#focusRoom : room.packet);
   }
@@ -55,7 +56,7 @@ export class Narrator {
   noteText(event, { isFocus }) {
     const { kind } = event;
     const isWorthWords = kind in notePrefixes && (kind !== 'persist' || isFocus);
-    const words = isWorthWords ? this.plainWords(event, isFocus) : undefined;
+    const words = isWorthWords ? this.plainWords(event, { isFocus }) : undefined;
     if (words) return words;
 
     if (this.#isIllustratedTour) {
@@ -63,24 +64,25 @@ export class Narrator {
       if (this.#run.events[event.index - 1]?.kind === 'restart') return 'restarts from its disk';
       if (!isFocus) return '';
     }
-    return this.#technicalNote(event, isFocus);
+    return this.#technicalNote(event, { isFocus });
   }
 
   /**
    * Someone who is debugging needs the real fields of the focused event, so it gets plain words
    * only in a tour.
    * @param {RunEvent} event
-   * @param {boolean} isFocus
+   * @param {{isFocus: boolean}} state
    */
-  plainWords(event, isFocus) {
+  plainWords(event, { isFocus }) {
     return isFocus && !this.#run.isTour ? undefined : plainWords(event, this.#display);
   }
 
   /**
+   * Describes an event by its type and fields, for lack of plain words.
    * @param {RunEvent} event
-   * @param {boolean} isFocus
+   * @param {{isFocus: boolean}} state
    */
-  #technicalNote(event, isFocus) {
+  #technicalNote(event, { isFocus }) {
     const { kind, cause } = event;
     const { names } = this.#display;
     const isDrawnOtherwise =
@@ -94,7 +96,9 @@ export class Narrator {
       return `${actorOf(cause, names)} calls ${summary}`;
     }
     if (kind in notePrefixes) return `${notePrefixes[kind]} ${summary}`;
-    return isFocus || isFault(event) ? clipped(labelOf(event, summary), this.#focusRoom) : '';
+
+    const isWorthNoting = isFocus || isFault(event);
+    return isWorthNoting ? clipped(labelOf(event, summary), this.#focusRoom) : '';
   }
 
   get #focusRoom() {
@@ -112,6 +116,8 @@ export class Narrator {
 
     const payload = payloadOf(event);
     const { names } = this.#display;
+
+    // Only the longest labels have room for all fields.
     const summary =
       maxLength === room.focus
         ? clipped(detailedSummary(payload, names), maxLength)

@@ -14,6 +14,7 @@ import { clamp } from '../util/geometry.js';
 import { button } from '../util/widgets.js';
 import { captionOf, describe } from './caption.js';
 import { constantFields } from './constant_fields.js';
+import { fitOnPhone } from './phone.js';
 import { Timeline } from './timeline.js';
 
 /** Of a longer way to the next stop, we play only the end. */
@@ -24,12 +25,6 @@ const pace = { secondsPerBeat: 1.3, hurriedBaseSeconds: 4, hurriedSecondsPerBeat
 
 /** We reserve room for this many of a tour's last stops, which have the fullest cards. */
 const measuredStopCount = 8;
-
-/** The pixels between the book's header and the bottom of a phone. */
-const phoneHeight = 700;
-
-/** How far the network of a tour may deviate from its natural height to fit on a phone. */
-const networkHeight = { maxShrink: 60, maxGrowth: 20, min: 190 };
 
 export class Player {
   caption = element('p', { class: 'words', 'aria-live': 'polite', 'aria-atomic': 'true' });
@@ -65,14 +60,7 @@ export class Player {
     /** The stop that the player is at, or is moving to. */
     this.stop = this.stops[0];
 
-    this.slider.min = String(this.stops[0].last);
-    this.slider.max = String(this.#finalStop.last);
-    this.slider.addEventListener('input', () => this.#slideTo(Number(this.slider.value)));
-
-    const back = button('Back', () => this.back());
-    const controls = element('div', { class: 'controls' }, back, this.slider, this.button);
-    const parts = [this.scene.box, this.#facts, this.caption, controls];
-    this.box = element('section', { id: 'player', 'aria-label': 'Animation' }, ...parts);
+    this.box = this.#createBox();
     byId('stage').append(this.box);
 
     this.fit();
@@ -99,11 +87,16 @@ export class Player {
     this.#onNavigate();
   }
 
+  /** Jumps to the previous stop. */
   back() {
-    this.goTo(this.stops.findLast((each) => this.#beatOf(each) < this.#beat) ?? this.stops[0]);
+    const previous = this.stops.findLast((each) => this.#beatOf(each) < this.#beat);
+    this.goTo(previous ?? this.stops[0]);
   }
 
-  /** @param {Stop} stop */
+  /**
+   * Jumps to a stop without playing the way there.
+   * @param {Stop} stop
+   */
   goTo(stop) {
     this.#moveTo(stop, 0);
     this.#onNavigate();
@@ -144,7 +137,7 @@ export class Player {
     this.#facts.style.minHeight = '';
 
     if (this.run.isTour) this.#reserveHeight();
-    if (document.body.matches('.embedded')) this.#fitOnPhone();
+    if (document.body.matches('.embedded')) fitOnPhone(this.scene.network);
     this.#moveTo(this.stop, 0);
   }
 
@@ -158,19 +151,28 @@ export class Player {
     this.shownIndex = last;
 
     if (!this.scene.box.hidden) {
+      const cards = timeline.cardsAt({ last, since });
       const board = timeline.boardAt({ last, since });
-      this.scene.show(timeline.cardsAt({ last, since }), {
-        board,
-        ringLegend: timeline.rings.legend,
-      });
+      this.scene.show(cards, { board, ringLegend: timeline.rings.legend });
     }
 
     const event = run.events[last];
-    setChildren(this.#facts, `time: ${durationText(event?.at ?? 0)}`, this.#cutsAt(last));
+    setChildren(this.#facts, `time: ${durationText(event?.at ?? 0)}`, this.#describeCutsAt(last));
     keepHeight(this.#facts);
 
     this.slider.value = String(last);
     this.slider.ariaValueText = event ? describe(event, this.display) : 'the start';
+  }
+
+  #createBox() {
+    this.slider.min = String(this.stops[0].last);
+    this.slider.max = String(this.#finalStop.last);
+    this.slider.addEventListener('input', () => this.#slideTo(Number(this.slider.value)));
+
+    const back = button('Back', () => this.back());
+    const controls = element('div', { class: 'controls' }, back, this.slider, this.button);
+    const parts = [this.scene.box, this.#facts, this.caption, controls];
+    return element('section', { id: 'player', 'aria-label': 'Animation' }, ...parts);
   }
 
   get #finalStop() {
@@ -225,7 +227,8 @@ export class Player {
     if (this.scene.box.hidden) return;
 
     const { focus } = this.stop;
-    const frame = this.timeline.networkAt(beat, focus && focus.index <= last ? focus : null);
+    const hasReachedFocus = focus !== null && focus.index <= last;
+    const frame = this.timeline.networkAt(beat, hasReachedFocus ? focus : null);
     this.scene.network.draw(frame, { isMoving: isPlaying });
   }
 
@@ -245,7 +248,7 @@ export class Player {
   }
 
   /** @param {number} last */
-  #cutsAt(last) {
+  #describeCutsAt(last) {
     const links = cutLinksAt(this.run, last);
     if (links.length === 0) return null;
 
@@ -264,18 +267,5 @@ export class Player {
     // A partition that is only half made has a longer description than a complete one.
     if (!this.timeline.cardWriter.isIllustratedTour) return;
     for (const { index } of this.run.log.find(['cut', 'heal'], Infinity)) this.showCards(index);
-  }
-
-  #fitOnPhone() {
-    const { box, naturalHeight } = this.scene.network;
-    const room = phoneHeight - (document.body.offsetHeight - box.offsetHeight);
-
-    const shrunk = Math.max(networkHeight.min, naturalHeight - networkHeight.maxShrink);
-    const height = clamp(
-      room,
-      Math.min(naturalHeight, shrunk),
-      naturalHeight + networkHeight.maxGrowth,
-    );
-    box.style.height = `${height}px`;
   }
 }

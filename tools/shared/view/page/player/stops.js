@@ -17,6 +17,9 @@ import { present } from '../util/lists.js';
 const openingCaption =
   'Press Play to watch this run. It pauses whenever there is something to notice.';
 
+/** A tour's author gets its writes drawn by using one of these words in a caption. */
+const wordsAboutDisks = /disk|durable|persist/;
+
 /** Events of these kinds merely set the stage, so we open the scene after them. */
 const preparations = ['note', 'start', 'set_timer', 'persist', 'durable'];
 
@@ -45,10 +48,8 @@ export function findStops(run) {
   }
 
   const firstFocus = focuses.at(0) ?? run.events[end];
-  return [
-    { focus: null, last: lastPreparation(run, firstFocus), caption: openingCaption },
-    ...stops,
-  ];
+  const opening = { focus: null, last: lastPreparation(run, firstFocus), caption: openingCaption };
+  return [opening, ...stops];
 }
 
 /**
@@ -57,7 +58,7 @@ export function findStops(run) {
  */
 export function isAboutDisks({ events, captions }) {
   const hasRestart = events.some(({ kind }) => kind === 'restart');
-  return hasRestart || captions.some((caption) => /disk|durable|persist/.test(caption));
+  return hasRestart || captions.some((caption) => wordsAboutDisks.test(caption));
 }
 
 /**
@@ -65,13 +66,9 @@ export function isAboutDisks({ events, captions }) {
  * @param {Run} run
  */
 function notableEvents({ events, witnesses, roles }) {
-  const notable = new Set(
-    present([
-      ...witnesses,
-      ...witnesses.map(({ cause }) => cause),
-      ...roles.filter(isLeading).map(({ from }) => events[from]),
-    ]),
-  );
+  const causes = witnesses.map(({ cause }) => cause);
+  const elections = roles.filter(isLeading).map(({ from }) => events[from]);
+  const notable = new Set([...witnesses, ...causes, ...elections]);
 
   // A partition consists of many cuts, but deserves only one stop.
   return events.filter((event) => {
@@ -100,6 +97,7 @@ function lastEffect({ events }, focus, nextFocus) {
 }
 
 /**
+ * Returns the index of the last event before the action begins, or -1.
  * @param {Run} run
  * @param {RunEvent} firstFocus
  */

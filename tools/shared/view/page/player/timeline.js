@@ -12,7 +12,7 @@ import { cutLinksAt } from '../run/cuts.js';
 import { handlerOf, isClientEvent } from '../run/events.js';
 import { blankCard, CardWriter } from '../scene/card_content.js';
 import { Rings } from '../scene/rings.js';
-import { unique } from '../util/lists.js';
+import { present, unique } from '../util/lists.js';
 import { Beats } from './beats.js';
 import { findFarEnds } from './far_ends.js';
 import { findFlights } from './flights.js';
@@ -22,8 +22,12 @@ import { findStops } from './stops.js';
 /** With more nodes, we draw only the links that carry a message at some point. */
 const maxNodesWithAllLinks = 5;
 
+/** How long a note stays beside its node. */
 const noteBeats = 1;
 const maxLinesPerNote = 2;
+
+/** A lost message gets only halfway. */
+const shareAtLoss = 0.5;
 
 export class Timeline {
   #run;
@@ -45,37 +49,43 @@ export class Timeline {
     this.stops = findStops(run);
     this.beats = new Beats(run, this.stops, this.#farEnds);
     this.#flights = findFlights(run, this.beats, this.#farEnds);
-    this.#links =
-      run.head.nodes.length > maxNodesWithAllLinks ? usedLinks(this.#flights) : undefined;
+
+    const drawsAllLinks = run.head.nodes.length <= maxNodesWithAllLinks;
+    this.#links = drawsAllLinks ? undefined : usedLinks(this.#flights);
 
     this.cardWriter = new CardWriter(run.log, display);
     this.narrator = new Narrator(run, display, this.cardWriter);
     this.rings = new Rings(relevantTimers(run, display), display.part.topic);
   }
 
-  /** @param {Period} period */
+  /**
+   * Returns the content of each party's card.
+   * @param {Period} period
+   */
   cardsAt(period) {
+    if (this.#isBeforeOpening(period) && this.cardWriter.isIllustratedTour) {
+      return this.#parties.map(() => blankCard);
+    }
+
     const { last } = period;
     const cuts = cutLinksAt(this.#run, last);
-
     return this.#parties.map(({ id }) => {
-      if (this.#isBeforeOpening(period) && this.cardWriter.isIllustratedTour) return blankCard;
-
       const role = this.#run.roleAt(Number(id), last);
-      return this.cardWriter.card(
-        id,
-        { role, fault: this.#faultOf(Number(id), last, cuts) },
-        period,
-      );
+      const fault = this.#faultOf(Number(id), last, cuts);
+      return this.cardWriter.card(id, { role, fault }, period);
     });
   }
 
-  /** @param {Period} period */
+  /**
+   * Returns the rows about the whole system.
+   * @param {Period} period
+   */
   boardAt(period) {
     return this.#isBeforeOpening(period) ? [] : this.cardWriter.board(period);
   }
 
   /**
+   * Returns what to draw between the cards.
    * @param {number} beat
    * @param {RunEvent | null} focus the event that the caption describes, once it has happened
    * @returns {NetworkFrame}
@@ -122,7 +132,7 @@ export class Timeline {
    * @returns {Packet[]}
    */
   #packetsAt(beat, focus) {
-    // Outside a tour, we also keep the message whose handler has had the focused effect.
+    // Outside a tour, we also keep the message whose handler caused the focused effect.
     const handler = focus && !this.#run.isTour ? handlerOf(focus) : null;
     /** @param {RunEvent | undefined} event */
     const isFocused = (event) => event === focus || event === handler;
@@ -136,8 +146,9 @@ export class Timeline {
       const isLost = isDoomed && (beat >= lands || end === focus);
       const isFocus = isFocused(send) || isFocused(end);
 
-      // A lost message gets only halfway.
-      const share = Math.min(1, (beat - leaves) / (lands - leaves)) * (isDoomed ? 0.5 : 1);
+      const elapsed = Math.min(1, (beat - leaves) / (lands - leaves));
+      const share = isDoomed ? elapsed * shareAtLoss : elapsed;
+
       const text = this.narrator.packetText(send, { isFocus, isLost });
       const copyLook = copy > 0 ? 'copy' : '';
       const look = isLost ? 'lost' : copyLook;
@@ -158,9 +169,10 @@ export class Timeline {
     return this.#run.head.nodes.map((id, node) => {
       const hasFocus = focus !== null && this.#nodeOf(focus) === id;
       const own = recent.filter((event) => this.#nodeOf(event) === id);
-      const lines = unique(own.map((event) => this.#noteOn(event, false)).filter(Boolean));
+      const notes = own.map((event) => this.#noteOn(event, { isFocus: false }));
+      const lines = unique(notes.filter(Boolean));
 
-      const focusText = hasFocus ? this.#noteOn(focus, true) : '';
+      const focusText = hasFocus ? this.#noteOn(focus, { isFocus: true }) : '';
       const text = focusText || lines.slice(-maxLinesPerNote).join('\n');
       return { node, text, isFocus: hasFocus && focus.kind !== 'lose' };
     });
@@ -168,10 +180,10 @@ export class Timeline {
 
   /**
    * @param {RunEvent} event
-   * @param {boolean} isFocus
+   * @param {{isFocus: boolean}} state
    */
-  #noteOn(event, isFocus) {
-    return this.#farEnds.has(event) ? '' : this.narrator.noteText(event, { isFocus });
+  #noteOn(event, state) {
+    return this.#farEnds.has(event) ? '' : this.narrator.noteText(event, state);
   }
 
   /**
@@ -184,6 +196,7 @@ export class Timeline {
   }
 
   /**
+   * Returns the share that is left of the node's timer, or undefined if it has none.
    * @param {number} id
    * @param {number} beat
    * @param {RunEvent | null} focus
@@ -192,10 +205,13 @@ export class Timeline {
     const last = this.beats.lastEventAt(beat);
     if (this.#run.isDown(id, last)) return undefined;
 
-    // The focused timer is drawn just as it runs out, even if its handler sets it again.
+    // The focused timer is drawn a nanosecond before it runs out, since its handler may reset it.
     const isFiring = focus?.kind === 'fire' && focus.node === id;
     const now = this.beats.timeAt(beat) - (isFiring ? 1 : 0);
-    return this.rings.leftAt(id, now) ?? this.rings.leftAt(id, this.#run.events[last]?.at ?? 0);
+
+    // If no timer is running between two events, we keep the ring of the earlier one.
+    const lastEventTime = this.#run.events[last]?.at ?? 0;
+    return this.rings.leftAt(id, now) ?? this.rings.leftAt(id, lastEventTime);
   }
 }
 
@@ -217,6 +233,7 @@ function relevantTimers({ timers, witnesses, isTour }, { part }) {
   if (!isTour) return timers;
 
   const captioned = witnesses.flatMap((witness) => [witness, witness.cause]);
-  const names = captioned.map((event) => event?.kind === 'fire' && event.name);
+  const firings = present(captioned).filter(({ kind }) => kind === 'fire');
+  const names = firings.map(({ name }) => name);
   return timers.filter(({ name }) => name === part.topic.timer?.name || names.includes(name));
 }

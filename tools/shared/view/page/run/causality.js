@@ -18,6 +18,8 @@ export function relationTo(run, chosen, event) {
   const isChosenALoss = origin !== chosen;
 
   if (happenedBefore(run, other, origin)) return 'past';
+
+  // A loss has the past of its send, but no future, since nobody learns of it.
   if (isChosenALoss) return other === origin ? 'past' : 'concurrent';
   return other === origin || happenedBefore(run, origin, other) ? 'future' : 'concurrent';
 }
@@ -36,7 +38,8 @@ export function lamportTime(run, target) {
   for (const event of run.events.slice(0, target.index + 1)) {
     const lane = run.laneOf(event);
     const clock = run.clocks[event.index];
-    if (!clock[lane]) continue;
+    const isObserved = lane >= 0 && clock[lane] > 0;
+    if (!isObserved) continue;
 
     // A vector clock counts the events of each lane that have happened before.
     const predecessors = clock.map((count, other) => timesByLane[other][count - 1] ?? 0);

@@ -17,16 +17,21 @@ export class Citations {
     this.indexes = indexes;
   }
 
-  /** @param {Run} run */
+  /**
+   * Collects what the run's verdict mentions, which is nothing if the run has passed.
+   * @param {Run} run
+   */
   static of({ head, witnesses, failure }) {
     if (!head.violation) return new Citations();
 
     const indexes = witnesses.map(({ content }) => content?.index ?? content?.offset);
+    const hasWrongEvent = head.kind === 'safety' && head.witnesses.length > 0;
+
     return new Citations({
       nodes: head.violation_nodes,
       values: head.violation_values,
       indexes: indexes.filter(Number.isInteger),
-      failure: head.kind === 'safety' && head.witnesses.length > 0 ? failure?.index : undefined,
+      failure: hasWrongEvent ? failure?.index : undefined,
     });
   }
 

@@ -19,8 +19,11 @@ export function cutLinksAt(run, index) {
   for (const { kind, node, peer } of run.log.find(['cut', 'heal'], index)) {
     if (!nodes.includes(node) || !nodes.includes(peer)) continue;
 
-    if (kind === 'cut') links.set(`${node} ${peer}`, [node, peer]);
-    else links.delete(`${node} ${peer}`);
+    if (kind === 'cut') {
+      links.set(`${node} ${peer}`, [node, peer]);
+    } else {
+      links.delete(`${node} ${peer}`);
+    }
   }
   return [...links.values()];
 }
@@ -42,8 +45,10 @@ export function describeCuts(links, nodes, nameOf) {
   const descriptions = [];
   for (const [from, to] of links) {
     const isMutual = hasLink(links, to, from);
-    if (isMutual && from > to) continue;
-    descriptions.push(nameOf(from) + (isMutual ? '⇹' : '⇸') + nameOf(to));
+    if (isMutual && from > to) continue; // the opposite link stands for both
+
+    const arrow = isMutual ? '⇹' : '⇸';
+    descriptions.push(`${nameOf(from)}${arrow}${nameOf(to)}`);
   }
 
   const listed = descriptions.slice(0, maxListedLinks).join(' ');
@@ -52,6 +57,7 @@ export function describeCuts(links, nodes, nameOf) {
 }
 
 /**
+ * Whether the list has the link in this direction.
  * @param {Link[]} links
  * @param {number} from
  * @param {number} to
@@ -72,10 +78,14 @@ function sidesOfPartition(links, nodes) {
     /** @param {number} other */
     const isConnected = (other) => !hasLink(links, node, other) && !hasLink(links, other, node);
     const side = sides.find((members) => members.every(isConnected));
-    if (side) side.push(node);
-    else sides.push([node]);
+    if (side) {
+      side.push(node);
+    } else {
+      sides.push([node]);
+    }
   }
 
+  // Every cut link crosses sides, so it is a partition if every crossing link is cut.
   let crossingCount = 0;
   for (const { length } of sides) crossingCount += length * (nodes.length - length);
   return sides.length > 1 && crossingCount === links.length ? sides : null;

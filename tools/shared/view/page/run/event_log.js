@@ -26,7 +26,10 @@ export class EventLog {
     for (const key of keysOf(event)) addToList(this.#index, key, event);
   }
 
-  /** @param {number} length */
+  /**
+   * Removes all but the first `length` events.
+   * @param {number} length
+   */
   truncate(length) {
     for (const event of this.events.splice(length)) {
       for (const key of keysOf(event)) this.#index.get(key)?.pop();
@@ -69,11 +72,15 @@ export class EventLog {
    */
   #upTo(key, last) {
     const events = this.#index.get(key) ?? [];
-    return events.slice(0, lastAtMost(events, last, (event) => event.index) + 1);
+    const count = lastAtMost(events, last, (event) => event.index) + 1;
+    return events.slice(0, count);
   }
 }
 
-/** @param {RunEvent} event */
+/**
+ * Returns the keys under which the index lists an event.
+ * @param {RunEvent} event
+ */
 function keysOf({ kind, name, node, state }) {
   const keys = [kind, `${kind} ${name}`];
   return state === undefined ? keys : [...keys, stateKey(node)];

@@ -68,12 +68,18 @@ export function numberOf(event) {
   return `#${event.index + 1}`;
 }
 
-/** @param {RunEvent} event */
+/**
+ * Whether the event happens at a client of the whole system, rather than at a node.
+ * @param {RunEvent} event
+ */
 export function isClientEvent({ kind }) {
   return kind === 'call' || kind === 'result';
 }
 
-/** @param {RunEvent} event */
+/**
+ * Whether the event cuts or restores a link.
+ * @param {RunEvent} event
+ */
 export function isLinkChange({ kind }) {
   return kind === 'cut' || kind === 'heal';
 }
@@ -97,6 +103,7 @@ export function handlerOf(event) {
 }
 
 /**
+ * Returns the event's message, timer, record, input or output, with its exact JSON.
  * @param {RunEvent} event
  * @returns {Payload}
  */

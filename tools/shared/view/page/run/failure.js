@@ -30,9 +30,8 @@ export function witnessKind(run, event) {
  * @param {Run} run
  */
 export function hasMissedDeadline({ head, failure }) {
-  return (
-    head.is_timeout || (head.kind === 'progress' && failure !== undefined && failure.at < head.end)
-  );
+  if (head.is_timeout) return true;
+  return head.kind === 'progress' && failure !== undefined && failure.at < head.end;
 }
 
 /**
@@ -53,8 +52,9 @@ export function lastChangeOfAccused({ kind, witnesses, violation_nodes: accused 
     if (event.state === undefined || !accused.includes(event.node)) continue;
 
     const view = JSON.stringify(event.state);
-    const isFirst = !views.has(event.node);
-    if (!isFirst && (view !== views.get(event.node) || event.kind === 'start')) lastChange = event;
+    const previous = views.get(event.node);
+    const isChange = view !== previous || event.kind === 'start';
+    if (previous !== undefined && isChange) lastChange = event;
     views.set(event.node, view);
   }
   return lastChange;

@@ -21,14 +21,16 @@ export function keyEvents(run, cited, topical) {
   if (!failure) return [];
 
   const last = Math.max(...[failure, ...witnesses].map(({ index }) => index));
+
+  // If the topic has nothing to offer, we follow the values that the verdict quotes.
+  const appearances = cited.values.flatMap((value) => firstAppearances(run, value, last));
+  const background = topical.length > 0 ? topical.toReversed() : appearances;
+
   const byImportance = present([
     failure,
     handlerOf(failure),
     ...witnesses.toReversed(),
-    ...topical.toReversed(),
-    ...(topical.length > 0
-      ? []
-      : cited.values.flatMap((value) => firstAppearances(run, value, last))),
+    ...background,
     ...latestFaults(run, last),
     ...elections(run, last),
   ]);
@@ -60,7 +62,8 @@ function latestFaults({ events }, last) {
   const faults = events.slice(0, last + 1).filter(isFault);
   const batches = faults.filter((fault, position) => {
     const next = faults.at(position + 1);
-    return !isLinkChange(fault) || next?.at !== fault.at || !isLinkChange(next);
+    const continuesInNext = isLinkChange(fault) && next?.at === fault.at && isLinkChange(next);
+    return !continuesInNext;
   });
   return batches.slice(-maxFaults).reverse();
 }

@@ -11,7 +11,10 @@ import { isClientEvent } from './events.js';
  * @property {RunEvent | null} duplication the event at which the network made a second copy
  */
 
-/** @param {Message} message */
+/**
+ * Returns how many copies of the message have traveled.
+ * @param {Message} message
+ */
 export function copyCount({ duplication }) {
   return duplication ? 2 : 1;
 }

@@ -23,14 +23,17 @@ import { splitJsonLines } from './trace.js';
  */
 
 /**
- * @param {string} history the run in the format of runtime/trace/history.h
+ * Returns the operations in the order of their calls, with the checker's marks on them.
+ * @param {string} history the run in the format of runtime/trace/history.h, or '' if it has none
  * @param {RunEvent[]} events
  * @param {Marks} marks
  */
 export function readOperations(history, events, marks) {
-  /** @type {Map<number, Operation>} */
+  const records = history === '' ? [] : splitJsonLines(history, 'operations').records;
+
+  /** @type {Map<number, Operation>} by the number of the call's event */
   const byCall = new Map();
-  for (const line of splitJsonLines(history).records) {
+  for (const line of records) {
     const record = JSON.parse(line);
     const [callNumber, resultNumber] = record.events;
     const result = events[resultNumber - 1] ?? null;

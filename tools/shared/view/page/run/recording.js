@@ -52,11 +52,15 @@
  */
 
 /**
+ * Decompresses and parses one of the recording's strings.
  * @param {string} base64 JSON that has been compressed with zlib
  * @returns {Promise<any>}
  */
 export async function unpack(base64) {
-  const compressed = await (await fetch(`data:;base64,${base64}`)).blob();
+  // Fetching a data: URL is the quickest way to decode megabytes of Base64.
+  const response = await fetch(`data:;base64,${base64}`);
+  const compressed = await response.blob();
+
   const json = compressed.stream().pipeThrough(new DecompressionStream('deflate'));
   return new Response(json).json();
 }

@@ -2,6 +2,12 @@
 
 /** @import {Role} from './recording.js' */
 
+// A role's name is up to the solution, but C++ classifies it by giving it one of these colors.
+const leaderColor = 'green';
+
+/** The color of a follower or a backup, and of a node that has no role. */
+export const ordinaryColor = 'line';
+
 /**
  * Returns a text such as "leader, term 2".
  * @param {Role} role
@@ -15,7 +21,7 @@ export function roleText({ name, term }) {
  * @param {Role} role
  */
 export function isLeading({ color }) {
-  return color === 'green';
+  return color === leaderColor;
 }
 
 /**
@@ -23,7 +29,7 @@ export function isLeading({ color }) {
  * @param {Role} role
  */
 export function isNotable({ color }) {
-  return color !== 'line';
+  return color !== ordinaryColor;
 }
 
 /**
@@ -31,5 +37,5 @@ export function isNotable({ color }) {
  * @param {string} color
  */
 export function strongColor(color) {
-  return color === 'line' ? 'faint' : color;
+  return color === ordinaryColor ? 'faint' : color;
 }

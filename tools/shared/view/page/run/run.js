@@ -2,7 +2,7 @@
 
 /** @import {RunEvent} from './events.js' */
 /** @import {Operation} from './operations.js' */
-/** @import {NodeInterval, Role, RunData} from './recording.js' */
+/** @import {NodeInterval, RecordedTimer, Role, RunData} from './recording.js' */
 /** @import {Trace} from './trace.js' */
 import { present, unique } from '../util/lists.js';
 import { EventLog } from './event_log.js';
@@ -30,13 +30,16 @@ export class Run {
 
     /** In a tour, the captions belong to the witnesses. Other runs have no captions. */
     this.captions = data.marks.tour;
-    const decisive = lastChangeOfAccused(head, events) ?? events[data.decisive - 1];
-    this.witnesses = unique(
-      present([...head.witnesses.map((number) => events[number - 1]), decisive]),
-    );
+
+    /** @param {number} number counts from 1 */
+    const eventWithNumber = (number) => events[number - 1];
+    const decisive = lastChangeOfAccused(head, events) ?? eventWithNumber(data.decisive);
+
+    /** The events that show a violation, or that a tour's captions are about. */
+    this.witnesses = unique(present([...head.witnesses.map(eventWithNumber), decisive]));
     /** @type {RunEvent | undefined} the event that decides a failed run, or else the last one */
     this.failure = decisive ?? events.at(-1);
-    this.internalEvents = new Set(data.internal.map((number) => events[number - 1]));
+    this.internalEvents = new Set(data.internal.map(eventWithNumber));
 
     /** @type {Lane[]} */
     this.lanes = [
@@ -46,20 +49,13 @@ export class Run {
 
     this.outages = data.outages.map(withIndexes);
     this.roles = data.roles.map(withIndexes);
-    this.timers = data.timers.map(({ node, name, set, lasts, delay }) => {
-      return { node, name, set, end: set + lasts, due: set + delay };
-    });
+    this.timers = data.timers.map(timerSpanOf);
 
     this.messageOf = joinMessages(events);
     this.messages = unique([...this.messageOf.values()]);
 
     this.operations = readOperations(data.exports.history?.text ?? '', events, data.marks);
-    /** @type {Map<RunEvent, Operation>} */
-    this.operationOf = new Map();
-    for (const operation of this.operations) {
-      this.operationOf.set(operation.call, operation);
-      if (operation.result) this.operationOf.set(operation.result, operation);
-    }
+    this.operationOf = operationsByEvent(this.operations);
 
     this.log = new EventLog(head.nodes, joinWrites(events));
     for (const event of events) this.log.append(event);
@@ -99,7 +95,10 @@ export class Run {
     return this.head.nodes.indexOf(node);
   }
 
-  /** @param {RunEvent} event */
+  /**
+   * Whether the event happens at a node, rather than at a client or in the network.
+   * @param {RunEvent} event
+   */
   isAtNode(event) {
     return !isClientEvent(event) && this.head.nodes.includes(event.node);
   }
@@ -114,6 +113,7 @@ export class Run {
   }
 
   /**
+   * Whether the node is down after the event at `index`.
    * @param {number} node
    * @param {number} index
    */
@@ -122,6 +122,7 @@ export class Run {
   }
 
   /**
+   * Returns the node's role after the event at `index`, if it has one.
    * @param {number} node
    * @param {number} index
    * @returns {Role | undefined}
@@ -141,6 +142,28 @@ export class Run {
     const since = reports.at(-1);
     return { now: exactState(since), before: exactState(reports.at(-2)), since };
   }
+}
+
+/**
+ * Maps both the call and the result of each operation to it.
+ * @param {Operation[]} operations
+ */
+function operationsByEvent(operations) {
+  /** @type {Map<RunEvent, Operation>} */
+  const byEvent = new Map();
+  for (const operation of operations) {
+    byEvent.set(operation.call, operation);
+    if (operation.result) byEvent.set(operation.result, operation);
+  }
+  return byEvent;
+}
+
+/**
+ * Converts a timer's durations into points in time.
+ * @param {RecordedTimer} timer
+ */
+function timerSpanOf({ node, name, set, lasts, delay }) {
+  return { node, name, set, end: set + lasts, due: set + delay };
 }
 
 /**

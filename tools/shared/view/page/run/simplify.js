@@ -73,18 +73,30 @@ export class Simplifier {
     event.peer = this.#aliasOf(event.peer);
     event.text = this.#withAliases(event.text);
 
+    // We edit the source, because parsing it and printing it again would round large numbers.
     event.source = event.source.replace(stringOrName, (_, literal, colon) => {
-      const string = JSON.parse(literal);
-      const alias = string.startsWith('0x') ? this.#aliases.get(Number(string)) : undefined;
-      if (alias !== undefined) return colon ? `"${alias}":` : String(alias);
-
-      const plain = this.#plainValues.get(string);
-      return (plain === undefined ? literal : JSON.stringify(plain)) + colon;
+      const isName = colon !== '';
+      return this.#simplifyLiteral(literal, { isName }) + colon;
     });
 
     const { content, state } = JSON.parse(event.source);
     event.content = content;
     event.state = state;
+  }
+
+  /**
+   * Returns the JSON that replaces a string. An alias becomes a number, unless it names a field.
+   * @param {string} literal
+   * @param {{isName: boolean}} place
+   */
+  #simplifyLiteral(literal, { isName }) {
+    const string = JSON.parse(literal);
+
+    const alias = string.startsWith('0x') ? this.#aliases.get(Number(string)) : undefined;
+    if (alias !== undefined) return isName ? `"${alias}"` : String(alias);
+
+    const plain = this.#plainValues.get(string);
+    return plain === undefined ? literal : JSON.stringify(plain);
   }
 
   /** @param {number} id */
@@ -137,7 +149,9 @@ function choosePlainValues({ head, events }) {
   }
 
   const simplified = new Set([...strings].map((string) => plainValues.get(string) ?? string));
-  if (simplified.size < strings.size || head.violation.includes('bytes')) plainValues.clear();
+  const areAmbiguous = simplified.size < strings.size;
+  const mayBeAboutSizes = head.kind === 'cost';
+  if (areAmbiguous || mayBeAboutSizes) plainValues.clear();
   return plainValues;
 }
 

@@ -55,21 +55,29 @@ export function createHead(fields) {
 }
 
 /**
- * Splits a trace or a history into its first line and its records. The last line only counts the
- * records, so we drop it.
+ * Splits a trace or a history into its first line and its records. The last line counts the
+ * records, and we throw if it doesn't match them, since a part of a run would be misleading.
  * @param {string} text
+ * @param {'events' | 'operations'} countField the field of the last line that has the count
  */
-export function splitJsonLines(text) {
-  const [firstLine, ...rest] = text.trimEnd().split('\n');
-  return { firstLine, records: rest.slice(0, -1) };
+export function splitJsonLines(text, countField) {
+  const [firstLine, ...records] = text.trimEnd().split('\n');
+  const lastLine = records.pop() ?? '{}';
+
+  const expectedCount = JSON.parse(lastLine)[countField];
+  if (expectedCount !== records.length) throw new Error(`its list of ${countField} is incomplete`);
+  return { firstLine, records };
 }
 
 /**
+ * Parses a trace, and links each event to its cause.
  * @param {string} text
  * @returns {Trace}
  */
 export function readTrace(text) {
-  const { firstLine, records } = splitJsonLines(text);
+  const { firstLine, records } = splitJsonLines(text, 'events');
+
+  // JSON.parse() would round the seed.
   const seed = sourceOfField(firstLine, 'seed') || '0';
   const head = createHead({ ...JSON.parse(firstLine), seed });
 

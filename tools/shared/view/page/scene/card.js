@@ -7,6 +7,7 @@
 /** @import {Child} from '../util/dom.js' */
 /** @import {CardContent} from './card_content.js' */
 /** @import {Party} from './tiers.js' */
+import { isGame } from '../display.js';
 import { fieldsOfView, undrawnFields } from '../drawings/fields.js';
 import { formatJson, printable, unquoted } from '../json/format.js';
 import { childrenOf } from '../json/inspect.js';
@@ -45,6 +46,7 @@ export class Card {
   }
 
   /**
+   * Replaces everything on the card.
    * @param {CardContent} content
    * @param {DrawnField[]} drawn the declared fields of all nodes
    */
@@ -52,34 +54,43 @@ export class Card {
     const { rows, diskRows, subject, listsFields, role, fault } = content;
     this.#showHeading(content);
 
-    const memory = [
-      ...rows,
+    const details = [
       ...(subject && listsFields ? this.#fieldRows(subject, role, drawn) : []),
       ...(subject ? drawingRows(subject, drawn) : []),
       ...this.#outputRows(content),
     ];
 
-    if (fault === 'down' && memory.length > 0) {
+    // Of a node that is down, only the disk is current.
+    const hasMemory = rows.length > 0 || details.length > 0;
+    if (fault === 'down' && hasMemory) {
       const notice = element('li', { class: 'quiet' }, 'just before the crash:');
-      setChildren(this.#state, ...diskRows, notice, ...memory);
+      setChildren(this.#state, ...diskRows, notice, ...rows, ...details);
     } else {
-      setChildren(this.#state, ...rows, ...diskRows, ...memory.slice(rows.length));
+      setChildren(this.#state, ...rows, ...diskRows, ...details);
     }
   }
 
   /** @param {CardContent} content */
   #showHeading({ role, fault }) {
-    const { id, name, tag, kind } = this.#party;
+    const { id, name, tag } = this.#party;
     const isOutsider = typeof id === 'string';
-    const noun = isOutsider ? '' : this.#display.names.noun(id);
-    const facts = [this.#showsKind && (noun === 'node' ? kind : noun), role?.name, role?.term];
+    const facts = [this.#kindText(), role?.name, role?.term].filter(Boolean);
 
     setChildren(
       this.#heading,
       element('b', {}, isOutsider ? name : tag),
-      ...facts.map((fact) => fact && fact !== 'node' && span('role', fact)),
+      ...facts.map((fact) => span('role', fact)),
       fault && span('fault', fault),
     );
+  }
+
+  /** Returns the node's noun, or else the name of its group, or '' if neither is worth showing. */
+  #kindText() {
+    const { id, kind } = this.#party;
+    if (!this.#showsKind || typeof id === 'string') return '';
+
+    const noun = this.#display.names.noun(id);
+    return [noun, kind].find((text) => text !== 'node') ?? '';
   }
 
   /**
@@ -106,8 +117,8 @@ export class Card {
    * @param {string} text
    */
   #shorten(text) {
-    const { cited, page } = this.#display;
-    if (text.length <= maxValueLength || page === 'puzzle' || page === 'live game') return text;
+    const { cited } = this.#display;
+    if (text.length <= maxValueLength || isGame(this.#display)) return text;
 
     const positions = cited.values.map((value) => text.indexOf(`"${value}"`));
     const start = Math.max(...positions) - maxValueLength / 2;
@@ -140,15 +151,17 @@ export function valueText(value) {
 }
 
 /**
+ * Whether the role in the card's heading already says what the field does.
  * @param {Field} field
  * @param {Role | undefined} role
  */
 function isInHeading([name, value], role) {
   if (name === 'leads') return true;
   if (!role) return false;
-  return (
-    (role.name !== '' && unquoted(value) === role.name) || `${name} ${value.text}` === role.term
-  );
+
+  const isRoleName = role.name !== '' && unquoted(value) === role.name;
+  const isTerm = `${name} ${value.text}` === role.term;
+  return isRoleName || isTerm;
 }
 
 /**

@@ -9,8 +9,9 @@
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {Role} from '../run/recording.js' */
 /** @import {Cards} from '../topics/topic.js' */
+import { isGame } from '../display.js';
 import { withoutFields } from '../json/inspect.js';
-import { exactState } from '../run/events.js';
+import { exactState, noNode } from '../run/events.js';
 import { Moment, unlessFieldsDiffer } from '../topics/moment.js';
 import { drawRows } from '../topics/rows.js';
 
@@ -72,6 +73,7 @@ export class CardWriter {
   }
 
   /**
+   * Returns the content of one party's card.
    * @param {number | string} id a node or an outsider
    * @param {{role: Role | undefined, fault: Fault}} status
    * @param {Period} period
@@ -87,7 +89,8 @@ export class CardWriter {
 
     if (this.isIllustratedTour) return this.#inTour(id, content, period);
 
-    const covered = (rows && this.#cards?.covers) ?? [];
+    // If the topic has failed to describe the node, its rows cover nothing.
+    const covered = rows ? (this.#cards?.covers ?? []) : [];
     return {
       ...content,
       subject: hasMemory ? this.#subject(id, period, covered) : null,
@@ -96,9 +99,12 @@ export class CardWriter {
     };
   }
 
-  /** @param {Period} period */
+  /**
+   * Returns the topic's rows about the whole system.
+   * @param {Period} period
+   */
   board(period) {
-    return this.#draw(this.#cards?.board, 0, period) ?? [];
+    return this.#draw(this.#cards?.board, noNode, period) ?? [];
   }
 
   /**
@@ -119,7 +125,8 @@ export class CardWriter {
   }
 
   /**
-   * Returns null if the topic can't describe this moment.
+   * Draws the rows that one of the topic's functions returns, or returns null if it can't describe
+   * this moment.
    * @param {Cards['node'] | undefined} describe
    * @param {number | string} id
    * @param {Period} period
@@ -154,14 +161,14 @@ export class CardWriter {
    * @param {Period} period
    */
   #outputs(id, { last, since }) {
-    const { part, cited, page } = this.#display;
-    const isGame = page === 'puzzle' || page === 'live game';
+    const { part, cited } = this.#display;
+    const isInGame = isGame(this.#display);
 
     // A drawn log already shows which entries have been committed.
     const drawsLog = Object.values(part.fields).some(({ as }) => as === 'log');
-    if (drawsLog && !isGame) return [];
+    if (drawsLog && !isInGame) return [];
 
-    const hasRoom = isGame || this.#log.nodes.length <= maxNodesWithAllOutputs;
+    const hasRoom = isInGame || this.#log.nodes.length <= maxNodesWithAllOutputs;
     const own = this.#log.find(['emit'], last).filter(({ node }) => node === id);
     const shown = own.filter(({ content }) => hasRoom || cited.quotes(content));
     return shown.slice(-maxOutputs).map((event) => ({ event, isNew: event.index > since }));

@@ -67,11 +67,12 @@ export class LabelLayout {
     const xs = positionsNear(subject.x, size.width + reach);
     const ys = positionsNear(subject.y, size.height + reach);
     const axis = prefersSide ? 'y' : 'x';
+    const candidates = ys.flatMap((y) => xs.map((x) => this.#moveInside({ x, y }, size)));
 
     /** @type {Spot | null} */
     let best = null;
     let limit = isFocus ? Infinity : acceptableCost;
-    for (const box of ys.flatMap((y) => xs.map((x) => this.#moveInside({ x, y }, size)))) {
+    for (const box of candidates) {
       const offAxis = Math.abs(box[axis] - subject[axis]);
       const distance = gapBetween(box, subject) + offAxis * costPerPixelOffAxis;
       if (distance >= limit || !this.#isFree(box, subject)) continue;
@@ -95,7 +96,10 @@ export class LabelLayout {
     return this.#isFree(box, subject) ? { ...box, cost: 0 } : null;
   }
 
-  /** @param {Box} box */
+  /**
+   * Records that a label has been put here.
+   * @param {Box} box
+   */
   occupy(box) {
     this.#taken.push(box);
     this.#visibleCuts = this.#visibleCuts.map((points) =>
@@ -145,6 +149,7 @@ export class LabelLayout {
 }
 
 /**
+ * Returns the square that encloses a circle.
  * @param {Point} center
  * @param {number} radius
  * @returns {Box}
@@ -158,8 +163,8 @@ export function boxAround({ x, y }, radius) {
  * @param {Point} to
  */
 function samplePoints(from, to) {
-  return range(pointsPerCut).map((k) => {
-    const share = k / (pointsPerCut - 1);
+  return range(pointsPerCut).map((index) => {
+    const share = index / (pointsPerCut - 1);
     const point = { x: interpolate(from.x, to.x, share), y: interpolate(from.y, to.y, share) };
     return boxAround(point, 0);
   });
@@ -171,9 +176,9 @@ function samplePoints(from, to) {
  * @param {number} width
  */
 function positionsNear(center, width) {
-  return range(Math.floor(width / searchStep)).map((k) => {
-    const distance = Math.ceil(k / 2) * searchStep;
-    return k % 2 === 1 ? center + distance : center - distance;
+  return range(Math.floor(width / searchStep)).map((index) => {
+    const distance = Math.ceil(index / 2) * searchStep;
+    return index % 2 === 1 ? center + distance : center - distance;
   });
 }
 

@@ -9,10 +9,11 @@
 /** @import {Party, Tiers} from './tiers.js' */
 import { hasLink } from '../run/cuts.js';
 import { classNames, element, span } from '../util/dom.js';
-import { clamp, direction, distance } from '../util/geometry.js';
+import { clamp, distance } from '../util/geometry.js';
 import { range } from '../util/lists.js';
 import { boxAround, LabelLayout } from './label_layout.js';
 import { NetworkLabels } from './network_labels.js';
+import { discRadius, pointBetween, pointOnLoop } from './routes.js';
 import { Sprites } from './sprites.js';
 
 /**
@@ -38,7 +39,6 @@ import { Sprites } from './sprites.js';
  * @property {Link[]} [links] the links to draw, by default all
  */
 
-const discRadius = 21;
 const maxShortTagLength = 3;
 const maxHexDigits = 4;
 
@@ -54,11 +54,6 @@ const heights = [130, 150, 190, 200, 220, 260];
 /** How far the outer discs of a row move inward, so that no link passes through a third disc. */
 const rowCurvature = 44;
 
-/** The distance from a disc's center at which a packet starts and ends. */
-const packetMargin = discRadius + 14;
-
-/** Packets keep to the right of their link, so that the two directions don't collide. */
-const laneOffset = 7;
 const minPacketSpacing = 16;
 
 export class Network {
@@ -87,6 +82,7 @@ export class Network {
   }
 
   /**
+   * Draws one frame.
    * @param {NetworkFrame} frame
    * @param {{isMoving: boolean}} options
    */
@@ -120,11 +116,7 @@ export class Network {
 
     this.#centers = cardBoxes.map(({ left, width }, node) => {
       const isUpper = this.#tiers.upper.includes(node);
-      const tier = isUpper ? this.#tiers.upper : this.#tiers.lower;
-
-      // A tier of three or more is a parabola. This goes from -1 at its left end to 1 at its right.
-      const fromMiddle = tier.length > 2 ? (2 * tier.indexOf(node)) / (tier.length - 1) - 1 : 0;
-      const inset = discRadius + discMargin.toCard + rowCurvature * fromMiddle ** 2;
+      const inset = discInset(node, isUpper ? this.#tiers.upper : this.#tiers.lower);
 
       const center = { x: left + width / 2 - room.left, y: isUpper ? inset : room.height - inset };
       const cardEdge = { x: center.x, y: isUpper ? 0 : room.height };
@@ -135,6 +127,7 @@ export class Network {
   }
 
   /**
+   * Marks the focused node, and runs down the rings of timers.
    * @param {Note[]} notes
    * @param {NetworkFrame['rings']} rings
    */
@@ -149,7 +142,7 @@ export class Network {
   }
 
   /**
-   * Returns the ends of each line that marks a cut.
+   * Draws the links, and returns the ends of each line that marks a cut.
    * @param {Link[] | undefined} links
    * @param {Link[]} cuts
    */
@@ -171,18 +164,20 @@ export class Network {
    * @returns {[Point, Point][]}
    */
   #drawLink(one, other, cuts) {
-    const isCutThere = hasLink(cuts, one, other);
-    const isCutBack = hasLink(cuts, other, one);
-    const look = isCutThere && isCutBack ? 'cut' : '';
+    const isCutForward = hasLink(cuts, one, other);
+    const isCutBackward = hasLink(cuts, other, one);
+    const look = isCutForward && isCutBackward ? 'cut' : '';
     this.#sprites.line(`link ${one} ${other}`, look, this.#centers[one], this.#centers[other]);
 
-    if (!isCutThere && !isCutBack) return [];
-    if (isCutThere && isCutBack) {
-      return [[this.#pointOnLink(one, other, 0, 0), this.#pointOnLink(one, other, 1, 0)]];
+    if (!isCutForward && !isCutBackward) return [];
+    if (isCutForward && isCutBackward) {
+      const centered = { offset: 0 };
+      const start = this.#pointOnLink(one, other, 0, centered);
+      return [[start, this.#pointOnLink(one, other, 1, centered)]];
     }
 
     // A one-way cut leads from the sender to a bar halfway.
-    const [from, to] = isCutThere ? [one, other] : [other, one];
+    const [from, to] = isCutForward ? [one, other] : [other, one];
     const start = this.#pointOnLink(from, to, 0);
     const bar = this.#pointOnLink(from, to, 0.5);
     this.#sprites.line(`cut ${from} ${to}`, 'cut one-way', start, bar);
@@ -190,26 +185,15 @@ export class Network {
   }
 
   /**
-   * Returns a point on the way between two discs, with the direction of travel there. A message to
-   * the sender itself circles its disc.
    * @param {number} from
    * @param {number} to
    * @param {number} share
-   * @param {number} offset to the right of the link
+   * @param {{offset?: number}} [options]
    */
-  #pointOnLink(from, to, share, offset = laneOffset) {
+  #pointOnLink(from, to, share, options) {
     const start = this.#centers[from];
-    const end = this.#centers[to];
-    const isLoop = from === to;
-
-    const angle = isLoop ? 2 * Math.PI * share : direction(start, end);
-    const ahead = isLoop ? 0 : packetMargin + share * (distance(start, end) - 2 * packetMargin);
-    const aside = isLoop ? -packetMargin : offset;
-    return {
-      x: start.x + ahead * Math.cos(angle) - aside * Math.sin(angle),
-      y: start.y + ahead * Math.sin(angle) + aside * Math.cos(angle),
-      angle,
-    };
+    if (from === to) return pointOnLoop(start, share);
+    return pointBetween(start, this.#centers[to], share, options);
   }
 
   /**
@@ -262,6 +246,20 @@ export class Network {
     const subject = this.#centers[node];
     return { key, speaker: key, subject, text, look: 'note', isFocus, onclick: null };
   }
+}
+
+/**
+ * Returns the distance from a card to the center of its disc. Three or more discs form a parabola.
+ * @param {number} node
+ * @param {number[]} tier
+ */
+function discInset(node, tier) {
+  const minInset = discRadius + discMargin.toCard;
+  if (tier.length <= 2) return minInset;
+
+  const middle = (tier.length - 1) / 2;
+  const fromMiddle = (tier.indexOf(node) - middle) / middle;
+  return minInset + rowCurvature * fromMiddle ** 2;
 }
 
 /** @param {Party} party */

@@ -24,6 +24,7 @@ const widthPerLabel = 100;
 /** If the focused label would hide something at its natural width (''), we try these in turn. */
 const focusWidths = ['', '98%', '38%', '26%'];
 
+/** The line from a subject ends at least this far inside its label. */
 const pointerInset = 8;
 
 export class NetworkLabels {
@@ -44,30 +45,31 @@ export class NetworkLabels {
    */
   draw(labels, layout, { width, isMoving }) {
     const byPriority = labels.toSorted((one, other) => priorityOf(other) - priorityOf(one));
+    const maxCount = width / widthPerLabel;
 
     const said = new Set();
     for (const label of byPriority) {
       const statement = `${label.speaker}: ${label.text}`;
-      if (label.text === '' || said.has(statement) || said.size >= width / widthPerLabel) continue;
+      if (label.text === '' || said.has(statement) || said.size >= maxCount) continue;
 
       said.add(statement);
-      this.#drawLabel(label, layout, isMoving);
+      this.#drawLabel(label, layout, { isMoving });
     }
   }
 
   /**
    * @param {Label} label
    * @param {LabelLayout} layout
-   * @param {boolean} isMoving
+   * @param {{isMoving: boolean}} frame
    */
-  #drawLabel(label, layout, isMoving) {
+  #drawLabel(label, layout, { isMoving }) {
     const { key, subject, text, look, isFocus, onclick } = label;
     const className = classNames('label', look, isFocus && 'focus', onclick && 'clickable');
     const sprite = this.#sprites.use(`label ${key}`, className);
     sprite.textContent = text;
     sprite.onclick = onclick;
 
-    const spot = this.#findSpot(label, sprite, layout, isMoving);
+    const spot = this.#findSpot(label, sprite, layout, { isMoving });
     if (!spot) {
       this.#sprites.remove(`label ${key}`);
       return;
@@ -91,9 +93,9 @@ export class NetworkLabels {
    * @param {Label} label
    * @param {HTMLElement} sprite
    * @param {LabelLayout} layout
-   * @param {boolean} isMoving
+   * @param {{isMoving: boolean}} frame
    */
-  #findSpot({ subject, look, isFocus }, sprite, layout, isMoving) {
+  #findSpot({ subject, look, isFocus }, sprite, layout, { isMoving }) {
     const wish = { subject, isFocus, prefersSide: look === 'note' };
     const offset = isMoving ? this.#offsets.get(sprite) : undefined;
 
@@ -111,7 +113,10 @@ export class NetworkLabels {
   }
 }
 
-/** @param {Label} label */
+/**
+ * The focused message comes first, followed by the focused note.
+ * @param {Label} label
+ */
 function priorityOf({ isFocus, look }) {
   if (!isFocus) return 0;
   return look === 'note' ? 1 : 2;

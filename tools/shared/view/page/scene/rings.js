@@ -26,9 +26,7 @@ export class Rings {
     const topical = spans.filter(({ name }) => name === timer?.name);
     this.#spans = topical.length > 0 ? topical : spans;
 
-    const names = unique(spans.map(({ name }) => name));
-    const fallback = `time until ${names.length === 1 ? names[0] : 'the next timeout'}`;
-    const meaning = timer && topical.length > 0 ? timer.legend : fallback;
+    const meaning = timer && topical.length > 0 ? timer.legend : genericMeaning(spans);
     this.legend = spans.length > 0 ? `ring: ${meaning}` : '';
   }
 
@@ -47,4 +45,10 @@ export class Rings {
     const delay = next.due - next.set;
     return delay === 0 ? 0 : clamp((next.due - now) / delay, 0, 1);
   }
+}
+
+/** @param {TimerSpan[]} spans */
+function genericMeaning(spans) {
+  const names = unique(spans.map(({ name }) => name));
+  return `time until ${names.length === 1 ? names[0] : 'the next timeout'}`;
 }

@@ -5,8 +5,9 @@
 /** @import {TraceHead} from '../run/trace.js' */
 /** @import {CardContent} from './card_content.js' */
 import { drawFields } from '../drawings/fields.js';
-import { strongColor } from '../run/roles.js';
+import { ordinaryColor, strongColor } from '../run/roles.js';
 import { element, keepHeight } from '../util/dom.js';
+import { present } from '../util/lists.js';
 import { Card } from './card.js';
 import { Network } from './network.js';
 import { arrangeTiers, findParties, leftToRight } from './tiers.js';
@@ -49,7 +50,7 @@ export class Scene {
       style: `--columns: ${columnCount}`,
       role: 'group',
       'aria-label': 'The nodes',
-      tabindex: columnCount > maxUnscrolledColumns && 0,
+      tabindex: columnCount > maxUnscrolledColumns ? 0 : undefined,
     };
     const [upper, lower] = this.#tierBoxes;
     const picture = element('div', {}, upper, this.network.box, lower);
@@ -57,11 +58,12 @@ export class Scene {
   }
 
   /**
+   * Fills in the cards, the board and the legend. The network is drawn separately, for each frame.
    * @param {CardContent[]} contents one for each party
    * @param {{board: HTMLElement[], ringLegend: string}} surroundings
    */
   show(contents, { board, ringLegend }) {
-    const subjects = contents.flatMap(({ subject }) => (subject ? [subject] : []));
+    const subjects = present(contents.map(({ subject }) => subject));
     const drawn = drawFields(subjects, this.#nodes, this.#display);
 
     for (const [position, content] of contents.entries()) {
@@ -88,14 +90,15 @@ export class Scene {
 }
 
 /**
+ * Gives a card, disc or tray the color of its node's role, or red while the node is down.
  * @param {HTMLElement} target
  * @param {CardContent} content
  */
 export function colorByRole(target, { role, fault }) {
-  const roleColor = role?.color ?? 'line';
+  const roleColor = role?.color ?? ordinaryColor;
   const color = fault === 'down' ? 'red' : strongColor(roleColor);
 
   target.style.setProperty('--role', `var(--${color})`);
   target.classList.toggle('down', fault === 'down');
-  target.classList.toggle('notable', roleColor !== 'line');
+  target.classList.toggle('notable', roleColor !== ordinaryColor);
 }

@@ -17,6 +17,7 @@ export class Sprites {
     this.#parent = parent;
   }
 
+  /** Starts to track which elements are used. */
   beginFrame() {
     this.#unused = new Set(this.#byKey.keys());
   }
@@ -47,6 +48,7 @@ export class Sprites {
   }
 
   /**
+   * Draws a straight line.
    * @param {string} key
    * @param {string} look more classes from styles/network.css
    * @param {Point} from

@@ -44,6 +44,7 @@ export function findParties({ nodes, groups }, { part, names, page }) {
 }
 
 /**
+ * Uses the tiers that a tour declares, and otherwise groups the parties by their kinds.
  * @param {Party[]} parties
  * @param {Display} display
  * @returns {Tiers}

@@ -1,15 +1,19 @@
 // Formats counts, times and arbitrary strings. All times in a run are in nanoseconds.
 
 export const nanosecondsPerSecond = 1e9;
+const nanosecondsPerMicrosecond = 1e3;
 
 const timeUnits = [
   { symbol: 's', size: nanosecondsPerSecond },
   { symbol: 'ms', size: 1e6 },
-  { symbol: 'µs', size: 1e3 },
+  { symbol: 'µs', size: nanosecondsPerMicrosecond },
   { symbol: 'ns', size: 1 },
 ];
 
 const maxQuotedLength = 24;
+
+/** Matches any control character other than a newline or a tab. */
+const unprintable = /[^\P{Cc}\n\t]/u;
 
 /** What we show in place of a string that isn't text. */
 export const binaryPlaceholder = 'bytes';
@@ -38,8 +42,9 @@ export function listOf(items) {
  * @param {number} nanoseconds
  */
 export function timeText(nanoseconds) {
-  const microseconds = Math.floor(nanoseconds / 1e3);
-  return `${(microseconds / 1e6).toFixed(6)} s`;
+  // Reports truncate to whole microseconds, whereas toFixed() would round.
+  const truncated = nanoseconds - (nanoseconds % nanosecondsPerMicrosecond);
+  return `${(truncated / nanosecondsPerSecond).toFixed(6)} s`;
 }
 
 /**
@@ -55,6 +60,7 @@ export function durationText(nanoseconds) {
 }
 
 /**
+ * Cuts a text short if it is too long, ending it with an ellipsis.
  * @param {string} text
  * @param {number} maxLength including the ellipsis
  */
@@ -67,7 +73,7 @@ export function clipped(text, maxLength) {
  * @param {string} text
  */
 export function readable(text) {
-  return /[^\P{Cc}\n\t]/u.test(text) ? binaryPlaceholder : text;
+  return unprintable.test(text) ? binaryPlaceholder : text;
 }
 
 /**

@@ -46,6 +46,7 @@ const patterns = {
 };
 
 /**
+ * Returns a label such as "→4 Vote {term: 1}".
  * @param {RunEvent} event
  * @param {string} what describes the payload, by default with all of its fields
  */
@@ -54,7 +55,10 @@ export function labelOf(event, what = fullText(payloadOf(event))) {
   return patterns[event.kind](words);
 }
 
-/** @param {Operation} operation */
+/**
+ * Returns the label of the operation's result, or says that it has none.
+ * @param {Operation} operation
+ */
 export function resultText({ result }) {
   return result ? labelOf(result) : 'no result';
 }

@@ -11,7 +11,10 @@ const firstHexadecimalId = 2 ** 16;
  * @typedef {number | string} AnyId
  */
 
-/** @param {number} id */
+/**
+ * Whether reports print this id in hexadecimal.
+ * @param {number} id
+ */
 export function isHexadecimal(id) {
   return id >= firstHexadecimalId;
 }
@@ -32,22 +35,34 @@ export class Names {
     this.#nouns = nouns;
   }
 
-  /** @param {AnyId} id */
+  /**
+   * Whether the id belongs to one of the nodes.
+   * @param {AnyId} id
+   */
   has(id) {
     return this.#nouns.has(Number(id));
   }
 
-  /** @param {AnyId} id */
+  /**
+   * Returns a noun such as "server".
+   * @param {AnyId} id
+   */
   noun(id) {
     return this.#nouns.get(Number(id)) ?? 'node';
   }
 
-  /** @param {AnyId} id */
+  /**
+   * Returns a name such as "server 21".
+   * @param {AnyId} id
+   */
   full(id) {
     return `${this.noun(id)} ${idText(Number(id))}`;
   }
 
-  /** @param {AnyId} id */
+  /**
+   * Returns a tag such as "S21". A hexadecimal id can't be mistaken for a term, and stays as it is.
+   * @param {AnyId} id
+   */
   tag(id) {
     const text = idText(Number(id));
     if (!this.has(id) || isHexadecimal(Number(id))) return text;

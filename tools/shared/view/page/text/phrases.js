@@ -30,7 +30,11 @@ const fieldsWithNodeIds = [
 /** In these fields, even an empty string is worth showing. */
 const fieldsWithUserData = ['value', 'text'];
 
+/** Of a longer list of objects, we give only the length. */
 const maxListedObjects = 2;
+
+/** No count or index in a test has this many digits. */
+const randomId = /\d{9}/;
 
 /**
  * Returns the tag of the node that a field refers to, or undefined if it holds something else.
@@ -44,6 +48,7 @@ export function tagInField(name, value, names) {
 }
 
 /**
+ * Returns a phrase for each of the innermost values.
  * @param {Json} value
  * @param {Names} names
  * @param {string} name the field that holds the value, if any
@@ -61,6 +66,8 @@ export function phrasesOf(value, names, name = '') {
   if (items && items.length > maxListedObjects && items[0].fields) {
     return [{ text: `${items.length} ${name}` }];
   }
+
+  // A list of numbers stays in one piece.
   if (items && !items.every(({ text }) => startsWithDigit(text))) {
     return items.flatMap((item) => phrasesOf(item, names, name));
   }
@@ -82,8 +89,8 @@ function phrasesOfFields(fields, names) {
     const name = printable(key);
     return phrasesOf(value, names, name).map((phrase) => {
       const { field, text } = phrase;
-      if (field === undefined || field === name || !outerNames.includes(field)) return phrase;
-      return { ...phrase, field: name, text: `${name}.${text}` };
+      const isAmbiguous = field !== undefined && field !== name && outerNames.includes(field);
+      return isAmbiguous ? { ...phrase, field: name, text: `${name}.${text}` } : phrase;
     });
   });
 }
@@ -107,13 +114,8 @@ function singlePhrase(value, names, name) {
 
   const string = stringIn(value);
   if (string === undefined || isIdOrDuration(string)) {
-    const isRandomId = /\d{9}/.test(text);
-    return {
-      text: `${name} ${unquoted(value)}`,
-      field: name,
-      isNumeric: true,
-      isNoise: isRandomId,
-    };
+    const isNoise = randomId.test(text);
+    return { text: `${name} ${unquoted(value)}`, field: name, isNumeric: true, isNoise };
   }
 
   const isBinary = text.includes('\\u00');

@@ -4,8 +4,11 @@
 /** @import {Part} from '../part.js' */
 import { element } from '../util/dom.js';
 
-/** Matches a word followed by an id ("node 4"), or a plural followed by a list ("nodes 4 and 9"). */
-const wordWithIds = /\b([a-z]+) ((?<=s )\d+(?:, \d+)* (?:and|or|to) \d+|\d+)\b/gi;
+/** Matches a list such as "4, 7 and 9", provided that it follows a plural. */
+const listOfIds = /(?<=s )\d+(?:, \d+)* (?:and|or|to) \d+/;
+
+/** Matches a word followed by an id ("node 4") or by a list ("nodes 4 and 9"), capturing both. */
+const wordWithIds = new RegExp(String.raw`\b([a-z]+) (${listOfIds.source}|\d+)\b`, 'gi');
 
 /** Matches the number of a rule, such as "4b.5". */
 const ruleNumber = /\b(\d[a-z]\.\d+)/;
@@ -38,8 +41,12 @@ export function withTags(prose, names) {
  * @param {Part} part
  */
 export function withRuleLinks(text, part) {
+  // Since the pattern captures, the pieces include the rules' numbers.
   return text.split(ruleNumber).map((piece) => {
-    const address = ruleNumber.test(piece) && part.lessonAddress(piece.split('.')[0]);
+    if (!ruleNumber.test(piece)) return piece;
+
+    const [partId] = piece.split('.');
+    const address = part.lessonAddress(partId);
     return address ? element('a', { href: `${address}#${piece}` }, piece) : piece;
   });
 }
@@ -57,6 +64,7 @@ export function linkToLesson(part) {
 }
 
 /**
+ * Whether the word is the noun's singular or plural.
  * @param {string} word
  * @param {string} noun
  */

@@ -44,6 +44,7 @@ const patterns = {
 };
 
 /**
+ * Returns the full name of the node or client at which the event happens, or "network".
  * @param {RunEvent} event
  * @param {Names} names
  */

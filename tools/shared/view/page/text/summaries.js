@@ -18,7 +18,10 @@ import { phrasesOf } from './phrases.js';
 const maxUnabridgedLength = 30;
 const maxShortPhrases = 4;
 
-/** @param {Payload} payload */
+/**
+ * Whether there is more to the payload than its type.
+ * @param {Payload} payload
+ */
 export function hasFields({ content }) {
   return content !== '' && content !== '{}';
 }
@@ -38,8 +41,7 @@ export function fullText(payload) {
  * @param {Names} names
  */
 export function detailedSummary(payload, names) {
-  const meaningful = phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
-  return joinPhrases(payload, meaningful);
+  return joinPhrases(payload, meaningfulPhrases(payload, names));
 }
 
 /**
@@ -48,9 +50,9 @@ export function detailedSummary(payload, names) {
  * @param {Names} names
  */
 export function parenthesizedSummary(payload, names) {
-  const meaningful = phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
-  const texts = meaningful.map(({ text }) => text.trim());
-  return printable(payload.name) + (texts.length > 0 ? ` (${texts.join(', ')})` : '');
+  const name = printable(payload.name);
+  const phrases = meaningfulPhrases(payload, names);
+  return phrases.length > 0 ? `${name} (${commaSeparated(phrases)})` : name;
 }
 
 /**
@@ -58,16 +60,17 @@ export function parenthesizedSummary(payload, names) {
  * 'AppendEntries: term 3, "x=1"…'.
  * @param {Payload} payload
  * @param {Names} names
- * @param {Payload[]} rivals payloads from which the summary must distinguish this one
+ * @param {Payload[]} siblings payloads from which the summary must distinguish this one
  */
-export function shortSummary(payload, names, rivals = []) {
+export function shortSummary(payload, names, siblings = []) {
   const all = phrasesIn(payload, names);
   const kept = new Set(mainPhrases(all));
   const mainText = joinPhrases(payload, [...kept]);
 
-  for (const rival of rivals) {
-    const theirs = phrasesIn(rival, names);
-    if (joinPhrases(rival, mainPhrases(theirs)) !== mainText) continue;
+  // If a sibling would get the same summary, we add the first phrase in which the two differ.
+  for (const sibling of siblings) {
+    const theirs = phrasesIn(sibling, names);
+    if (joinPhrases(sibling, mainPhrases(theirs)) !== mainText) continue;
 
     const difference = all.find(({ text }, position) => text !== theirs[position]?.text);
     if (difference) kept.add(difference);
@@ -84,7 +87,9 @@ export function shortSummary(payload, names, rivals = []) {
  * @param {number} room
  */
 export function fittedSummary(payload, names, room) {
-  const all = phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
+  const all = meaningfulPhrases(payload, names);
+
+  // Further numbers are worth their room only if there are few of them.
   const byImportance = new Set([
     ...all.slice(0, 1),
     ...all.filter(({ isNumeric }) => !isNumeric),
@@ -111,7 +116,18 @@ function phrasesIn(payload, names) {
   return hasFields(payload) ? phrasesOf(parseJson(payload.content), names) : [];
 }
 
-/** @param {Phrase[]} phrases */
+/**
+ * @param {Payload} payload
+ * @param {Names} names
+ */
+function meaningfulPhrases(payload, names) {
+  return phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
+}
+
+/**
+ * Keeps all phrases if they are short, and otherwise the first one and a few that aren't numbers.
+ * @param {Phrase[]} phrases
+ */
 function mainPhrases(phrases) {
   const legible = phrases.filter(({ text }) => text !== binaryPlaceholder);
   const length = legible.reduce((sum, { text }) => sum + text.length, 0);
@@ -126,6 +142,10 @@ function mainPhrases(phrases) {
  * @param {Phrase[]} phrases
  */
 function joinPhrases({ name }, phrases) {
-  const texts = phrases.map(({ text }) => text.trim());
-  return printable(name) + (texts.length > 0 ? `: ${texts.join(', ')}` : '');
+  return phrases.length > 0 ? `${printable(name)}: ${commaSeparated(phrases)}` : printable(name);
+}
+
+/** @param {Phrase[]} phrases */
+function commaSeparated(phrases) {
+  return phrases.map(({ text }) => text.trim()).join(', ');
 }

@@ -9,6 +9,7 @@
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {WriteFate} from '../run/writes.js' */
 /** @import {AnyId} from '../text/names.js' */
+import { noNode } from '../run/events.js';
 
 export class Moment {
   #log;
@@ -25,7 +26,7 @@ export class Moment {
     this.#display = display;
 
     this.last = last;
-    this.id = typeof party === 'number' ? party : 0;
+    this.id = typeof party === 'number' ? party : noNode;
     this.noun = typeof party === 'number' ? display.names.noun(party) : party;
     this.nodes = log.nodes;
     this.names = display.names;
@@ -79,6 +80,11 @@ export class Moment {
     return new Moment(this.#log, this.#display, this.last, id);
   }
 
+  /** Returns the same moment from the point of view of each node. */
+  ofEachNode() {
+    return this.nodes.map((id) => this.of(id));
+  }
+
   /**
    * Returns the moment right after an earlier event, from the point of view of that event's node.
    * @param {RunEvent} event
@@ -88,6 +94,7 @@ export class Moment {
   }
 
   /**
+   * Returns what has become of a write so far.
    * @param {RunEvent} persist
    * @returns {WriteFate}
    */
@@ -97,7 +104,10 @@ export class Moment {
     return write.end && write.end.index <= this.last ? write.fate : 'in flight';
   }
 
-  /** @param {AnyId} id */
+  /**
+   * Returns a node's short name, such as "S21".
+   * @param {AnyId} id
+   */
   tag(id) {
     return this.names.tag(id);
   }

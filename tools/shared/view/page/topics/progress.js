@@ -18,7 +18,10 @@ export function between(events, begin, end) {
  * @param {Progress[]} attempts
  */
 export function bestOf(attempts) {
-  return attempts.reduce((best, each) => (each.doneCount > best.doneCount ? each : best), {
-    doneCount: 0,
-  });
+  /** @type {Progress} */
+  let best = { doneCount: 0 };
+  for (const attempt of attempts) {
+    if (attempt.doneCount > best.doneCount) best = attempt;
+  }
+  return best;
 }

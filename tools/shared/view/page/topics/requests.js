@@ -6,6 +6,7 @@ import { clipped, quoted } from '../text/format.js';
 import { chip, latest } from './rows.js';
 
 const maxKeyLength = 26;
+const plainKey = /^[a-z]{1,12}$/;
 
 /**
  * @typedef {object} Request
@@ -46,6 +47,16 @@ export function requestsAt(at, { inputs, responses, idOf }) {
 }
 
 /**
+ * Returns the requests in the order in which they have ended or, if they are open, begun.
+ * @param {Request[]} requests
+ */
+export function sortedByActivity(requests) {
+  /** @param {Request} request */
+  const lastActivity = ({ input, end }) => (end ?? input).index;
+  return requests.toSorted((one, other) => lastActivity(one) - lastActivity(other));
+}
+
+/**
  * Keeps the requests that have begun or ended most recently, and those whose values are quoted by
  * a verdict.
  * @param {Moment} at
@@ -54,12 +65,10 @@ export function requestsAt(at, { inputs, responses, idOf }) {
  */
 export function recentRequests(at, requests, count) {
   /** @param {Request} request */
-  const lastActivity = ({ input, end }) => (end ?? input).index;
-  /** @param {Request} request */
   const isCited = ({ input, end }) =>
     at.cited.quotes(input.content) || at.cited.quotes(end?.content);
 
-  const byActivity = requests.toSorted((one, other) => lastActivity(one) - lastActivity(other));
+  const byActivity = sortedByActivity(requests);
   const newest = byActivity.at(-1);
   const kept = latest(byActivity, count, (request) => request === newest || isCited(request));
   return requests.filter((request) => kept.includes(request));
@@ -84,7 +93,10 @@ export function responseChip(at, response, text) {
   return chip(text, response.index === at.cited.failure ? 'bad' : 'good');
 }
 
-/** @param {Request} request */
+/**
+ * Returns the request's input, and its end if it has one.
+ * @param {Request} request
+ */
 export function eventsOf({ input, end }) {
   return end ? [input, end] : [input];
 }
@@ -126,7 +138,7 @@ export function resultWords(result) {
  * @param {string} key
  */
 export function keyText(key) {
-  return /^[a-z]{1,12}$/.test(key) ? key : `key ${clipped(JSON.stringify(key), maxKeyLength)}`;
+  return plainKey.test(key) ? key : `key ${clipped(JSON.stringify(key), maxKeyLength)}`;
 }
 
 /**

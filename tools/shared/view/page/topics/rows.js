@@ -22,6 +22,7 @@ import { present, range } from '../util/lists.js';
 /** @typedef {Optional<Row>[]} Rows */
 
 /**
+ * Creates a colored label.
  * @param {string | number} text
  * @param {Look} look
  * @returns {Chip}
@@ -31,6 +32,7 @@ export function chip(text, look = '') {
 }
 
 /**
+ * Creates a line of a card, skipping the chips that are absent.
  * @param {string} title may be empty
  * @param {...Optional<Chip>} chips
  * @returns {Row}
@@ -50,13 +52,24 @@ export function listRow(title, chips, placeholder) {
 }
 
 /**
+ * Says how many items a row leaves out, or returns null if it shows all of them.
+ * @param {number} omittedCount
+ * @param {Look} look
+ */
+export function moreChip(omittedCount, look = 'vacant') {
+  return omittedCount > 0 ? chip(`${omittedCount} more`, look) : null;
+}
+
+/**
  * Returns `size` chips, of which the first have the tags. They are green if they are a majority.
  * @param {string[]} tags
  * @param {number} size
  */
 export function tally(tags, size) {
   const tone = tags.length > size / 2 ? 'good' : 'busy';
-  return range(size).map((k) => (k < tags.length ? chip(tags[k], tone) : chip('', 'vacant')));
+  return range(size).map((index) =>
+    index < tags.length ? chip(tags[index], tone) : chip('', 'vacant'),
+  );
 }
 
 /**

@@ -5,7 +5,8 @@
 import { strictly, unlessFieldsDiffer } from './moment.js';
 
 /**
- * Returns undefined if the topic has no words for the type, or expects it to have other fields.
+ * Returns the topic's words for an event, or undefined if it has none for the type or expects other
+ * fields.
  * @param {{name: string, content: unknown}} event
  * @param {Display} display
  */
@@ -17,6 +18,7 @@ export function plainWords({ name, content = {} }, { part: { topic }, names, pag
 }
 
 /**
+ * Like plainWords(), but for a payload whose content is still JSON text.
  * @param {Payload} payload
  * @param {Display} display
  */

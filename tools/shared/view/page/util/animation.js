@@ -2,6 +2,7 @@
 
 import { clamp } from './geometry.js';
 
+/** Whether the reader has asked her system for fewer animations. */
 export function prefersReducedMotion() {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
@@ -23,9 +24,13 @@ export class Animator {
     }
 
     const begin = performance.now();
+    const durationMs = 1000 * seconds;
+
     /** @param {number} now */
     const drawFrame = (now) => {
-      const progress = clamp((now - begin) / (1000 * seconds), 0, 1);
+      const progress = clamp((now - begin) / durationMs, 0, 1);
+
+      // We request the next frame first, so that `draw` can cancel it by calling stop().
       if (progress < 1) this.#nextFrame = requestAnimationFrame(drawFrame);
       draw(progress);
     };
@@ -41,8 +46,10 @@ export class Animator {
 
     let previous = performance.now();
     const drawFrame = () => {
-      const elapsedMs = performance.now() - previous;
-      previous += elapsedMs;
+      const now = performance.now();
+      const elapsedMs = now - previous;
+      previous = now;
+
       this.#nextFrame = requestAnimationFrame(drawFrame);
       draw(elapsedMs);
     };

@@ -13,6 +13,7 @@
  */
 
 /**
+ * Creates an element, as in `element('a', { href }, 'Back')`.
  * @template {keyof HTMLElementTagNameMap} Tag
  * @param {Tag} tag
  * @param {Record<string, AttributeValue>} attributes
@@ -36,6 +37,7 @@ export function element(tag, attributes = {}, ...children) {
 }
 
 /**
+ * Like replaceChildren(), but skips the children that are absent.
  * @param {Element} parent
  * @param {...Child} children
  */
@@ -44,6 +46,7 @@ export function setChildren(parent, ...children) {
 }
 
 /**
+ * Creates a span with these classes.
  * @param {string} className
  * @param {...Child} children
  */
@@ -60,6 +63,7 @@ export function classNames(...names) {
 }
 
 /**
+ * Wraps the text in a <mark> if the condition holds.
  * @param {string} text
  * @param {boolean} isMarked
  */
@@ -78,6 +82,7 @@ export function byId(id) {
 }
 
 /**
+ * Like querySelectorAll(), but returns an array.
  * @param {ParentNode} parent
  * @param {string} selector
  * @returns {HTMLElement[]}

@@ -3,6 +3,7 @@
 /** @typedef {{x: number, y: number}} Point */
 
 /**
+ * Limits a value to a range. If the range is empty, `min` wins.
  * @param {number} value
  * @param {number} min
  * @param {number} max
@@ -22,6 +23,7 @@ export function interpolate(from, to, share) {
 }
 
 /**
+ * Returns the length of the straight line between two points.
  * @param {Point} from
  * @param {Point} to
  */

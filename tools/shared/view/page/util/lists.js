@@ -61,8 +61,11 @@ export function lastAtMost(sorted, limit, keyOf = Number) {
 
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (keyOf(sorted[middle]) <= limit) low = middle + 1;
-    else high = middle;
+    if (keyOf(sorted[middle]) <= limit) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
   }
   return low - 1;
 }
@@ -76,6 +79,9 @@ export function lastAtMost(sorted, limit, keyOf = Number) {
  */
 export function addToList(lists, key, item) {
   const list = lists.get(key);
-  if (list) list.push(item);
-  else lists.set(key, [item]);
+  if (list) {
+    list.push(item);
+  } else {
+    lists.set(key, [item]);
+  }
 }

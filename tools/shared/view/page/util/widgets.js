@@ -9,6 +9,7 @@ const copiedNoticeMs = 1500;
 const openFolds = new Set();
 
 /**
+ * A plain button.
  * @param {string} text
  * @param {() => unknown} onclick
  */
@@ -26,6 +27,7 @@ export function linkButton(text, onclick) {
 }
 
 /**
+ * A checkbox inside its label.
  * @param {string} text
  * @param {boolean} isChecked
  * @param {(isChecked: boolean) => void} onChange
@@ -37,6 +39,7 @@ export function checkbox(text, isChecked, onChange) {
 }
 
 /**
+ * A drop-down menu.
  * @param {string} title
  * @param {Child[]} items
  */
@@ -55,13 +58,17 @@ export function fold(title, ...children) {
   const details = element('details', attributes, element('summary', {}, title), ...children);
 
   details.addEventListener('toggle', () => {
-    if (details.open) openFolds.add(title);
-    else openFolds.delete(title);
+    if (details.open) {
+      openFolds.add(title);
+    } else {
+      openFolds.delete(title);
+    }
   });
   return details;
 }
 
 /**
+ * A button that copies a text, and briefly confirms that it has done so.
  * @param {string} text what the button puts on the clipboard
  * @param {string} label
  */

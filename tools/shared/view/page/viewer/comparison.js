@@ -8,6 +8,9 @@
 import { fullSentence } from '../text/sentences.js';
 import { lastAtMost } from '../util/lists.js';
 
+/** Ignoring smaller differences keeps rounding errors from moving the panes forever. */
+const minScrollPixels = 2;
+
 export class Comparison {
   /** @type {Map<RunEvent, RunEvent>} works in both directions */
   #twins = new Map();
@@ -22,7 +25,10 @@ export class Comparison {
     const rightEvents = eventsByKey(right);
     for (const [key, event] of eventsByKey(left)) {
       const twin = rightEvents.get(key);
-      if (twin) this.#twins.set(event, twin).set(twin, event);
+      if (!twin) continue;
+
+      this.#twins.set(event, twin);
+      this.#twins.set(twin, event);
     }
 
     this.divergence = this.#findDivergence(left.run.events, right.run.events);
@@ -30,9 +36,9 @@ export class Comparison {
     this.areAlike = matchCount > left.run.events.length / 2;
 
     // If the runs have little in common, marking their differences would only add noise.
-    for (const pane of this.areAlike ? [left, right] : []) {
-      pane.unmatched = new Set(pane.run.events.filter((event) => !this.#twins.has(event)));
-      pane.divergence = this.divergence;
+    if (this.areAlike) {
+      this.#markDifferences(left);
+      this.#markDifferences(right);
     }
 
     left.scroller.addEventListener('scroll', () => this.#follow(left, right));
@@ -47,9 +53,18 @@ export class Comparison {
     return `They differ from event #${number} on. Events unique to one run are circled.`;
   }
 
-  /** @param {RunEvent | null} event */
+  /**
+   * Returns the matching event of the other run, or null.
+   * @param {RunEvent | null} event
+   */
   twinOf(event) {
     return (event && this.#twins.get(event)) ?? null;
+  }
+
+  /** @param {Pane} pane */
+  #markDifferences(pane) {
+    pane.unmatched = new Set(pane.run.events.filter((event) => !this.#twins.has(event)));
+    pane.divergence = this.divergence;
   }
 
   /**
@@ -82,8 +97,7 @@ export class Comparison {
     const offset = follower.layout.rows.y(anchors.there) - leader.layout.rows.y(anchors.here);
     const wantedTop = leader.scroller.scrollTop + offset;
 
-    // Ignoring a difference of one pixel keeps rounding errors from moving the panes forever.
-    if (Math.abs(scrollTop - wantedTop) >= 2) scroller.scrollTop = wantedTop;
+    if (Math.abs(scrollTop - wantedTop) >= minScrollPixels) scroller.scrollTop = wantedTop;
     scroller.scrollLeft = leader.scroller.scrollLeft;
 
     const hasMoved = scroller.scrollTop !== scrollTop || scroller.scrollLeft !== scrollLeft;
@@ -102,8 +116,10 @@ export class Comparison {
 
     for (let position = rows.instantPositionAt(middle); position >= 0; position -= 1) {
       for (const here of rows.instants[position]?.events ?? []) {
-        const there = this.areAlike ? this.twinOf(here) : lastEventAt(follower, here.at);
-        if (!this.areAlike || follower.layout.rows.isShown(there)) return { here, there };
+        if (!this.areAlike) return { here, there: lastEventAt(follower, here.at) };
+
+        const twin = this.twinOf(here);
+        if (follower.layout.rows.isShown(twin)) return { here, there: twin };
       }
     }
     return null;

@@ -19,7 +19,10 @@ const introduction = [
     'from the node’s output to the result. A bar without a result is dashed and fades.',
 ];
 
-/** @param {RunPage} page */
+/**
+ * Installs the keyboard shortcuts, and returns them so that the page can offer their help.
+ * @param {RunPage} page
+ */
 export function listenToKeys(page) {
   /** @type {Shortcut[]} */
   const always = [
@@ -35,9 +38,11 @@ export function listenToKeys(page) {
     },
   ];
 
-  const inDiagram = [...movementKeys(page), ...viewKeys(page)].map((shortcut) => {
-    return { ...shortcut, isEnabled: () => !isShowingScene() };
-  });
+  const isEnabled = () => !isShowingScene();
+  const inDiagram = [...movementKeys(page), ...viewKeys(page)].map((key) => ({
+    ...key,
+    isEnabled,
+  }));
   return new Shortcuts([...always, ...inDiagram], introduction);
 }
 
@@ -77,7 +82,7 @@ function movementKeys(page) {
 function viewKeys(page) {
   const stretch = () => page.zoomBy(zoomStep);
   const squeeze = () => page.zoomBy(1 / zoomStep);
-  const letGo = () => {
+  const dismiss = () => {
     for (const menu of findAll(document, '.menu[open]')) menu.removeAttribute('open');
     page.choose(page.activePane, null);
   };
@@ -89,7 +94,7 @@ function viewKeys(page) {
       actions: { '+': stretch, '=': stretch, '-': squeeze },
     },
     { label: 'o', meaning: 'the other run, if there are two', actions: { o: () => page.swap() } },
-    { label: 'Esc', meaning: 'end the selection; close this', actions: { Escape: letGo } },
+    { label: 'Esc', meaning: 'end the selection; close this', actions: { Escape: dismiss } },
   ];
 }
 
@@ -114,7 +119,8 @@ function neighborInSpace({ run, layout, chosen }, direction) {
   if (!origin) return undefined;
 
   const { order } = layout.lanes;
-  const lane = order[clamp(order.indexOf(run.laneOf(origin)) + direction, 0, order.length - 1)];
+  const place = order.indexOf(run.laneOf(origin));
+  const lane = order[clamp(place + direction, 0, order.length - 1)];
   const candidates = run.events.filter(
     (event) => run.laneOf(event) === lane && layout.rows.isShown(event),
   );

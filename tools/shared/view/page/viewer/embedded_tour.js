@@ -6,9 +6,11 @@ import { Player } from '../player/player.js';
 import { byId, element } from '../util/dom.js';
 import { setShowingScene } from './mode.js';
 
+/** The query with which the book opens a tour in a frame. */
 export const embeddedQuery = '?embedded';
 
 /**
+ * Builds the page. Its link opens the full viewer at whichever event the player is showing.
  * @param {Run} run
  * @param {Display} display
  */

@@ -17,6 +17,7 @@ import { linkButton } from '../util/widgets.js';
 const maxItemLength = 150;
 
 /**
+ * Adds the list to the header of a failed run's page.
  * @param {Run} run
  * @param {Display} display
  * @param {(event: RunEvent) => void} goTo
@@ -27,17 +28,15 @@ export function showEvidence(run, display, goTo) {
 
   const moment = new Moment(run.log, display, failure.index, failure.node);
   const topical = unlessFieldsDiffer(() => display.part.topic.evidence?.(moment)) ?? [];
+
+  // A topic works with copies of the events.
   const originals = topical.map(({ index }) => run.events[index]);
 
   const items = keyEvents(run, display.cited, originals).map((event) => {
     const time = linkButton(durationText(event.at), () => goTo(event));
     const text = clipped(retell(run, event, display), maxItemLength);
-    return element(
-      'li',
-      { class: event === failure && 'decisive' },
-      time,
-      element('span', {}, text),
-    );
+    const attributes = { class: event === failure && 'decisive' };
+    return element('li', attributes, time, element('span', {}, text));
   });
 
   const heading = element('h2', {}, 'How it came about');
@@ -60,6 +59,7 @@ function retell(run, event, display) {
     return `${names.tag(event.node)} becomes ${roleText(role)}`;
   }
 
+  // The topic's words may have line breaks, which suit only the labels in the scene.
   const words = plainWords(event, display)?.replace(/[,;:]?\n/g, '; ');
   return taggedSentence(event, names, words && `${event.name} (${words})`);
 }

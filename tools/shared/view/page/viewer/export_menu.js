@@ -7,7 +7,10 @@ import { button, menu } from '../util/widgets.js';
 /** The browser needs the address only until the download has begun. */
 const addressLifetimeMs = 1000;
 
-/** @param {() => Run} activeRun */
+/**
+ * Creates the menu, which saves whichever run is active at the time of the click.
+ * @param {() => Run} activeRun
+ */
 export function exportMenu(activeRun) {
   const formats = Object.keys(activeRun().exports);
   const buttons = formats.map((format) => button(format, () => download(activeRun(), format)));

@@ -18,6 +18,7 @@ const maxRolesInLegend = 6;
 /** @typedef {(pane: Pane, event: RunEvent) => void} GoTo */
 
 /**
+ * Fills in the header. When two runs are compared, each pane gets its own name and verdict.
  * @param {Pane[]} panes
  * @param {string[]} simplifications see Simplifier.notes
  * @param {GoTo} goTo
@@ -28,23 +29,19 @@ export function showHeader(panes, simplifications, goTo) {
   const isAlone = panes.length === 1;
   const title = run.head.title || 'a run';
   const facts = isAlone ? factsAbout(run, { isCompared: false }) : [];
+  const subtitle = linkToLesson(display.part) ?? element('small', {}, facts.join(' · '));
 
   document.title = `${title} – space-time view`;
   setChildren(
     byId('head'),
     roleLegend(panes),
-    element(
-      'h1',
-      {},
-      title,
-      ' ',
-      linkToLesson(display.part) ?? element('small', {}, facts.join(' · ')),
-    ),
+    element('h1', {}, title, ' ', subtitle),
     isAlone && verdict(pane, goTo),
     element('div', { id: 'circumstances' }, ...circumstances(run, simplifications)),
   );
 
-  for (const each of isAlone ? [] : panes) {
+  if (isAlone) return;
+  for (const each of panes) {
     setChildren(each.caption, nameAmong(each.run, panes), verdict(each, goTo));
   }
 }

@@ -14,6 +14,7 @@ import { Moment, unlessFieldsDiffer } from '../topics/moment.js';
 export const exactQuery = '?exact';
 
 /**
+ * Returns the runs, the display that they share, and a note on each simplification.
  * @param {RunData[]} recordedRuns
  * @param {Part} part
  */
@@ -49,11 +50,12 @@ export function loadRuns(recordedRuns, part) {
  * @returns {[number, string][]}
  */
 function nounsOf(run, part) {
+  if (run.isTour) return run.head.nodes.map((id) => [id, part.nounOf(id)]);
+
+  // The topic needs a display, which can't have any names yet.
   const display = createDisplay({ part, page: 'trace', names: new Names(new Map()) });
 
   return run.head.nodes.map((id) => {
-    if (run.isTour) return [id, part.nounOf(id)];
-
     const end = new Moment(run.log, display, run.events.length - 1, id);
     return [id, unlessFieldsDiffer(() => part.topic.nounOf?.(end)) ?? part.commonNoun];
   });

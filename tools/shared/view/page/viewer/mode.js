@@ -1,10 +1,14 @@
 // A page shows either the scene or the space-time diagram. The style sheets arrange it accordingly.
 
+/** Whether the page shows the scene rather than the diagram. */
 export function isShowingScene() {
   return document.body.classList.contains('watching');
 }
 
-/** @param {boolean} isShown */
+/**
+ * Switches between the scene and the diagram.
+ * @param {boolean} isShown
+ */
 export function setShowingScene(isShown) {
   document.body.classList.toggle('watching', isShown);
 }

@@ -63,14 +63,16 @@ export class RunPage {
    */
   choose(pane, event) {
     this.#activate(pane);
-    for (const each of this.panes) {
-      each.choose(each === pane ? event : (this.comparison?.twinOf(event) ?? null));
-    }
+    const twin = this.comparison?.twinOf(event) ?? null;
+    for (const each of this.panes) each.choose(each === pane ? event : twin);
     this.#updatePanel();
 
     if (!event) return;
-    if (this.player) this.player.jumpTo(event);
-    else announce(eventLine(pane.run, event, pane.display.names));
+    if (this.player) {
+      this.player.jumpTo(event);
+    } else {
+      announce(eventLine(pane.run, event, pane.display.names));
+    }
   }
 
   /**
@@ -94,7 +96,10 @@ export class RunPage {
     this.#activate(this.panes.find((pane) => pane !== this.activePane) ?? this.activePane);
   }
 
-  /** @param {number} factor */
+  /**
+   * Stretches time in the diagram.
+   * @param {number} factor
+   */
   zoomBy(factor) {
     this.filter.zoom *= factor;
     this.#rearrange();
@@ -134,8 +139,11 @@ export class RunPage {
       const { run, divergence } = pane;
       pane.resize();
 
-      if (divergence !== null) pane.center(run.events[divergence]);
-      else if (!this.comparison && run.head.violation) pane.center(run.failure);
+      if (divergence !== null) {
+        pane.center(run.events[divergence]);
+      } else if (!this.comparison && run.head.violation) {
+        pane.center(run.failure);
+      }
     }
   }
 
@@ -148,8 +156,8 @@ export class RunPage {
     byId('head').prepend(this.#toggle);
     if (run.head.violation) showEvidence(run, display, (event) => this.goTo(event));
 
-    const linkedNumber = Number(location.hash.match(/^#event\/(\d+)$/)?.[1]);
-    const linked = run.events[Math.min(linkedNumber, run.events.length) - 1];
+    // The linearizability checker's marks appear only in the diagram.
+    const linked = eventInAddress(run);
     const hasCheckerMarks = run.operations.some(({ whyUnexplained }) => whyUnexplained);
     const isSmall = run.head.nodes.length <= maxNodesToOpenWithScene;
     this.#showScene(isSmall && !linked && !hasCheckerMarks);
@@ -211,4 +219,16 @@ export class RunPage {
     for (const pane of this.panes) pane.rearrange();
     this.search.update();
   }
+}
+
+/**
+ * Returns the event that an address such as "#event/12" names, or the last one of a shorter run.
+ * @param {Run} run
+ */
+function eventInAddress({ events }) {
+  const match = location.hash.match(/^#event\/(\d+)$/);
+  if (!match) return undefined;
+
+  const number = Math.min(Number(match[1]), events.length);
+  return events[number - 1];
 }

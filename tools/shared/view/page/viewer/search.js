@@ -2,6 +2,7 @@
 
 /** @import {Pane} from '../diagram/pane.js' */
 /** @import {RunEvent} from '../run/events.js' */
+/** @import {Names} from '../text/names.js' */
 /** @import {RunPage} from './run_page.js' */
 import { fullSentence } from '../text/sentences.js';
 import { element } from '../util/dom.js';
@@ -14,7 +15,7 @@ export class Search {
   });
   matchCount = element('output');
 
-  /** @type {Map<RunEvent, string>} describing all events of a long run takes about a second */
+  /** @type {Map<RunEvent, string>} cached, since describing a long run takes about a second */
   #texts = new Map();
   #page;
 
@@ -49,7 +50,8 @@ export class Search {
   step(direction) {
     const { found, chosen } = this.#page.activePane;
     const matches = direction > 0 ? [...found] : [...found].reverse();
-    const next = chosen && matches.find(({ index }) => direction * (index - chosen.index) > 0);
+    const next =
+      chosen && matches.find(({ index }) => Math.sign(index - chosen.index) === direction);
     this.#page.goTo(next ?? matches.at(0));
   }
 
@@ -58,11 +60,20 @@ export class Search {
    * @param {string} query
    */
   #matchesIn({ run, layout, display }, query) {
-    return run.events.filter((event) => {
-      if (!this.#texts.has(event)) {
-        this.#texts.set(event, (fullSentence(event, display.names) + event.printed).toLowerCase());
-      }
-      return layout.rows.isShown(event) && this.#texts.get(event)?.includes(query);
-    });
+    const shown = run.events.filter((event) => layout.rows.isShown(event));
+    return shown.filter((event) => this.#textOf(event, display.names).includes(query));
+  }
+
+  /**
+   * @param {RunEvent} event
+   * @param {Names} names
+   */
+  #textOf(event, names) {
+    const known = this.#texts.get(event);
+    if (known !== undefined) return known;
+
+    const text = `${fullSentence(event, names)}\n${event.printed}`.toLowerCase();
+    this.#texts.set(event, text);
+    return text;
   }
 }

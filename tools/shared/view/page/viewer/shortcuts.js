@@ -34,7 +34,7 @@ export class Shortcuts {
 
     this.#shortcuts = all;
     this.#introduction = introduction;
-    document.addEventListener('keydown', (press) => this.#handle(press));
+    document.addEventListener('keydown', (event) => this.#handle(event));
   }
 
   helpButton() {
@@ -65,16 +65,16 @@ export class Shortcuts {
     this.#dialog.showModal();
   }
 
-  /** @param {KeyboardEvent} press */
-  #handle(press) {
-    const shortcut = this.#shortcuts.find(({ actions }) => press.key in actions);
-    if (!shortcut || shortcut.isEnabled?.() === false || this.#isMeantForBrowser(press)) return;
+  /** @param {KeyboardEvent} event */
+  #handle(event) {
+    const shortcut = this.#shortcuts.find(({ actions }) => event.key in actions);
+    if (!shortcut || shortcut.isEnabled?.() === false || this.#isMeantForBrowser(event)) return;
 
-    press.preventDefault();
-    shortcut.actions[press.key]();
+    event.preventDefault();
+    shortcut.actions[event.key]();
   }
 
-  /** @param {KeyboardEvent} press */
+  /** @param {KeyboardEvent} event */
   #isMeantForBrowser({ key, target, ctrlKey, metaKey, altKey }) {
     if (ctrlKey || metaKey || altKey) return true;
     if (key.length === 1 && !this.#usesCharacterKeys) return true;

@@ -1,31 +1,48 @@
 // Tests the bars of clients' operations, and the linearizability checker's marks on them.
 
+/** @import {Bar} from '../../page/diagram/layout/bars.js' */
 /** @import {Operation} from '../../page/run/operations.js' */
 /** @import {RunPage} from '../../page/viewer/run_page.js' */
 import { endOfClientLink } from '../../page/diagram/paint/messages.js';
 import { outlineOf } from '../../page/diagram/paint/operations.js';
 import { numberOf } from '../../page/run/events.js';
 import { durationText } from '../../page/text/format.js';
-import { present, range } from '../../page/util/lists.js';
+import { range } from '../../page/util/lists.js';
 import { assert, assertEqual, assertIncludes, check } from '../support/report.js';
 import { click, find, press } from '../support/user.js';
 import { assertChosen, clickAt } from './pointer.js';
 
-/** @param {RunPage} page */
+// A long run has too many operations to visit them all, or to compare all pairs of them.
+const maxVisitedOperations = 10;
+const maxComparedBars = 500;
+
+/** Where we click: just inside an edge, and far enough down to miss the symbol and the bar. */
+const clickOffset = { fromEdge: 3, intoBody: 20, intoTail: 30 };
+
+/**
+ * Checks a run in which clients have made calls.
+ * @param {RunPage} page
+ */
 export function checkClients(page) {
   const pane = page.activePane;
   const operations = pane.run.operations.filter(({ call }) => pane.run.laneOf(call) >= 0);
   checkBars(page);
   if (operations.length === 0) return;
 
-  check('a click on a bar or its tail chooses the operation', () => {
-    const open = operations.find(({ result }) => !result);
-    for (const operation of present([operations[0], open])) clickOn(page, operation, 'body');
-    if (open) clickOn(page, open, 'tail');
-  });
+  check('a click on a bar chooses its operation', () =>
+    assertClickable(page, operations[0], 'body'),
+  );
+
+  const open = operations.find(({ result }) => !result);
+  if (open) {
+    check('a click on an open bar chooses its operation', () =>
+      assertClickable(page, open, 'body'),
+    );
+    check('a click on a tail chooses its operation', () => assertClickable(page, open, 'tail'));
+  }
 
   check('an operation shows its outcome, its duration, and who was asked', () => {
-    for (const operation of operations.slice(0, 10)) {
+    for (const operation of operations.slice(0, maxVisitedOperations)) {
       page.goTo(operation.call);
       for (const fact of expectedFacts(page, operation)) {
         assertIncludes(find('.facts').textContent, fact);
@@ -36,13 +53,16 @@ export function checkClients(page) {
   checkClientControls(page, operations[0]);
 }
 
-/** @param {RunPage} page */
+/**
+ * Checks a history that the linearizability checker has rejected.
+ * @param {RunPage} page
+ */
 export function checkLinearization(page) {
   const { run, layout } = page.activePane;
+  /** @param {Bar} bar */
+  const numberOfPoint = ({ operation }) => operation.effect?.number ?? 0;
   const placed = layout.bars.all.filter(({ operation }) => operation.effect);
-  placed.sort(
-    (one, other) => (one.operation.effect?.number ?? 0) - (other.operation.effect?.number ?? 0),
-  );
+  placed.sort((one, other) => numberOfPoint(one) - numberOfPoint(other));
 
   check('an operation takes effect within its bar, in the order of their numbers', () => {
     let previousY = -1;
@@ -53,13 +73,13 @@ export function checkLinearization(page) {
     }
   });
 
-  check('an operation says when it takes effect, and what there is then', () => {
+  check('an operation says when it takes effect, and the resulting state', () => {
     const { call, effect } = placed[0].operation;
     page.goTo(call);
     assertIncludes(find('.facts').textContent, `as number 1; then ${effect?.stateAfter}`);
   });
 
-  check('the one that nothing explains is red and says why', () => {
+  check('the operation that cannot be linearized is red and says why', () => {
     const unexplained = run.operations.find(({ whyUnexplained }) => whyUnexplained);
     assert(unexplained?.whyUnexplained, 'every operation is explained');
     page.goTo(unexplained.call);
@@ -74,15 +94,17 @@ function checkBars({ activePane: { run, layout } }) {
 
   check('every operation of a client has a bar', () => {
     assertEqual(bars.length, run.events.filter(({ kind }) => kind === 'call').length);
-    assert(
-      bars.every(({ top, bodyBottom, bottom }) => top < bottom && bodyBottom <= bottom),
-      'a bar is upside down',
-    );
+  });
+
+  check('no bar is upside down', () => {
+    for (const { operation, top, bodyBottom, bottom } of bars) {
+      assert(top < bottom && bodyBottom <= bottom, `that of ${numberOf(operation.call)} is`);
+    }
   });
 
   check('bars of one client stand side by side', () => {
     const boxes = bars
-      .slice(0, 500)
+      .slice(0, maxComparedBars)
       .map((bar) => ({ x: 0, width: 0, ...bar, ...layout.lanes.boxOf(bar) }));
     for (const [position, one] of boxes.entries()) {
       const concurrent = boxes
@@ -100,7 +122,7 @@ function checkBars({ activePane: { run, layout } }) {
     for (const { from, to, top, bottom } of layout.spans.clientLinks) {
       const hasEnds =
         endOfClientLink(layout, from) !== null && endOfClientLink(layout, to) !== null;
-      assert(hasEnds && top <= bottom, `the arrow from ${numberOf(from)} doesn't`);
+      assert(hasEnds && top <= bottom, `the arrow from ${numberOf(from)} is misplaced`);
     }
   });
 }
@@ -113,21 +135,24 @@ function checkClientControls(page, { call }) {
   const pane = page.activePane;
   const { run } = pane;
 
-  check('clients can be hidden and come back', () => {
-    const shapeCount = () => pane.layout.bars.all.length + pane.layout.spans.clientLinks.length;
-    const before = shapeCount();
+  const shapeCount = () => pane.layout.bars.all.length + pane.layout.spans.clientLinks.length;
+  const fullCount = shapeCount();
 
+  check('all clients can be hidden, and come back', () => {
     click('all clients');
     assertEqual(shapeCount(), 0);
+
     click('all clients');
+    assertEqual(shapeCount(), fullCount);
+  });
+
+  check('one client can be hidden, and comes back', () => {
+    click(`client ${call.node}`);
+    const hasBar = pane.layout.bars.all.some(({ lane }) => lane === run.laneOf(call));
+    assert(!hasBar, 'it still has a bar');
 
     click(`client ${call.node}`);
-    assert(
-      pane.layout.bars.all.every(({ lane }) => lane !== run.laneOf(call)),
-      'it still has a bar',
-    );
-    click(`client ${call.node}`);
-    assertEqual(shapeCount(), before);
+    assertEqual(shapeCount(), fullCount);
   });
 
   check('search finds what clients do', () => {
@@ -144,9 +169,13 @@ function checkClientControls(page, { call }) {
       return pane.chosen && run.laneOf(pane.chosen);
     };
 
+    // A run numbers the lanes of its nodes first. A history has only clients.
+    const firstClientLane = nodes.length;
+    const rightmostLane = nodes.length > 0 ? nodes.length - 1 : clients.length - 1;
+
     page.goTo(call);
-    assertEqual(laneAtEdge('ArrowLeft'), nodes.length);
-    assertEqual(laneAtEdge('ArrowRight'), (nodes.length || clients.length) - 1);
+    assertEqual(laneAtEdge('ArrowLeft'), firstClientLane);
+    assertEqual(laneAtEdge('ArrowRight'), rightmostLane);
   });
 }
 
@@ -155,8 +184,8 @@ function checkClientControls(page, { call }) {
  * @param {Operation} operation
  * @param {'body' | 'tail'} target
  */
-function clickOn({ activePane: pane }, operation, target) {
-  // Letting go can close the panel, which moves the bars.
+function assertClickable({ activePane: pane }, operation, target) {
+  // Ending the selection can close the panel, which moves the bars.
   press('Escape');
   pane.center(operation.call);
 
@@ -164,12 +193,18 @@ function clickOn({ activePane: pane }, operation, target) {
   const box = pane.layout.lanes.boxOf(bar);
   assert(bar && box, 'it has no bar');
 
-  if (target === 'tail') clickAt(pane, box.tailX, Math.min(bar.bottom - 2, bar.bodyBottom + 30));
-  else clickAt(pane, box.x + box.width - 3, Math.min((bar.top + bar.bodyBottom) / 2, bar.top + 20));
+  const { fromEdge, intoBody, intoTail } = clickOffset;
+  if (target === 'tail') {
+    clickAt(pane, box.tailX, Math.min(bar.bodyBottom + intoTail, bar.bottom - fromEdge));
+  } else {
+    const middleY = (bar.top + bar.bodyBottom) / 2;
+    clickAt(pane, box.x + box.width - fromEdge, Math.min(bar.top + intoBody, middleY));
+  }
   assertChosen(pane, operation.call);
 }
 
 /**
+ * Returns pieces of the facts' text, in which nothing separates a cell from the next one.
  * @param {RunPage} page
  * @param {Operation} operation
  */

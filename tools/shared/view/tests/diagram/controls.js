@@ -7,7 +7,10 @@ import { assert, assertEqual, check } from '../support/report.js';
 import { click, find, press } from '../support/user.js';
 import { assertChosen, assertInView } from './pointer.js';
 
-/** @param {RunPage} page */
+/**
+ * Checks the controls that hide or find events.
+ * @param {RunPage} page
+ */
 export function checkFilters(page) {
   const pane = page.activePane;
 
@@ -20,15 +23,14 @@ export function checkFilters(page) {
   const name = pane.run.messages.at(0)?.send.name;
   if (name === undefined) return;
 
-  check('search finds and n goes there', () => {
+  check('the key n goes to the first match of a search', () => {
     page.search.field.value = printable(name);
     page.search.update();
     press('Escape');
     press('n');
-    assertChosen(
-      pane,
-      pane.run.events.find((event) => event.name.includes(name)),
-    );
+
+    const firstMatch = pane.run.events.find((event) => event.name.includes(name));
+    assertChosen(pane, firstMatch);
   });
 
   check('a hidden message is gone, and comes back', () => {
@@ -36,29 +38,32 @@ export function checkFilters(page) {
       pane.layout.spans.arrows.filter(({ message }) => message.send.name === name).length;
     const before = arrowCount();
 
-    click(`${printable(name)} (`);
+    // The checkbox's label continues with the number of messages.
+    const label = `${printable(name)} (`;
+
+    click(label);
     assertEqual(arrowCount(), 0);
-    click(`${printable(name)} (`);
+
+    click(label);
     assertEqual(arrowCount(), before);
   });
 }
 
-/** @param {RunPage} page */
+/**
+ * Checks the export menu and the help.
+ * @param {RunPage} page
+ */
 export function checkTools({ activePane: { run } }) {
   check('the menu saves the run in each format', () => {
-    /** @type {string[]} */
-    const fileNames = [];
-    HTMLAnchorElement.prototype.click = function () {
-      fileNames.push(this.download);
-    };
-    for (const button of findAll(document, '.menu button')) button.click();
+    const fileNames = downloadsDuring(() => {
+      for (const button of findAll(document, '.menu button')) button.click();
+    });
 
     const extensions = Object.values(run.exports).map(({ extension }) => extension);
     assertEqual(fileNames.length, extensions.length);
-    assert(
-      fileNames.every((name, k) => name.endsWith(`.${extensions[k]}`)),
-      `it saves ${fileNames}`,
-    );
+    for (const [index, name] of fileNames.entries()) {
+      assert(name.endsWith(`.${extensions[index]}`), `it saves ${name}`);
+    }
   });
 
   check('help opens and closes', () => {
@@ -69,7 +74,10 @@ export function checkTools({ activePane: { run } }) {
   });
 }
 
-/** @param {RunPage} page */
+/**
+ * Checks a page with two runs that begin alike.
+ * @param {RunPage} page
+ */
 export function checkComparison(page) {
   const [left, right] = page.panes;
 
@@ -84,12 +92,34 @@ export function checkComparison(page) {
   });
 
   check('what is chosen in one is chosen in the other', () => {
-    page.goTo(left.run.events[8], left);
-    assertChosen(right, right.run.events[8]);
+    const lastCommonIndex = (left.divergence ?? left.run.events.length) - 1;
+    page.goTo(left.run.events[lastCommonIndex], left);
+    assertChosen(right, right.run.events[lastCommonIndex]);
   });
 
-  check('o changes to the other run', () => {
+  check('the key o switches to the other run', () => {
     press('o');
     assert(page.activePane === right, 'the left one is still active');
   });
+}
+
+/**
+ * Returns the names of the files that the action would save, without saving them.
+ * @param {() => void} action
+ */
+function downloadsDuring(action) {
+  /** @type {string[]} */
+  const fileNames = [];
+  const { prototype } = HTMLAnchorElement;
+  const originalClick = prototype.click;
+
+  prototype.click = function () {
+    fileNames.push(this.download);
+  };
+  try {
+    action();
+  } finally {
+    prototype.click = originalClick;
+  }
+  return fileNames;
 }

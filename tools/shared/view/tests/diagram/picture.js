@@ -8,11 +8,20 @@ import { assert, assertEqual, check, inform } from '../support/report.js';
 import { assertNothingHasRun, click, find, textsOf } from '../support/user.js';
 import { assertInView } from './pointer.js';
 
-/** @param {RunPage} page */
+/** A screenful in the middle of a long run, and a generous bound on the instants that fit in it. */
+const screenful = { top: 1_000_000, height: 900, maxInstants: 200 };
+
+const timedFrameCount = 100;
+const pixelsBetweenFrames = 20_000;
+
+/**
+ * Checks the header, and the part of the run at which the page opens.
+ * @param {RunPage} page
+ */
 export function checkOpening({ activePane: pane, comparison }) {
   const { head, failure, internalEvents } = pane.run;
 
-  check('nothing from the trace has run', assertNothingHasRun);
+  check('no markup from the trace has been executed', assertNothingHasRun);
   check('the title is shown as it is', () =>
     assertEqual(find('h1').firstChild?.textContent, head.title),
   );
@@ -40,7 +49,10 @@ export function checkOpening({ activePane: pane, comparison }) {
   });
 }
 
-/** @param {RunPage} page */
+/**
+ * Checks that the layout is complete, and that it never hides one event behind another.
+ * @param {RunPage} page
+ */
 export function checkPicture({ activePane: { run, layout } }) {
   const { arrows } = layout.spans;
 
@@ -53,7 +65,7 @@ export function checkPicture({ activePane: { run, layout } }) {
     assertEqual(arrows.filter(({ top, bottom }) => bottom < top).length, 0);
   });
 
-  check('no two marks are on each other', () => {
+  check('no two symbols overlap', () => {
     const taken = new Set();
     for (const event of run.events) {
       if (isLinkChange(event) || event.kind === 'lose') continue;
@@ -65,20 +77,24 @@ export function checkPicture({ activePane: { run, layout } }) {
   });
 }
 
-/** @param {RunPage} page */
+/**
+ * Checks that painting a long run doesn't visit all of it, and reports how long a frame takes.
+ * @param {RunPage} page
+ */
 export function checkLongRun({ activePane: pane }) {
   check('a frame looks only at what can be seen', () => {
-    const { length } = pane.layout.rows.instantsBetween(1e6, 1e6 + 900);
-    assert(length < 200, `it looks at ${length} instants`);
+    const { top, height, maxInstants } = screenful;
+    const { length } = pane.layout.rows.instantsBetween(top, top + height);
+    assert(length < maxInstants, `it looks at ${length} instants`);
   });
 
-  const timesMs = range(100).map((frame) => {
-    pane.scroller.scrollTop = frame * 20_000;
+  const timesMs = range(timedFrameCount).map((frame) => {
+    pane.scroller.scrollTop = frame * pixelsBetweenFrames;
     const begin = performance.now();
     pane.paintNow();
     return performance.now() - begin;
   });
 
-  const sorted = ascending(timesMs).map((time) => time.toFixed(1));
-  inform(`a frame takes ${sorted[50]} ms, at most ${sorted[99]} ms`);
+  const median = ascending(timesMs)[timedFrameCount / 2];
+  inform(`a frame takes ${median.toFixed(1)} ms, at most ${Math.max(...timesMs).toFixed(1)} ms`);
 }

@@ -6,6 +6,7 @@ import { headingHeight } from '../../page/diagram/paint/headings.js';
 import { assert } from '../support/report.js';
 
 /**
+ * Clicks a point of the diagram, after painting it so that its shapes can be hit.
  * @param {Pane} pane
  * @param {number | null | undefined} x
  * @param {number} y a position in the layout, regardless of scrolling
@@ -20,6 +21,7 @@ export function clickAt(pane, x, y) {
 }
 
 /**
+ * Asserts that the reader can see the event's row without scrolling.
  * @param {Pane} pane
  * @param {RunEvent | undefined} event
  */
@@ -29,6 +31,7 @@ export function assertInView({ layout, scroller }, event) {
 }
 
 /**
+ * Asserts that this event, or no event for null, is selected.
  * @param {Pane} pane
  * @param {RunEvent | null | undefined} event
  */

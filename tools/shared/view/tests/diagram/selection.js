@@ -7,7 +7,15 @@ import { assert, assertEqual, assertIncludes, check } from '../support/report.js
 import { find, press } from '../support/user.js';
 import { assertChosen, assertInView, clickAt } from './pointer.js';
 
-/** @param {RunPage} page */
+const maxClickedEvents = 12;
+
+/** The middle of an arrow of at most this height is on the screen along with its start. */
+const maxArrowHeight = 300;
+
+/**
+ * Checks the keys that select events. Each check starts where the previous one has ended.
+ * @param {RunPage} page
+ */
 export function checkKeys({ activePane: pane }) {
   const { events, failure } = pane.run;
 
@@ -18,7 +26,7 @@ export function checkKeys({ activePane: pane }) {
     assertIncludes(find('#panel h2').textContent, `${numberOf(failure)} `);
   });
 
-  check('Escape lets go', () => {
+  check('Escape ends the selection', () => {
     press('Escape');
     assertChosen(pane, null);
   });
@@ -29,13 +37,16 @@ export function checkKeys({ activePane: pane }) {
   });
 }
 
-/** @param {RunPage} page */
+/**
+ * Checks that symbols and arrows can be clicked.
+ * @param {RunPage} page
+ */
 export function checkClicks({ activePane: pane }) {
   const { run, layout } = pane;
 
-  check('a click on a mark chooses its event', () => {
+  check('a click on a symbol chooses its event', () => {
     const marked = run.events
-      .slice(0, 12)
+      .slice(0, maxClickedEvents)
       .filter((event) => event.kind !== 'lose' && run.laneOf(event) >= 0);
     for (const event of marked) {
       pane.center(event);
@@ -46,7 +57,7 @@ export function checkClicks({ activePane: pane }) {
 
   const arrow = layout.spans.arrows.find(
     ({ end, top, bottom }) =>
-      end?.kind === 'deliver' && end.peer !== end.node && bottom - top < 300,
+      end?.kind === 'deliver' && end.peer !== end.node && bottom - top < maxArrowHeight,
   );
   if (!arrow?.end) return;
   const { message, end: arrival } = arrow;
@@ -65,7 +76,10 @@ export function checkClicks({ activePane: pane }) {
   });
 }
 
-/** @param {RunPage} page */
+/**
+ * Checks the side panel, as far as the run has suitable events.
+ * @param {RunPage} page
+ */
 export function checkPanel(page) {
   const pane = page.activePane;
   const { run } = pane;

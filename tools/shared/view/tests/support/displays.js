@@ -7,11 +7,13 @@ import { Part } from '../../page/part.js';
 import { Names } from '../../page/text/names.js';
 
 /**
+ * Returns the display of a failed run's page, for a part with these drawings.
  * @param {Drawings} drawings
  * @param {Record<number, string>} nouns by id
- * @param {Partial<Display>} more
+ * @param {Partial<Display>} overrides
  */
-export function displayWith(drawings, nouns = {}, more = {}) {
-  const names = new Names(new Map(Object.entries(nouns).map(([id, noun]) => [Number(id), noun])));
-  return createDisplay({ part: new Part({ drawings }), names, page: 'trace', ...more });
+export function displayWith(drawings, nouns = {}, overrides = {}) {
+  const nounsById = new Map(Object.entries(nouns).map(([id, noun]) => [Number(id), noun]));
+  const names = new Names(nounsById);
+  return createDisplay({ part: new Part({ drawings }), names, page: 'trace', ...overrides });
 }

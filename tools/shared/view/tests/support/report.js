@@ -50,6 +50,7 @@ export function inform(text) {
 }
 
 /**
+ * Fails the current check unless the condition holds.
  * @param {unknown} condition
  * @param {string} problem
  * @returns {asserts condition}
@@ -64,11 +65,13 @@ export function assert(condition, problem) {
  * @param {unknown} expected
  */
 export function assertEqual(actual, expected) {
-  const [is, wanted] = [actual, expected].map((value) => JSON.stringify(value));
-  assert(is === wanted, `it is ${is}, not ${wanted}`);
+  const actualJson = JSON.stringify(actual);
+  const expectedJson = JSON.stringify(expected);
+  assert(actualJson === expectedJson, `it is ${actualJson}, not ${expectedJson}`);
 }
 
 /**
+ * Asserts that a text exists and contains another one.
  * @param {string | null | undefined} text
  * @param {string} part
  */
@@ -76,6 +79,20 @@ export function assertIncludes(text, part) {
   assert(text?.includes(part), `it doesn't say "${part}" but "${text}"`);
 }
 
+/**
+ * Asserts that an action fails.
+ * @param {() => unknown} action
+ */
+export function assertThrows(action) {
+  try {
+    action();
+  } catch {
+    return;
+  }
+  throw new Error("it doesn't throw");
+}
+
+/** Puts the results into the page, and lets it finish loading. */
 export function finishReport() {
   check('no handler of the page has failed', () => assert(errors.length === 0, errors.join(' ')));
 

@@ -4,12 +4,18 @@
 import { element, findAll } from '../../page/util/dom.js';
 import { assert } from './report.js';
 
-/** @param {string} key */
+const roundingPixels = 1;
+
+/**
+ * Presses a key while nothing has the focus.
+ * @param {string} key
+ */
 export function press(key) {
   document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
 }
 
 /**
+ * Returns the first element that matches, and fails the check if there is none.
  * @param {string} selector
  * @param {ParentNode} parent
  */
@@ -20,6 +26,16 @@ export function find(selector, parent = document) {
 }
 
 /**
+ * Asserts that some element matches.
+ * @param {string} selector
+ * @param {ParentNode} parent
+ */
+export function assertExists(selector, parent = document) {
+  find(selector, parent);
+}
+
+/**
+ * Returns the text of each element that matches.
  * @param {string} selector
  * @param {ParentNode} parent
  */
@@ -55,11 +71,17 @@ export async function openFrame(attributes) {
   return { frame, inner: contentWindow };
 }
 
+/**
+ * Asserts that the markup in hostile.jsonl, which sets `harmed` or adds an image, has stayed text.
+ */
 export function assertNothingHasRun() {
   assert(!('harmed' in window) && !document.querySelector('img'), 'markup in the trace has run');
 }
 
-/** @param {string} text */
+/**
+ * Asserts that no missing or unformatted value has leaked into a text.
+ * @param {string} text
+ */
 export function assertWellFormed(text) {
   assert(!/undefined|NaN|\[object/.test(text), `it shows ${text}`);
 }
@@ -77,7 +99,9 @@ export function assertNothingHidden({ box, cards }) {
   for (const { text, rect } of shapes) {
     const other = shapes.find((each) => each.rect !== rect && overlap(each.rect, rect));
     assert(!other, `"${text}" overlaps "${other?.text}"`);
-    assert(rect.left >= frame.left - 1 && rect.right <= frame.right + 1, `"${text}" is cut off`);
+
+    const overhang = Math.max(frame.left - rect.left, rect.right - frame.right);
+    assert(overhang <= roundingPixels, `"${text}" is cut off`);
   }
 
   for (const card of cards) {

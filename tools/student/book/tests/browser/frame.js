@@ -19,12 +19,18 @@ export async function openPage(page) {
   return windowOf(frame);
 }
 
-/** @param {HTMLIFrameElement} frame */
+/**
+ * Returns the window of a frame that has loaded.
+ * @param {HTMLIFrameElement} frame
+ */
 export function windowOf(frame) {
   return /** @type {PageWindow} */ (frame.contentWindow);
 }
 
-/** @param {Window} window */
+/**
+ * Waits until the page is about to be painted again.
+ * @param {Window} window
+ */
 export function nextAnimationFrame(window) {
   return new Promise((resolve) => window.requestAnimationFrame(resolve));
 }

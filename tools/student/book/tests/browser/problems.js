@@ -13,7 +13,10 @@ export function expect(condition, problem) {
   if (!condition) report(problem);
 }
 
-/** @param {string} problem */
+/**
+ * Records a problem with the current subject.
+ * @param {string} problem
+ */
 export function report(problem) {
   problems.push(`${currentSubject}: ${problem}`);
 }

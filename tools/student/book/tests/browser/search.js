@@ -38,7 +38,10 @@ async function searchFor(window, query) {
   throw new Error(`a search for "${query}" finds nothing`);
 }
 
-/** @param {Window} window any page of the book */
+/**
+ * Runs all searches, one after another.
+ * @param {Window} window any page of the book
+ */
 export async function checkSearch(window) {
   for (const { query, lesson } of searches) {
     const path = await searchFor(window, query);

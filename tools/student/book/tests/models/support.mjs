@@ -27,6 +27,7 @@ export function seededRandom() {
 }
 
 /**
+ * Asserts that a measurement deviates from its expected value by at most the margin.
  * @param {number} actual
  * @param {number} expected
  * @param {{margin: number}} tolerance

@@ -46,12 +46,18 @@ export class Bars {
     this.all = [...this.#byOperation.values()];
   }
 
-  /** @param {Operation | undefined} operation */
+  /**
+   * Returns the operation's bar, or undefined if it is hidden.
+   * @param {Operation | undefined} operation
+   */
   of(operation) {
     return operation && this.#byOperation.get(operation);
   }
 
-  /** @param {number} lane */
+  /**
+   * Returns the number of the client's operations that have no result.
+   * @param {number} lane
+   */
   tailCount(lane) {
     return this.#tailCounts.get(lane) ?? 0;
   }
@@ -76,13 +82,7 @@ export class Bars {
     const bottom = result ? rows.y(result) + barMargin : rows.endY;
     const bodyBottom = result ? bottom : Math.min(bottom, top + openBarHeight);
 
-    const latest = this.#clusters.get(lane) ?? [];
-    const cluster = latest.some((end) => end > top) ? latest : [];
-    const freeSlot = cluster.findIndex((end) => end <= top);
-    const slot = freeSlot >= 0 ? freeSlot : cluster.length;
-    cluster[slot] = bodyBottom;
-    this.#clusters.set(lane, cluster);
-    this.#slotCounts.set(lane, Math.max(this.slotCount(lane), cluster.length));
+    const { cluster, slot } = this.#takeSlot(lane, top, bodyBottom);
 
     const tail = result ? null : this.tailCount(lane);
     if (tail !== null) this.#tailCounts.set(lane, tail + 1);
@@ -91,6 +91,25 @@ export class Bars {
     const effectY = pointY === null ? null : clamp(pointY, top, bottom);
     const bar = { operation, lane, top, bodyBottom, bottom, cluster, slot, tail, effectY };
     this.#byOperation.set(operation, bar);
+  }
+
+  /**
+   * Reserves the leftmost free slot for a bar. A bar that overlaps no other begins a new cluster.
+   * @param {number} lane
+   * @param {number} top
+   * @param {number} bottom
+   */
+  #takeSlot(lane, top, bottom) {
+    const latest = this.#clusters.get(lane) ?? [];
+    const cluster = latest.some((end) => end > top) ? latest : [];
+
+    const freeSlot = cluster.findIndex((end) => end <= top);
+    const slot = freeSlot >= 0 ? freeSlot : cluster.length;
+    cluster[slot] = bottom;
+
+    this.#clusters.set(lane, cluster);
+    this.#slotCounts.set(lane, Math.max(this.slotCount(lane), cluster.length));
+    return { cluster, slot };
   }
 }
 
@@ -107,5 +126,6 @@ function linearizationY({ effect }, { events }, rows) {
   while (next < events.length && !rows.isShown(events[next])) next += 1;
 
   const from = rows.y(events[effect.after]);
-  return interpolate(from, Math.max(from, rows.y(events[next])), effect.share);
+  const to = Math.max(from, rows.y(events[next]));
+  return interpolate(from, to, effect.share);
 }

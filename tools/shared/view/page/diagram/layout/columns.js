@@ -24,6 +24,7 @@ export function findColumns(run, filter, names) {
   const clientLanes = shown.filter((lane) => run.lanes[lane].isClient);
   const nodeLanes = shown.filter((lane) => !run.lanes[lane].isClient);
   const groups = filter.foldsGroups ? run.head.groups : [];
+
   /** @param {number} lane */
   const groupOf = (lane) => groups.find(({ nodes }) => nodes.includes(run.lanes[lane].id));
 
@@ -32,10 +33,12 @@ export function findColumns(run, filter, names) {
   for (const lane of clientLanes) {
     columns.push({ kind: 'client', name: names.client(run.lanes[lane].id), lanes: [lane] });
   }
+
   for (const group of groups) {
     const lanes = nodeLanes.filter((lane) => groupOf(lane) === group);
     if (lanes.length > 0) columns.push({ kind: 'group', name: group.name, lanes });
   }
+
   for (const lane of nodeLanes.filter((each) => !groupOf(each))) {
     columns.push({ kind: 'node', name: names.full(run.lanes[lane].id), lanes: [lane] });
   }

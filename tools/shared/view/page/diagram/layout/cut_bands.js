@@ -16,6 +16,7 @@ import { addToList } from '../../util/lists.js';
  */
 
 /**
+ * Returns the bands in the order in which they begin.
  * @param {Run} run
  * @returns {CutBand[]}
  */

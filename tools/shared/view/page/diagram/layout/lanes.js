@@ -15,8 +15,12 @@ export const cutBandInset = 6;
 
 const narrowScreenWidth = 500;
 const axisWidths = { game: 48, narrow: 70, wide: 92 };
-const wideCutsWidth = { empty: 14, min: 64 };
 const minNodeWidth = { narrow: 80, wide: 104 };
+
+/** The width of the margin for cuts on a wide screen. */
+const wideCutsWidth = { empty: 14, min: 64 };
+
+/** The distance from the left edge of a column to its first line. */
 const lineInset = { client: 14, group: 28, node: 28 };
 
 /** Clients get what their bars need, but at most this share of the room if it is scarce. */
@@ -48,8 +52,11 @@ export class Lanes {
 
     const clientWidths = widthsOfClients(columns, bars, room);
     const roomOfClients = clientWidths.reduce((sum, width) => sum + width, 0);
-    const share = (room - roomOfClients) / Math.max(columns.length - clientWidths.length, 1);
-    this.nodeWidth = Math.max(share, minNodeWidth[run.isGame || isNarrow ? 'narrow' : 'wide']);
+
+    // The other columns share the rest, and make the diagram scroll if that is too little.
+    const nodeColumnCount = Math.max(columns.length - clientWidths.length, 1);
+    const minWidth = run.isGame || isNarrow ? minNodeWidth.narrow : minNodeWidth.wide;
+    this.nodeWidth = Math.max((room - roomOfClients) / nodeColumnCount, minWidth);
 
     let left = this.axisWidth + this.cutsWidth;
     this.leftOfNodes = left + roomOfClients;

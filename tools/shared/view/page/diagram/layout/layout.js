@@ -42,7 +42,10 @@ export class Layout {
     this.lanes = new Lanes(run, this, 0);
   }
 
-  /** @param {number} screenWidth */
+  /**
+   * Recomputes the horizontal positions for a new width.
+   * @param {number} screenWidth
+   */
   fitInto(screenWidth) {
     this.lanes = new Lanes(this.#run, this, screenWidth);
   }
@@ -80,7 +83,10 @@ export class Layout {
     return message ? this.arrowTipX({ message, end: event }, x) : x;
   }
 
-  /** @param {RunEvent} event a call or a result */
+  /**
+   * Returns the horizontal extent of the bar to which the event belongs, or null if it is hidden.
+   * @param {RunEvent} event a call or a result
+   */
   boxOfOperationAt(event) {
     return this.lanes.boxOf(this.bars.of(this.#run.operationOf.get(event)));
   }
@@ -101,6 +107,8 @@ export class Layout {
     if (end.kind !== 'lose') return receiverX - direction * gapBefore.arrival;
     if (end.at > send.at) return receiverX - direction * gapBefore.loss;
 
-    return senderX + (direction * Math.min(Math.abs(receiverX - senderX), nodeWidth)) / 2;
+    // If the receiver is further away, the cross still goes before the next column.
+    const wayToNeighbor = Math.min(Math.abs(receiverX - senderX), nodeWidth);
+    return senderX + (direction * wayToNeighbor) / 2;
   }
 }

@@ -60,7 +60,10 @@ export class Rows {
     return this.endY + bottomMargin;
   }
 
-  /** @param {RunEvent | null | undefined} event */
+  /**
+   * Whether the event has passed the filter.
+   * @param {RunEvent | null | undefined} event
+   */
   isShown(event) {
     return event ? this.#yOf.has(event) : false;
   }
@@ -100,6 +103,7 @@ export class Rows {
   }
 
   /**
+   * Returns the instants that may be visible in this range of heights.
    * @param {number} top
    * @param {number} bottom
    */
@@ -111,8 +115,11 @@ export class Rows {
   #findInstants(events) {
     for (const event of events) {
       const latest = this.instants.at(-1);
-      if (latest?.at === event.at) latest.events.push(event);
-      else this.instants.push({ at: event.at, events: [event], rowCount: 1, y: 0 });
+      if (latest?.at === event.at) {
+        latest.events.push(event);
+      } else {
+        this.instants.push({ at: event.at, events: [event], rowCount: 1, y: 0 });
+      }
     }
   }
 
@@ -155,7 +162,10 @@ export class Rows {
     return columns.find(({ lanes }) => lanes.includes(lane)) ?? event.node;
   }
 
-  /** @param {Filter} filter */
+  /**
+   * Assigns the heights, from top to bottom.
+   * @param {Filter} filter
+   */
   #place(filter) {
     const scale = this.#pixelsPerNanosecond(filter);
     let now = this.instants[0]?.at ?? 0;
@@ -194,7 +204,8 @@ export class Rows {
    * @param {Filter} filter
    */
   #pixelsPerNanosecond({ compactsGaps, zoom }) {
-    const gaps = this.instants.slice(1).map(({ at }, previous) => at - this.instants[previous].at);
+    const times = this.instants.map(({ at }) => at);
+    const gaps = times.slice(1).map((time, previous) => time - times[previous]);
     const medianGap = ascending(gaps)[Math.floor(gaps.length / 2)] ?? 1;
 
     const scale = rowHeight / Math.max(medianGap, 1);

@@ -2,6 +2,7 @@
 
 /** @import {RunEvent} from '../../run/events.js' */
 /** @import {Message} from '../../run/messages.js' */
+/** @import {NodeInterval} from '../../run/recording.js' */
 /** @import {Run} from '../../run/run.js' */
 /** @import {Rows} from './rows.js' */
 import { copyCount } from '../../run/messages.js';
@@ -15,6 +16,7 @@ import { range, unique } from '../../util/lists.js';
  */
 
 /**
+ * Returns each kind of thing that is shown, with a `top` and a `bottom` added.
  * @param {Run} run
  * @param {Rows} rows
  */
@@ -25,20 +27,25 @@ export function findSpans(run, rows) {
    */
   const between = (from, to) => ({ top: rows.y(from), bottom: rows.y(to) });
 
+  /**
+   * @template {NodeInterval} Interval
+   * @param {Interval} interval
+   */
+  const withSpan = (interval) => {
+    const span = between(run.events[interval.from], run.events[interval.to]);
+    return { ...interval, ...span };
+  };
+
   const sent = run.messages.filter(({ send }) => rows.isShown(send));
   const writes = unique([...run.log.writes.values()]).filter(({ begin }) => rows.isShown(begin));
   const links = run.clientLinks.filter(({ from, to }) => rows.isShown(from) && rows.isShown(to));
-  const { events } = run;
 
   return {
     arrows: sent.flatMap((message) => arrowsOf(message, rows)),
     writes: writes.map((write) => ({ ...write, ...between(write.begin, write.end) })),
     clientLinks: links.map((link) => ({ ...link, ...between(link.from, link.to) })),
-    roles: run.roles.map((role) => ({ ...role, ...between(events[role.from], events[role.to]) })),
-    outages: run.outages.map((each) => ({
-      ...each,
-      ...between(events[each.from], events[each.to]),
-    })),
+    roles: run.roles.map(withSpan),
+    outages: run.outages.map(withSpan),
   };
 }
 

@@ -16,7 +16,10 @@ export const axisPadding = 10;
 /** A bar beside each label spans the rows of its instant. */
 const instantBar = { offset: 5, width: 3, margin: 2 };
 
-/** @param {Frame} frame */
+/**
+ * Paints the axis over whatever has scrolled beneath it.
+ * @param {Frame} frame
+ */
 export function paintAxis(frame) {
   const { pen, pane, layout, top, bottom } = frame;
   const { scrollLeft } = pane.scroller;
@@ -67,6 +70,7 @@ function labelInstants({ pen, run, layout: { lanes, rows }, top, bottom }) {
 }
 
 /**
+ * A game counts moves, and its opening moves get no label.
  * @param {Run} run
  * @param {number} at
  */

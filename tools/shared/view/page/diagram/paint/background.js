@@ -14,6 +14,11 @@ const cutBandWidth = 16;
 const cutLabel = { minHeight: 60, topMargin: 6, bottomMargin: 2 };
 const divergenceLabelMargin = 8;
 const opacities = { pause: 0.3, cut: 0.22 };
+const nodeLineStyle = { color: 'line', width: 1.5 };
+const cutEdgeStyle = { color: 'red', width: 1, dash: [2, 4] };
+
+/** A square with a diagonal, and the bits of its neighbors' diagonals that reach its corners. */
+const hatchTile = { size: 8, path: 'M0 8L8 0M-2 2L2-2M6 10L10 6' };
 
 /** One tooth of the torn edge of a break. */
 const zigzag = { path: 'l6 4 6-4', width: 12, height: 4 };
@@ -21,12 +26,18 @@ const zigzag = { path: 'l6 4 6-4', width: 12, height: 4 };
 /** The distance from the top and bottom of a break to the middle of its torn edges. */
 const breakMargin = 5;
 
-/** @param {Frame} frame */
+/**
+ * Returns the breaks in time that overlap the frame.
+ * @param {Frame} frame
+ */
 export function visibleBreaks({ layout, top, bottom }) {
   return layout.rows.breaks.filter(({ y }) => y <= bottom && y + breakHeight >= top);
 }
 
-/** @param {Frame} frame */
+/**
+ * Paints each break in time as a gray strip with torn edges.
+ * @param {Frame} frame
+ */
 export function paintBreaks(frame) {
   const { pen, layout } = frame;
   const { width } = layout.lanes;
@@ -44,12 +55,15 @@ export function paintBreaks(frame) {
   }
 }
 
-/** @param {Frame} frame */
+/**
+ * Paints the vertical line of each node and client.
+ * @param {Frame} frame
+ */
 export function paintLines({ pen, layout: { lanes, rows }, top, bottom }) {
   for (const lane of lanes.order) {
     const x = lanes.x(lane) ?? 0;
     const path = line({ x, y: Math.max(0, top) }, { x, y: Math.min(bottom, rows.endY) });
-    pen.stroke(path, { color: 'line', width: 1.5 });
+    pen.stroke(path, nodeLineStyle);
   }
 }
 
@@ -81,7 +95,10 @@ export function paintOutages(frame) {
   }
 }
 
-/** @param {Frame} frame */
+/**
+ * Paints a band in the margin for each cut, and a dotted line across the diagram at either end.
+ * @param {Frame} frame
+ */
 export function paintCuts(frame) {
   const { pen, layout } = frame;
   const { lanes, rows } = layout;
@@ -93,7 +110,7 @@ export function paintCuts(frame) {
     const x = lanes.axisWidth + cutBandInset + slot * cutBandSpacing;
     pen.withOpacity(opacities.cut, () => pen.fillRect('red', x, top, cutBandWidth, bottom - top));
     for (const y of [top, bottom]) {
-      pen.stroke(line({ x, y }, { x: lanes.width, y }), { color: 'red', width: 1, dash: [2, 4] });
+      pen.stroke(line({ x, y }, { x: lanes.width, y }), cutEdgeStyle);
     }
 
     // The label stays in view while the band scrolls by.
@@ -123,9 +140,9 @@ export function paintEnd({ pen, pane, run, layout: { lanes, rows } }) {
 
 /** @param {Pen} pen */
 function hatching(pen) {
-  const tile = element('canvas', { width: 8, height: 8 });
+  const tile = element('canvas', { width: hatchTile.size, height: hatchTile.size });
   const context = contextOf(tile);
   context.strokeStyle = pen.color('faint');
-  context.stroke(new Path2D('M0 8L8 0M-2 2L2-2M6 10L10 6'));
+  context.stroke(new Path2D(hatchTile.path));
   return pen.context.createPattern(tile, 'repeat') ?? pen.color('faint');
 }

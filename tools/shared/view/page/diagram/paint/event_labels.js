@@ -25,6 +25,7 @@ const clearance = {
 };
 
 /**
+ * Writes the label to the right of the symbol, or to its left if it fits better there.
  * @param {Frame} frame
  * @param {RunEvent} event
  * @param {RunEvent[]} simultaneous
@@ -37,6 +38,7 @@ export function paintLabel(frame, event, simultaneous, center) {
 
   const maxWidth = kind === 'note' ? layout.lanes.width : maxLabelWidth;
   const wanted = pen.fit(textOf(frame, event), maxWidth);
+
   const { right, left } = freeStretches(frame, event, simultaneous, center.x);
   const isOnLeft = right.room < pen.measure(wanted) && right.room < left.room;
   const room = isOnLeft ? left.room : right.room;
@@ -93,6 +95,8 @@ function freeStretches({ run, layout }, event, simultaneous, x) {
   const comesFromRight = event.kind === 'deliver' && (layout.nodeX(event.peer) ?? 0) > edges.right;
   const usualGap = isWitness ? clearance.right.witnessRing : clearance.right.symbol;
   const start = edges.right + (comesFromRight ? clearance.right.arrowhead : usualGap);
+
+  // On the right, a label must leave room for the next node's writes.
   const nextObstacle = Math.min(...obstacles.filter((other) => other > edges.right));
   const limit = Math.min(lanes.width - rightMargin, nextObstacle - clearance.left.write);
 

@@ -5,6 +5,7 @@
 /** @import {Point} from '../../util/geometry.js' */
 /** @import {GlyphName} from './glyphs.js' */
 /** @import {Frame} from './paint.js' */
+/** @import {Pen} from './pen.js' */
 import { isLinkChange } from '../../run/events.js';
 import { paintLabel } from './event_labels.js';
 import { paintGlyph } from './glyphs.js';
@@ -23,7 +24,10 @@ const targetRadius = 8;
 /** In a tour, a disc to the left of an event has the number of its caption. */
 const captionBadge = { offset: 24, radius: 9 };
 
-/** @param {Frame} frame */
+/**
+ * Paints the events that are in view.
+ * @param {Frame} frame
+ */
 export function paintEvents(frame) {
   const { layout, top, bottom } = frame;
 
@@ -86,8 +90,17 @@ function paintRings({ pen, pane, run }, event, center) {
   if (pane.found.has(event)) paintRing(rings.found);
   if (pane.chosen === event) paintRing(rings.chosen);
 
-  const captionNumber = run.isTour ? run.witnesses.indexOf(event) + 1 : 0;
-  if (captionNumber === 0) return;
+  if (run.isTour && run.witnesses.includes(event)) {
+    paintCaptionNumber(pen, run.witnesses.indexOf(event) + 1, center);
+  }
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number} captionNumber
+ * @param {Point} center of the event's symbol
+ */
+function paintCaptionNumber(pen, captionNumber, center) {
   const badge = { x: center.x - captionBadge.offset, y: center.y };
   pen.fill(circle(badge, captionBadge.radius), 'purple');
   pen.write(String(captionNumber), badge, { color: 'paper', font: fonts.bold, align: 'center' });

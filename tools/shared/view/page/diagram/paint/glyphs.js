@@ -7,6 +7,7 @@ import { glyphs } from './glyph_table.js';
 /** @typedef {keyof typeof glyphs} GlyphName the kind of an event, or the outcome of a result */
 
 /**
+ * Paints a symbol, hiding whatever is inside its outline.
  * @param {Pen} pen
  * @param {GlyphName} name
  * @param {Point} center
@@ -23,7 +24,10 @@ export function paintGlyph(pen, name, { x, y }) {
   });
 }
 
-/** @param {GlyphName} name */
+/**
+ * Returns the color of the text beside a symbol.
+ * @param {GlyphName} name
+ */
 export function labelColorOf(name) {
   return glyphs[name].labelColor;
 }

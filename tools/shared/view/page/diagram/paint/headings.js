@@ -20,7 +20,10 @@ const gapBetweenHeadings = 10;
 /** How far left of its column's first line a heading begins. */
 const overhang = { client: 10, group: 18, node: 18 };
 
-/** @param {Frame} frame */
+/**
+ * Paints the strip, in the coordinates of the screen rather than those of the layout.
+ * @param {Frame} frame
+ */
 export function paintHeadings(frame) {
   const { pen, pane, run, layout } = frame;
   const { width, axisWidth, cutsWidth } = layout.lanes;
@@ -70,9 +73,13 @@ function currentRoleTag({ pane, run, layout }, { lanes }) {
   const current = layout.spans.roles.filter(({ top, bottom }) => top <= y && y < bottom);
   const own = current.filter(({ node }) => lanes.includes(run.laneOfNode(node)));
 
-  if (lanes.length === 1) return own[0] && { text: roleText(own[0]), color: own[0].color };
+  const isGroup = lanes.length > 1;
+  const shown = isGroup ? own.filter(isLeading) : own;
+  if (shown.length === 0) return undefined;
 
-  const leaders = own.filter(isLeading);
-  const texts = leaders.map((role) => `${idText(role.node)}: ${roleText(role)}`);
-  return leaders[0] && { text: texts.join(', '), color: leaders[0].color };
+  const [first] = shown;
+  if (!isGroup) return { text: roleText(first), color: first.color };
+
+  const texts = shown.map((role) => `${idText(role.node)}: ${roleText(role)}`);
+  return { text: texts.join(', '), color: first.color };
 }

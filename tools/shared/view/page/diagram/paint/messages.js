@@ -24,7 +24,10 @@ const writeStyle = { width: 2, notDurableDash: [3, 3] };
 /** How far a line stays away from the center of the symbol at its end. */
 const gapAtSymbol = { clientLink: 8, write: 4 };
 
-/** @param {Frame} frame */
+/**
+ * Paints an arrow for each copy of a message.
+ * @param {Frame} frame
+ */
 export function paintMessages(frame) {
   const { pen, pane, layout } = frame;
 
@@ -90,13 +93,13 @@ export function paintClientLinks(frame) {
     const path = line(from, tip);
     targets.push({ event: link.from, path });
 
-    const { width, chosenWidth, headSize, opacity } = clientLinkStyle;
+    const { headSize, opacity } = clientLinkStyle;
+    const isChosen = pane.isChosen(link.from, link.to);
+    const width = isChosen ? clientLinkStyle.chosenWidth : clientLinkStyle.width;
+
     const opacityOfEnds = Math.min(pane.opacityOf(link.from), pane.opacityOf(link.to));
     pen.withOpacity(opacity * opacityOfEnds, () => {
-      pen.stroke(path, {
-        color: 'green',
-        width: pane.isChosen(link.from, link.to) ? chosenWidth : width,
-      });
+      pen.stroke(path, { color: 'green', width });
       pen.arrowhead(from, tip, { color: 'green', size: headSize });
     });
   }
@@ -117,7 +120,10 @@ export function endOfClientLink(layout, event) {
   return x === null ? null : x - gapAtSymbol.clientLink;
 }
 
-/** @param {Frame} frame */
+/**
+ * Paints a line for as long as each write is in flight. It is solid if the write becomes durable.
+ * @param {Frame} frame
+ */
 export function paintWrites(frame) {
   const { pen, pane, layout } = frame;
 

@@ -37,12 +37,18 @@ const downwardMargin = { top: 9, right: 7, bottom: 19 };
 const effectTick = { maxLength: 30, width: 2 };
 const effectBadge = { height: 16, padding: 5, digitWidth: 6 };
 
-/** @param {Operation} operation */
+/**
+ * Returns the style that shows how an operation has ended.
+ * @param {Operation} operation
+ */
 export function outlineOf({ outcome, whyUnexplained }) {
   return outlines[whyUnexplained ? 'unexplained' : outcome];
 }
 
-/** @param {Frame} frame */
+/**
+ * Paints the bars that are in view, and makes them clickable.
+ * @param {Frame} frame
+ */
 export function paintOperations(frame) {
   const { pen, pane, layout, targets } = frame;
 
@@ -59,7 +65,8 @@ export function paintOperations(frame) {
       paintCheckerMarks(frame, bar, box);
     });
 
-    const path = new Path2D(result ? '' : `M${box.tailX} ${bar.top}V${bar.bottom}`);
+    const tail = line({ x: box.tailX, y: bar.top }, { x: box.tailX, y: bar.bottom });
+    const path = result ? new Path2D() : tail;
     path.rect(box.x, bar.top, box.width, bar.bodyBottom - bar.top);
     targets.push({ event: call, path });
   }
@@ -100,10 +107,10 @@ function outlineBar(frame, { operation, top, bodyBottom, bottom }, { x, width, t
   // A long dashed line is slow to draw, so we clip the sides and keep their dashes in phase.
   const visibleTop = Math.max(top, frame.top);
   pen.context.lineDashOffset = visibleTop - top;
-  for (const end of [
-    { x, y: bodyBottom },
-    { x: right, y: bottom },
-  ]) {
+
+  const bottomLeft = { x, y: bodyBottom };
+  const bottomRight = { x: right, y: bottom };
+  for (const end of [bottomLeft, bottomRight]) {
     const y = Math.min(end.y, frame.bottom);
     if (y > visibleTop) pen.stroke(line({ x: end.x, y: visibleTop }, { x: end.x, y }), style);
   }
@@ -119,10 +126,8 @@ function writeInBar({ pen, layout, top }, { operation, bodyBottom }, box) {
   const call = labelOf(operation.call);
   const result = `→ ${resultText(operation)}`;
   const { color } = outlineOf(operation);
-  const firstVisibleY = Math.max(
-    layout.rows.y(operation.call),
-    top + headingHeight + gapBelowHeadings,
-  );
+  const topOfView = top + headingHeight + gapBelowHeadings;
+  const firstVisibleY = Math.max(layout.rows.y(operation.call), topOfView);
 
   if (box.width >= minWidthForText.horizontal) {
     const x = box.x + textInset;
@@ -133,11 +138,13 @@ function writeInBar({ pen, layout, top }, { operation, bodyBottom }, box) {
     return;
   }
 
+  // In a narrow bar, the text runs downward.
   const y = firstVisibleY + downwardMargin.top;
   const room = bodyBottom - downwardMargin.bottom - y;
   if (box.width < minWidthForText.downward || room < minTextRoom) return;
 
-  const x = box.x + Math.min(box.width - downwardMargin.right, Math.max(box.width / 2, textInset));
+  const preferredInset = Math.max(box.width / 2, textInset);
+  const x = box.x + Math.min(preferredInset, box.width - downwardMargin.right);
   pen.writeDownward(pen.fit(`${call} ${result}`, room), { x, y }, { color });
 }
 

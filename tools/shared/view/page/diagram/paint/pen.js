@@ -18,6 +18,8 @@ const minCharacterWidth = 4;
 /** The angle between an arrow and either side of its head, in radians. */
 const arrowheadAngle = 0.4;
 
+const haloWidth = 4;
+
 /**
  * @typedef {object} TextStyle
  * @property {string} color
@@ -39,10 +41,12 @@ export class Pen {
    */
   constructor(canvas, width, height) {
     const ratio = devicePixelRatio;
-    const columnCount = Math.round(width * ratio);
-    const rowCount = Math.round(height * ratio);
-    if (canvas.width !== columnCount) canvas.width = columnCount;
-    if (canvas.height !== rowCount) canvas.height = rowCount;
+    const pixelWidth = Math.round(width * ratio);
+    const pixelHeight = Math.round(height * ratio);
+
+    // Assigning a size is slow even if it doesn't change.
+    if (canvas.width !== pixelWidth) canvas.width = pixelWidth;
+    if (canvas.height !== pixelHeight) canvas.height = pixelHeight;
 
     this.context = contextOf(canvas);
     this.context.setTransform(ratio, 0, 0, ratio, 0, 0);
@@ -50,7 +54,10 @@ export class Pen {
     this.context.textBaseline = 'middle';
   }
 
-  /** @param {string} name one of the colors in styles/theme.css */
+  /**
+   * Returns the value of a color in the current color scheme.
+   * @param {string} name one of the colors in styles/theme.css
+   */
   color(name) {
     const color = this.#colors.get(name) ?? this.#style.getPropertyValue(`--${name}`).trim();
     this.#colors.set(name, color);
@@ -68,6 +75,7 @@ export class Pen {
   }
 
   /**
+   * Calls `draw` with this opacity in place of the current one.
    * @param {number} opacity
    * @param {() => void} draw
    */
@@ -112,6 +120,7 @@ export class Pen {
   }
 
   /**
+   * Paints the head of an arrow that comes from the given point.
    * @param {Point} from
    * @param {Point} tip
    * @param {{color: string, size: number}} style
@@ -148,7 +157,7 @@ export class Pen {
     const { context } = this;
     context.textAlign = 'left';
     context.font = fonts.normal;
-    context.lineWidth = 4;
+    context.lineWidth = haloWidth;
     context.lineJoin = 'round';
     context.strokeStyle = this.color('paper');
     context.strokeText(text, at.x, at.y);
@@ -171,6 +180,7 @@ export class Pen {
   }
 
   /**
+   * Returns the width of a text in pixels.
    * @param {string} text
    * @param {string} font
    */
@@ -194,7 +204,10 @@ export class Pen {
   }
 }
 
-/** @param {HTMLCanvasElement} canvas */
+/**
+ * Returns the canvas's 2D context, or throws if the browser has none.
+ * @param {HTMLCanvasElement} canvas
+ */
 export function contextOf(canvas) {
   const context = canvas.getContext('2d');
   if (!context) throw new Error('this browser cannot draw on a canvas');
@@ -202,6 +215,7 @@ export function contextOf(canvas) {
 }
 
 /**
+ * Returns the outline of a circle, to fill or to stroke.
  * @param {Point} center
  * @param {number} radius
  */
@@ -212,6 +226,7 @@ export function circle({ x, y }, radius) {
 }
 
 /**
+ * Returns a straight path.
  * @param {Point} from
  * @param {Point} to
  */

@@ -17,7 +17,10 @@ const tag = { height: 15, padding: 4, cornerRadius: 4, minRoom: 76 };
 /** A tag sits between two nodes' lines, at these distances from its own and from the next. */
 const tagGap = { left: 10, right: 26 };
 
-/** @param {Frame} frame */
+/**
+ * Paints a band over a node's line for as long as it has a role.
+ * @param {Frame} frame
+ */
 export function paintRoles(frame) {
   const { pen, layout } = frame;
 
@@ -32,7 +35,10 @@ export function paintRoles(frame) {
   }
 }
 
-/** @param {Frame} frame */
+/**
+ * Paints a tag below each event at which a role begins.
+ * @param {Frame} frame
+ */
 export function paintRoleChanges(frame) {
   const { pen, run, layout } = frame;
   const { lanes, rows } = layout;
@@ -49,6 +55,7 @@ export function paintRoleChanges(frame) {
 }
 
 /**
+ * Paints a text in a colored box, squeezing it if it needs more than `room`.
  * @param {Pen} pen
  * @param {{text: string, color: string}} content
  * @param {Point} at the middle of the left edge
@@ -57,14 +64,9 @@ export function paintRoleChanges(frame) {
 export function paintTag(pen, { text, color }, { x, y }, room) {
   const maxWidth = Math.min(pen.measure(text, fonts.small), room - 2 * tag.padding);
 
+  const width = maxWidth + 2 * tag.padding;
   const outline = new Path2D();
-  outline.roundRect(
-    x,
-    y - tag.height / 2,
-    maxWidth + 2 * tag.padding,
-    tag.height,
-    tag.cornerRadius,
-  );
+  outline.roundRect(x, y - tag.height / 2, width, tag.height, tag.cornerRadius);
   pen.fill(outline, strongColor(color));
 
   const start = { x: x + tag.padding, y: y + textDrop };

@@ -3,15 +3,14 @@
 /** @import {RunEvent} from '../../run/events.js' */
 /** @import {Moment} from '../moment.js' */
 /** @import {Progress, Topic} from '../topic.js' */
-import { clipped, countOf, listOf, quoted, readable } from '../../text/format.js';
-import { present, range } from '../../util/lists.js';
+import { countOf, listOf, quoted } from '../../text/format.js';
+import { present } from '../../util/lists.js';
 import { between } from '../progress.js';
-import { chip, latest, row } from '../rows.js';
+import { chip, latest, moreChip, row } from '../rows.js';
+import { orderRows } from './ordering_board.js';
 import { orderingTour } from './ordering_tour.js';
 
-const maxColumns = 8;
 const maxShownMissing = 3;
-const maxCellLength = 7;
 
 /** @type {Topic} */
 export const ordering = {
@@ -45,7 +44,10 @@ export const ordering = {
   tour: orderingTour,
 };
 
-/** @param {Moment} at */
+/**
+ * Before the first multicast, only the members' views tell the part's two protocols apart.
+ * @param {Moment} at
+ */
 function isAboutMulticast(at) {
   return at.all('input Multicast').length > 0 || at.of(at.nodes[0]).view?.undelivered !== undefined;
 }
@@ -75,59 +77,12 @@ function deliveryRows(at) {
   const chips = shown.map(({ node, content }) =>
     chip(`${quoted(content.text)} from ${at.tag(node)}`, at.cited.quotes(content) ? 'bad' : 'busy'),
   );
-  const more =
-    missing.length > shown.length && chip(`${missing.length - shown.length} more`, 'vacant');
+  const more = moreChip(missing.length - shown.length);
 
   return [
     row('delivered', chip(count, missing.length > 0 ? 'busy' : 'good')),
     missing.length > 0 && row('still missing', ...chips, more),
   ];
-}
-
-/**
- * Lines up the members' deliveries, so that a column has the same position in each one's order.
- * @param {Moment} at
- */
-function orderRows(at) {
-  const orders = at.nodes.map((id) =>
-    at
-      .of(id)
-      .own('emit Delivered')
-      .map((event) => cellText(at, event)),
-  );
-  const length = Math.max(...orders.map((order) => order.length));
-  if (length === 0) return [];
-
-  /** @param {number} position */
-  const isDisputed = (position) =>
-    new Set(orders.flatMap((order) => order[position] ?? [])).size > 1;
-
-  // We show the end, unless the members disagree or one of them has stopped before that.
-  const shortest = Math.min(...orders.map((order) => order.length));
-  const firstOddity = range(length).find(isDisputed) ?? shortest;
-  const first = Math.max(0, Math.min(firstOddity - 2, length - maxColumns));
-  const positions = range(length).slice(first, first + maxColumns);
-
-  const memberRows = at.nodes.map((id, member) => {
-    const cells = positions.map((position) => {
-      const text = orders[member].at(position);
-      if (text === undefined) return chip('', 'cell vacant');
-      return chip(text, isDisputed(position) ? 'cell bad' : 'cell good');
-    });
-    return row(at.tag(id), ...cells);
-  });
-  return [
-    row('delivery', ...positions.map((position) => chip(`#${position + 1}`, 'cell'))),
-    ...memberRows,
-  ];
-}
-
-/**
- * @param {Moment} at
- * @param {RunEvent} delivery
- */
-function cellText(at, { content }) {
-  return `"${clipped(readable(content.text), maxCellLength)}"\n${at.tag(content.from)}`;
 }
 
 /**
@@ -137,10 +92,11 @@ function cellText(at, { content }) {
  */
 function evidence(failure) {
   if (!isAboutMulticast(failure)) {
-    const rivals = failure.cited.nodes.map((id) => failure.of(id));
-    return present(
-      rivals.flatMap((at) => [at.own('input Request').at(-1), at.own('emit Entered').at(-1)]),
-    );
+    const events = failure.cited.nodes.flatMap((id) => {
+      const member = failure.of(id);
+      return [member.own('input Request').at(-1), member.own('emit Entered').at(-1)];
+    });
+    return present(events);
   }
 
   const accused = failure.of(failure.cited.nodes[0] ?? failure.id);
@@ -178,7 +134,7 @@ function progress(at) {
  * @param {Moment} at
  */
 function findAgreement(at) {
-  const orders = at.nodes.map((id) => at.of(id).own('emit Delivered'));
+  const orders = at.ofEachNode().map((member) => member.own('emit Delivered'));
   const common = orders[0].slice(0, Math.min(...orders.map((order) => order.length)));
 
   const second = common.findIndex(({ content }) => content.from !== common[0].content.from);
@@ -199,7 +155,9 @@ function firstQuietMoment(at, begin) {
     if (event.kind === 'send' || event.kind === 'duplicate') inFlight += 1;
     if (event.kind === 'deliver' || event.kind === 'lose') inFlight -= 1;
 
-    const hasMoreEffects = events.at(position + 1)?.cause?.index === (event.cause ?? event).index;
+    // A handler that has just taken the last message may be about to send more.
+    const handler = event.cause ?? event;
+    const hasMoreEffects = events.at(position + 1)?.cause?.index === handler.index;
     if (event.index > begin.index && inFlight === 0 && !hasMoreEffects) return at.after(event);
   }
   return null;

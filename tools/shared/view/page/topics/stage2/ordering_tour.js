@@ -9,18 +9,17 @@ import { chip, row } from '../rows.js';
 
 /** @type {TourSettings} */
 export const orderingTour = {
-  cards: {
-    node: memberRows,
-    board: () => [
-      row(
-        '',
-        chip('text @time', 'busy'),
-        chip('✓ delivered', 'good'),
-        chip('blocks delivery', 'bad'),
-      ),
-    ],
-  },
+  cards: { node: memberRows, board: legendRows },
 };
+
+function legendRows() {
+  const samples = [
+    chip('text @time', 'busy'),
+    chip('✓ delivered', 'good'),
+    chip('blocks delivery', 'bad'),
+  ];
+  return [row('', ...samples)];
+}
 
 /** @param {Moment} at */
 function memberRows(at) {
@@ -65,7 +64,9 @@ function isAfterGap({ peer, content: { number } }, received) {
 function queueOf(envelopes) {
   const byText = new Map(envelopes.map(({ content }) => [content.text, content]));
   byText.delete(null);
-  return [...byText.values()].sort((one, other) => compare(one.timestamp, other.timestamp));
+  return [...byText.values()].sort((one, other) =>
+    compareTimestamps(one.timestamp, other.timestamp),
+  );
 }
 
 /**
@@ -75,10 +76,8 @@ function queueOf(envelopes) {
  */
 function latestFrom(sender, envelopes) {
   const own = envelopes.filter(({ peer }) => peer === sender);
-  return own
-    .map(({ content }) => content.timestamp)
-    .sort(compare)
-    .at(-1);
+  const timestamps = own.map(({ content }) => content.timestamp);
+  return timestamps.sort(compareTimestamps).at(-1);
 }
 
 /**
@@ -88,7 +87,7 @@ function latestFrom(sender, envelopes) {
  * @param {Timestamp | undefined} next
  */
 function lastHeardChip(tag, heard, next) {
-  const isBlocking = next !== undefined && (!heard || compare(heard, next) < 0);
+  const isBlocking = next !== undefined && (!heard || compareTimestamps(heard, next) < 0);
   return chip(heard ? `${tag} @${heard.time}` : `${tag}: none`, isBlocking ? 'bad' : '');
 }
 
@@ -96,6 +95,6 @@ function lastHeardChip(tag, heard, next) {
  * @param {Timestamp} one
  * @param {Timestamp} other
  */
-function compare(one, other) {
+function compareTimestamps(one, other) {
   return one.time - other.time || one.process - other.process;
 }

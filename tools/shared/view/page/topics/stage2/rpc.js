@@ -13,6 +13,7 @@ import {
   recentRequests,
   requestsAt,
   responseChip,
+  sortedByActivity,
   unsuccessfulChip,
 } from '../requests.js';
 import { chip, latest, row } from '../rows.js';
@@ -73,7 +74,10 @@ function callsAt(at) {
   return requestsAt(at, { inputs: ['input Call'], responses, idOf: ({ tag }) => tag });
 }
 
-/** @param {Moment} at */
+/**
+ * Pairs each start of the server's handler with its return, or with a crash.
+ * @param {Moment} at
+ */
 function executionsAt(at) {
   const starts = at.own('emit Execute');
   const ends = at.own('input Executed', 'crash');
@@ -127,20 +131,23 @@ function attemptsRow(at, { input, end }) {
   const count = requests.filter(({ content }) => content.body === input.content.body).length;
   if (count === 0) return null;
 
-  const chips = count > maxAttemptChips ? [chip(count)] : range(count).map((k) => chip(k + 1));
+  const chips =
+    count > maxAttemptChips ? [chip(count)] : range(count).map((index) => chip(index + 1));
   return row('attempts', ...chips);
 }
 
 /**
  * Counts how often the handler has started on each of the latest bodies.
  * @param {Moment} at
- * @param {{showsResults: boolean}} options
+ * @param {{showsResults?: boolean}} options
  */
-function executionRows(at, { showsResults } = { showsResults: true }) {
+function executionRows(at, { showsResults = true } = {}) {
   const executions = executionsAt(at);
   if (executions.length === 0) return [row('executions', chip(0, 'large'))];
 
-  const bodies = unique(executions.map(({ input }) => input.content.body).reverse()).reverse();
+  // A body takes the place of its latest execution.
+  const newestFirst = executions.map(({ input }) => input.content.body).reverse();
+  const bodies = unique(newestFirst).reverse();
   const relevant = relevantBodies(at);
 
   return latest(bodies, maxShownCalls, (body) => relevant.includes(body)).map((body) => {
@@ -164,9 +171,13 @@ function executionRows(at, { showsResults } = { showsResults: true }) {
  * @param {Moment} at
  */
 function relevantBodies(at) {
-  const ended = at.nodes.flatMap((id) => callsAt(at.of(id))).filter(({ end }) => end);
-  const [last] = ended.sort((one, other) => (other.end?.index ?? 0) - (one.end?.index ?? 0));
-  const executions = at.nodes.flatMap((id) => executionsAt(at.of(id)));
+  const ended = at
+    .ofEachNode()
+    .flatMap(callsAt)
+    .filter(({ end }) => end);
+  const last = sortedByActivity(ended).at(-1);
+
+  const executions = at.ofEachNode().flatMap(executionsAt);
   const citedExecutions = executions.filter(({ input, end }) =>
     at.cited.quotes([input.content, end?.content]),
   );
@@ -190,10 +201,7 @@ function serverRowsInTour(at) {
 /** @param {Moment} failure */
 function evidence(failure) {
   const bodies = relevantBodies(failure);
-  const requests = failure.nodes.flatMap((id) => [
-    ...callsAt(failure.of(id)),
-    ...executionsAt(failure.of(id)),
-  ]);
+  const requests = failure.ofEachNode().flatMap((at) => [...callsAt(at), ...executionsAt(at)]);
   return requests.filter(({ input }) => bodies.includes(input.content.body)).flatMap(eventsOf);
 }
 
@@ -206,7 +214,7 @@ function progressAfter(at, answer) {
   const server = at.of(answer.node);
   const executions = executionsAt(server);
   const body = executions.find(({ end }) => end?.index === answer.index)?.input.content.body;
-  const calls = at.nodes.flatMap((id) => callsAt(at.of(id)));
+  const calls = at.ofEachNode().flatMap(callsAt);
   const end = calls.find(({ input }) => input.content.body === body)?.end;
 
   const losses = between(server.own('lose'), answer, end);

@@ -4,20 +4,14 @@
 /** @import {Moment} from '../moment.js' */
 /** @import {Request} from '../requests.js' */
 /** @import {Progress, Topic} from '../topic.js' */
-import { clipped, listOf, quoted, readable } from '../../text/format.js';
+import { quoted } from '../../text/format.js';
 import { between } from '../progress.js';
-import {
-  eventsOf,
-  keyText,
-  recentRequests,
-  requestsAt,
-  responseChip,
-  unsuccessfulChip,
-} from '../requests.js';
-import { chip, listRow, row } from '../rows.js';
+import { eventsOf, keyText, recentRequests, responseChip, unsuccessfulChip } from '../requests.js';
+import { chip, row } from '../rows.js';
+import { quorumsTour } from './quorums_tour.js';
+import { copiesIn, requestsOf, siblingWords, valueRows, valueWords } from './replicas.js';
 
 const maxShownRequests = 3;
-const maxValueLength = 16;
 
 /** This part's games have at most two partitions, and a node has at most one slot of each. */
 const maxSlotsInSmallMap = 2;
@@ -58,26 +52,8 @@ export const quorums = {
       'each other are all kept, until a write that has seen them replaces them.',
   },
 
-  tour: {
-    hidesRoles: true,
-    tiers: { upper: [9], lower: [4, 21, 37] },
-    words: { Put: ({ key, value }) => `write ${key} = ${quoted(value)}` },
-    cards: { node: rowsInTour },
-  },
+  tour: quorumsTour,
 };
-
-/**
- * Describes the versions in one of our solution's copies.
- * @param {[unknown, {value: string}[]]} copy
- */
-export function siblingWords([, versions]) {
-  return valueWords(versions.map(({ value }) => value));
-}
-
-/** @param {string[]} values */
-function valueWords(values) {
-  return listOf(values.map(quoted)) || 'nothing';
-}
 
 /**
  * A write with a context replaces the values of the read from which that context came. A puzzle
@@ -95,42 +71,15 @@ function putWords(put) {
   return isBlind(put) ? `write ${key} = ${value}` : `replace what was read of ${key} with ${value}`;
 }
 
-/** @param {Moment} at */
-function requestsOf(at) {
-  return requestsAt(at, {
-    inputs: ['input Get', 'input Put', 'input Delete'],
-    responses: ['emit GetResult', 'emit Stored', 'emit Failed', 'emit Unknown'],
-    // A puzzle that has one request at a time hides its number.
-    idOf: (content) => 'number' in content && content.number,
-  });
-}
-
 /**
  * Returns the key of the request that has begun or ended last, anywhere.
  * @param {Moment} at
  * @returns {string | undefined}
  */
 function currentKey(at) {
-  const requests = at.nodes.flatMap((id) => requestsOf(at.of(id)));
+  const requests = at.ofEachNode().flatMap(requestsOf);
   const [latest] = recentRequests(at, requests, 1);
   return latest?.input.content.key;
-}
-
-/**
- * Returns the node's values of each key, whichever slot has them.
- * @param {Record<string, Record<string, string[]>>} slots
- */
-function copiesIn(slots) {
-  return new Map(Object.values(slots).flatMap((keys) => Object.entries(keys)));
-}
-
-/**
- * @param {string} title
- * @param {string[]} values
- */
-function valueRows(title, values) {
-  const chips = values.map((value) => chip(clipped(readable(value), maxValueLength), 'large'));
-  return [listRow(title, chips, 'no copy'), values.length > 1 && row('siblings')];
 }
 
 /** @param {Moment} at */
@@ -182,7 +131,7 @@ function outcomeChip(at, request) {
 /** @param {Moment} failure */
 function evidence(failure) {
   const key = currentKey(failure);
-  const requests = failure.nodes.flatMap((id) => requestsOf(failure.of(id)));
+  const requests = failure.ofEachNode().flatMap(requestsOf);
   const onKey = requests.filter(({ input }) => input.content.key === key);
   return recentRequests(failure, onKey, maxShownRequests).flatMap(eventsOf);
 }
@@ -210,53 +159,4 @@ function progress(at) {
     `siblings ${valueWords(siblings)}, and after they were replaced, only ` +
     `${valueWords(final.content.values)}.`;
   return { doneCount: 3, outcome };
-}
-
-/** @param {Moment} at */
-function rowsInTour(at) {
-  const request = requestsOf(at).at(-1);
-  if (request) return coordinatorRowsInTour(at, request);
-  return [...copiesIn(at.view.slots)].flatMap(([key, values]) => valueRows(`${key} =`, values));
-}
-
-/**
- * @param {Moment} at
- * @param {Request} request
- */
-function coordinatorRowsInTour(at, { input, end }) {
-  const sends = at.own('send ReadReplica', 'send WriteReplica');
-  const asked = sends.filter(({ cause }) => cause?.index === input.index);
-  const replies = between(at.own('deliver ReadReplicaReply', 'deliver WriteReplicaReply'), input);
-
-  const replyChips = asked.map(({ peer }) => {
-    const reply = replies.find((each) => each.peer === peer);
-    if (!reply) return chip(at.tag(peer), 'vacant');
-
-    const answer = reply.name === 'ReadReplicaReply' ? siblingWords(reply.content.copy) : 'stored';
-    return chip(`${at.tag(peer)}: ${answer}`, 'good');
-  });
-
-  const words = requestWordsInTour(at, input);
-  const tally = `${replies.length} of ${asked.length} replies`;
-  const repliesRow = row('', ...replyChips);
-  if (!end) return [row('', chip(words, 'busy')), row(tally), repliesRow];
-
-  const hasQuorum = end.name === 'GetResult' || end.name === 'Stored';
-  return [
-    row('', chip(words, hasQuorum ? 'good' : 'bad')),
-    hasQuorum ? row(`${tally}: a quorum`) : row(tally, unsuccessfulChip({ input, end })),
-    repliesRow,
-  ];
-}
-
-/**
- * @param {Moment} at
- * @param {RunEvent} input
- */
-function requestWordsInTour(at, { name, content }) {
-  if (name === 'Get') return `read ${content.key}`;
-
-  const write = `write ${content.key} = ${quoted(content.value)}`;
-  const read = at.own('emit GetResult').find((each) => each.content.context === content.context);
-  return read ? `${write}, replacing ${valueWords(read.content.values)}` : write;
 }

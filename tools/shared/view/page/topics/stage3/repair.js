@@ -4,7 +4,7 @@
 /** @import {Topic} from '../topic.js' */
 import { countOf, quoted } from '../../text/format.js';
 import { chip, row } from '../rows.js';
-import { siblingWords } from './quorums.js';
+import { siblingWords } from './replicas.js';
 
 const merkleLevels = ['root', 'level 1', 'level 2', 'leaf'];
 
@@ -21,10 +21,7 @@ export const repair = {
       HandOff: () => 'I kept this for you',
       HandOffAck: () => 'it is on my disk',
       CompareSubtrees: subtreeWords,
-      CompareKeys: ({ keys }) => {
-        const count = Object.keys(keys).length;
-        return `my leaf has ${count > 0 ? countOf(count, 'key') : 'no keys'}`;
-      },
+      CompareKeys: leafWords,
       Exchange: ({ copies }) => `you lack ${Object.values(copies).map(siblingWords).join(', ')}`,
     },
     hidesRoles: true,
@@ -39,30 +36,35 @@ function subtreeWords({ subtrees }) {
   return level === 0 ? 'the digest of my root' : `${subtrees.length} digests at level ${level}`;
 }
 
+/** @param {{keys: object}} message */
+function leafWords({ keys }) {
+  const count = Object.keys(keys).length;
+  return `my leaf has ${count > 0 ? countOf(count, 'key') : 'no keys'}`;
+}
+
 /**
  * The node that takes the write isn't a replica, so all that it can have is a hint.
  * @param {Moment} at
  */
 function copyRows(at) {
-  const isStandIn = at.own('input Put').length > 0;
-  const noun = isStandIn ? 'hint' : 'copy';
+  const isFallback = at.own('input Put').length > 0;
+  const noun = isFallback ? 'hint' : 'copy';
 
-  const slots = Object.values(isStandIn ? at.view.hints : at.view.slots);
+  const slots = Object.values(isFallback ? at.view.hints : at.view.slots);
   const [value] = slots.flatMap((keys) => Object.values(keys)).flat();
   if (value === undefined) return [row('', chip(`no ${noun}`, 'large vacant'))];
-  return [row('', chip(`${noun}: ${quoted(value)}`, isStandIn ? 'large busy' : 'large good'))];
+  return [row('', chip(`${noun}: ${quoted(value)}`, isFallback ? 'large busy' : 'large good'))];
 }
 
 /** @param {Moment} at */
 function treeRows(at) {
-  const compared = at
-    .all('deliver CompareSubtrees')
-    .map(({ content }) => content.subtrees[0].level);
+  const comparisons = at.all('deliver CompareSubtrees');
+  const comparedLevels = comparisons.map(({ content }) => content.subtrees[0].level);
   const isRepaired = at.all('deliver Exchange').length > 0;
 
   const chips = merkleLevels.map((name, level) => {
     if (isRepaired) return chip(`= ${name}`, 'good');
-    return compared.includes(level) ? chip(`≠ ${name}`, 'bad') : chip(name, 'vacant');
+    return comparedLevels.includes(level) ? chip(`≠ ${name}`, 'bad') : chip(name, 'vacant');
   });
   return [row('Merkle trees', ...chips)];
 }

@@ -4,7 +4,8 @@
 /** @import {Moment} from '../moment.js' */
 /** @import {Request} from '../requests.js' */
 /** @import {Progress, Topic} from '../topic.js' */
-import { countOf, quoted } from '../../text/format.js';
+/** @import {HeldSlot} from './slots.js' */
+import { quoted } from '../../text/format.js';
 import { present } from '../../util/lists.js';
 import { bestOf, between } from '../progress.js';
 import {
@@ -18,14 +19,13 @@ import {
   unsuccessfulChip,
 } from '../requests.js';
 import { chip, listRow, row } from '../rows.js';
-
-/** @typedef {{slot: number, serves: boolean, keys: number}} HeldSlot */
+import { shardsTour } from './shards_tour.js';
+import { heldSlots, largeSlotChip, mapChips } from './slots.js';
 
 /** With more slots, a card has room only for small chips. */
 const maxLargeSlots = 2;
 const maxShownRequests = 2;
 const maxRequestsInEvidence = 4;
-const maxSlotsOnBoard = 16;
 
 /** @type {Topic} */
 export const shards = {
@@ -59,26 +59,12 @@ export const shards = {
       'new owner has it on disk. A fault can therefore delay a move, but can’t lose the data.',
   },
 
-  tour: {
-    words: { Done: ({ result }) => resultWords(result) },
-    hidesRoles: true,
-    outsiders: { clients: 'app' },
-    peerOf: ({ name }) => (name === 'NewMap' ? undefined : 'clients'),
-    cards: { node: rowsInTour, disk: diskRowsInTour },
-  },
+  tour: shardsTour,
 };
 
 /** @param {Record<string, any>} result */
 function versionedWords(result) {
   return `${resultWords(result)}, version ${alternativeOf(result).fields.version}`;
-}
-
-/**
- * @param {Moment} at
- * @returns {HeldSlot[]}
- */
-function heldSlots(at) {
-  return Object.entries(at.view.held).map(([slot, held]) => ({ ...held, slot: Number(slot) }));
 }
 
 /**
@@ -90,31 +76,27 @@ function newestMap(at) {
   return maps.sort((one, other) => one.epoch - other.epoch).at(-1);
 }
 
-/** @param {HeldSlot} held */
-function largeSlotChip({ slot, serves, keys }) {
-  const content = keys > 0 ? countOf(keys, 'key') : 'empty';
-  const text = `slot ${slot}: ${content}\n${serves ? 'owner' : 'frozen copy'}`;
-  return chip(text, serves ? 'large good' : 'large busy');
-}
-
-/** @param {Moment} at */
+/**
+ * Shows the server's slots, and how they differ from those that the newest map assigns to it.
+ * @param {Moment} at
+ */
 function slotRows(at) {
   const held = heldSlots(at);
   const owners = newestMap(at)?.owners ?? [];
 
   const misplaced = held.filter(({ slot }) => slot in owners && Number(owners[slot]) !== at.id);
-  const notices = misplaced.map(({ slot }) =>
+  const outgoing = misplaced.map(({ slot }) =>
     chip(`slot ${slot} to ${at.tag(owners[slot])}`, 'bad'),
   );
-  const awaited = [...owners.keys()].filter(
-    (slot) => Number(owners[slot]) === at.id && !held.some((each) => each.slot === slot),
-  );
+
+  const assigned = [...owners.keys()].filter((slot) => Number(owners[slot]) === at.id);
+  const awaited = assigned.filter((slot) => !held.some((each) => each.slot === slot));
+  const incoming = awaited.map((slot) => chip(`slot ${slot}`, 'bad'));
 
   return [
     ...holdingRows(held),
-    notices.length > 0 && row('has yet to hand over', ...notices),
-    awaited.length > 0 &&
-      row('has yet to receive', ...awaited.map((slot) => chip(`slot ${slot}`, 'bad'))),
+    outgoing.length > 0 && row('has yet to hand over', ...outgoing),
+    incoming.length > 0 && row('has yet to receive', ...incoming),
   ];
 }
 
@@ -151,16 +133,6 @@ function requestRows(at) {
   });
 }
 
-/**
- * @param {Moment} at
- * @param {{epoch: number, owners: number[]}} map
- */
-function mapChips(at, { owners }) {
-  return owners
-    .slice(0, maxSlotsOnBoard)
-    .map((owner, slot) => chip(`slot ${slot} → ${at.tag(owner)}`));
-}
-
 /** @param {Moment} at */
 function boardRows(at) {
   const map = newestMap(at);
@@ -175,7 +147,7 @@ function boardRows(at) {
 function evidence(failure) {
   /** @param {Request} request */
   const keyOf = ({ input }) => alternativeOf(input.content.operation).fields.key;
-  const requests = failure.nodes.flatMap((id) => requestsOf(failure.of(id)));
+  const requests = failure.ofEachNode().flatMap(requestsOf);
   const wrong = requests.find(({ end }) => end?.index === failure.last);
   if (wrong) {
     const sameKey = requests.filter((request) => keyOf(request) === keyOf(wrong));
@@ -191,7 +163,7 @@ function evidence(failure) {
  * @returns {Progress}
  */
 function progress(at) {
-  const requests = at.nodes.flatMap((id) => requestsOf(at.of(id)));
+  const requests = at.ofEachNode().flatMap(requestsOf);
   const done = requests.filter(({ end }) => end?.name === 'Done');
   const reads = done.filter(({ input }) => 'Get' in input.content.operation);
   const appends = done.filter(({ input }) => 'Append' in input.content.operation);
@@ -227,34 +199,4 @@ function progressAfter(at, append, reads) {
  */
 function isMoving(at) {
   return at.nodes.some((id) => heldSlots(at.of(id)).some(({ serves }) => !serves));
-}
-
-/** @param {Moment} at */
-function rowsInTour(at) {
-  if (at.noun === 'clients') {
-    const request = at.all('input Request').at(-1);
-    return [request && row('last request', chip(operationWords(request.content.operation)))];
-  }
-
-  const slots = heldSlots(at).map(largeSlotChip);
-  const map = at.own('input NewMap').at(-1)?.content.map;
-  return [
-    row('', ...(slots.length > 0 ? slots : [chip('no slot', 'large vacant')])),
-    row(`map ${at.view.epoch}`, ...(map ? mapChips(at, map) : [])),
-  ];
-}
-
-/** @param {Moment} at */
-function diskRowsInTour(at) {
-  if (at.noun === 'clients') return [];
-
-  const write = at.own('persist KeyStored', 'persist SlotInstalled', 'persist SlotDropped').at(-1);
-  const fate = write && at.fateOf(write);
-  if (!write || write.name === 'SlotDropped') {
-    return [row('disk', chip(fate === 'in flight' ? 'deleting…' : 'no data', 'vacant'))];
-  }
-
-  if (fate === 'in flight') return [row('disk', chip('still writing…', 'busy'))];
-  if (fate === 'lost') return [row('disk', chip('write lost', 'bad'))];
-  return [row('disk', chip(`slot ${write.content.slot}`, 'good'))];
 }

@@ -29,9 +29,13 @@ function timerRow(at) {
   const running = new Set();
   for (const { kind, name, content } of changes) {
     const timer = `${name} ${Object.values(content)}`;
-    if (kind === 'crash') running.clear();
-    else if (kind === 'set_timer') running.add(timer);
-    else running.delete(timer);
+    if (kind === 'crash') {
+      running.clear();
+    } else if (kind === 'set_timer') {
+      running.add(timer);
+    } else {
+      running.delete(timer);
+    }
   }
   return running.size === 0 ? row('', chip('no timer is running', 'bad')) : null;
 }

@@ -9,8 +9,9 @@ import { raft } from './raft.js';
 /** In the tour, a follower's promise not to vote lasts one election timeout. */
 const promiseSeconds = 60;
 
-/** The lease is shorter, because each clock may drift by 1%. */
-const leaseSeconds = (promiseSeconds * 0.99) / 1.01;
+/** The lease is shorter, because the leader's clock may be slow while a follower's is fast. */
+const maxDrift = 0.01;
+const leaseSeconds = (promiseSeconds * (1 - maxDrift)) / (1 + maxDrift);
 
 /** @type {Topic} */
 export const leases = {

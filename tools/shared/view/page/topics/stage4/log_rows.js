@@ -7,6 +7,7 @@ import { chip, row, tally } from '../rows.js';
 /** @typedef {{index: number, term: number, command: string}} Entry */
 
 const maxOverwritten = 8;
+const maxEntriesOfOnlyLeader = 2;
 
 /**
  * Returns the entries of a server's log that have a command.
@@ -32,9 +33,10 @@ export function overwrittenProposals(at) {
 
   const accepted = at.own('input Propose').filter(({ index }) => !rejected.includes(index));
   const gone = accepted.filter(({ content }) => !current.includes(content.command));
-  return gone
-    .slice(-maxOverwritten)
-    .filter((each) => commandsAt(at.after(each)).includes(each.content.command));
+
+  // A solution may also ignore a proposal without rejecting it.
+  const recent = gone.slice(-maxOverwritten);
+  return recent.filter((each) => commandsAt(at.after(each)).includes(each.content.command));
 }
 
 /**
@@ -52,11 +54,12 @@ export function proposalRows(at) {
   const isRejected =
     proposal && rejection?.cause?.index === proposal.index && at.view.role !== 'leader';
 
-  return [
-    overwritten.length > 0 && row('overwritten', ...overwritten),
-    isRejected &&
-      row('', chip(`rejected ${at.boxLabel(proposal.content.command)}: not the leader`, 'vacant')),
-  ];
+  const rows = overwritten.length > 0 ? [row('overwritten', ...overwritten)] : [];
+  if (isRejected) {
+    const label = at.boxLabel(proposal.content.command);
+    rows.push(row('', chip(`rejected ${label}: not the leader`, 'vacant')));
+  }
+  return rows;
 }
 
 /**
@@ -66,13 +69,14 @@ export function proposalRows(at) {
  *   has is not committed
  */
 export function replicationRows(at, obstacleOf = () => 'not committed') {
-  const servers = at.nodes.map((id) => at.of(id));
+  const servers = at.ofEachNode();
   const leaders = servers.filter(({ view, isDown }) => view?.role === 'leader' && !isDown);
 
   /** @param {Moment} server */
   const entriesOf = (server) => commandsOf(server).map((entry) => ({ entry, server }));
   const cited = servers.flatMap(entriesOf).filter(({ entry }) => at.cited.quotes(entry.command));
-  const latest = leaders.flatMap((leader) => entriesOf(leader).slice(leaders.length > 1 ? -1 : -2));
+  const countPerLeader = leaders.length > 1 ? 1 : maxEntriesOfOnlyLeader;
+  const latest = leaders.flatMap((leader) => entriesOf(leader).slice(-countPerLeader));
 
   const wanted = cited.length > 0 ? cited : latest;
   const distinct = new Map(wanted.map((each) => [JSON.stringify(each.entry), each]));
@@ -87,7 +91,7 @@ export function replicationRows(at, obstacleOf = () => 'not committed') {
  * @param {string} obstacle
  */
 function entryRow(at, entry, obstacle) {
-  const servers = at.nodes.map((id) => at.of(id));
+  const servers = at.ofEachNode();
   const holders = servers.filter((server) => hasEntry(server, entry));
   const committer = holders.find(({ view }) => view.commit_index >= entry.index);
   const hasMajority = holders.length > servers.length / 2;

@@ -36,18 +36,13 @@ function nodeRows(at) {
 
 /** @param {Moment} at */
 function proposerRows(at) {
-  const wish = at.own('input Propose').at(-1)?.content.value;
-  if (!wish) return [row('', chip('idle', 'vacant'))];
+  const ownValue = at.own('input Propose').at(-1)?.content.value;
+  if (!ownValue) return [row('', chip('idle', 'vacant'))];
 
   const { ballot, phase, value } = at.view;
-  return [
-    row('ballot', chip(ballot)),
-    row(
-      '',
-      chip(value, phase === 'done' ? 'good' : 'busy'),
-      value !== wish && chip(`not ${wish}`, 'bad'),
-    ),
-  ];
+  const valueChip = chip(value, phase === 'done' ? 'good' : 'busy');
+  const overruledChip = value !== ownValue && chip(`not ${ownValue}`, 'bad');
+  return [row('ballot', chip(ballot)), row('', valueChip, overruledChip)];
 }
 
 /** @param {Moment} at */

@@ -77,9 +77,8 @@ function progress(at) {
   const blackout = between(at.all('crash'), commits[0]).find(areAllDown);
   if (!blackout) return { doneCount: 1 };
 
-  const before = unique(
-    commits.filter(({ index }) => index < blackout.index).map(({ content }) => content.command),
-  );
+  const earlierCommits = commits.filter(({ index }) => index < blackout.index);
+  const before = unique(earlierCommits.map(({ content }) => content.command));
   const again = between(commits, blackout).find(({ content }) => content.command === before.at(-1));
   if (!again) return { doneCount: 2 };
 

@@ -20,10 +20,15 @@ export const raft = {
     AppendReply: ({ term, success }) => (success ? 'accepted' : `rejected; my term is ${term}`),
     Propose: ({ command }) => `propose ${quoted(command)}`,
     NotLeader: () => 'not the leader',
-    Committed: ({ index, command }) =>
-      `entry ${index}${command ? `, ${quoted(command)},` : ''} is committed`,
+    Committed: committedWords,
   },
 };
+
+/** @param {{index: number, command: string}} output */
+function committedWords({ index, command }) {
+  if (command === '') return `entry ${index} is committed`;
+  return `entry ${index}, ${quoted(command)}, is committed`;
+}
 
 /** @param {{term: number, prev_log_index: number, entries: unknown[]}} message */
 function appendEntriesWords({ term, prev_log_index: previous, entries: { length } }) {
@@ -33,6 +38,7 @@ function appendEntriesWords({ term, prev_log_index: previous, entries: { length 
 }
 
 /**
+ * Shows whom a server has voted for, if anyone.
  * @param {Moment} at
  * @param {number | null | undefined} votedFor
  * @param {Look} look
@@ -42,7 +48,7 @@ export function voteChip(at, votedFor, look = '') {
 }
 
 /**
- * Returns null if a puzzle hides the vote.
+ * Shows the server's own vote, or returns null if a puzzle hides it.
  * @param {Moment} at
  */
 export function voteRow(at) {
@@ -69,9 +75,8 @@ export function tallyRows(at) {
     const { role, term } = at.view;
     const hasAsked = at.own('send RequestVote').some(({ content }) => content.term === term);
     const replies = at.own('deliver VoteReply');
-    if (role === 'follower' || !hasAsked || (role === 'leader' && replies.length === 0)) {
-      return null;
-    }
+    const hasWonWithoutReplies = role === 'leader' && replies.length === 0;
+    if (role === 'follower' || !hasAsked || hasWonWithoutReplies) return null;
 
     const granted = replies.filter(({ content }) => content.granted && content.term === term);
     const voters = unique([at.id, ...granted.map(({ peer }) => peer)]).map((id) => at.tag(id));

@@ -20,10 +20,7 @@ export const replication = {
   ...raft,
 
   cards: {
-    node: (at) => [
-      ...(at.view.role === 'candidate' ? electionRows(at) : [voteRow(at)]),
-      ...proposalRows(at),
-    ],
+    node: serverRows,
     board: (at) => replicationRows(at),
     covers: ['voted_for', 'outputs'],
   },
@@ -47,15 +44,24 @@ export const replication = {
       Committed: ({ command }) => `applies ${abbreviated(command)}`,
     },
     drawsFields: true,
-    cards: {
-      node: () => [],
-      board: (at) =>
-        replicationRows(at, ({ term }, { view }) =>
-          term === view.term ? 'awaiting replies' : 'not committed',
-        ),
-    },
+    cards: { node: () => [], board: (at) => replicationRows(at, obstacleInTour) },
   },
 };
+
+/** @param {Moment} at */
+function serverRows(at) {
+  const voteRows = at.view.role === 'candidate' ? electionRows(at) : [voteRow(at)];
+  return [...voteRows, ...proposalRows(at)];
+}
+
+/**
+ * A leader commits an entry of its own term as soon as it learns that a majority has it.
+ * @param {{term: number}} entry
+ * @param {Moment} leader
+ */
+function obstacleInTour({ term }, leader) {
+  return term === leader.view.term ? 'awaiting replies' : 'not committed';
+}
 
 /** @param {{entries: {command: string}[]}} message */
 function entryWordsInTour({ entries }) {
@@ -76,9 +82,8 @@ function progressAfter(at, isolation) {
   );
   if (appended.length === 0) return { doneCount: 0 };
 
-  const rivals = between(at.all('input Propose'), isolation).filter(
-    ({ node }) => node !== oldLeader.id,
-  );
+  const allProposals = between(at.all('input Propose'), isolation);
+  const rivals = allProposals.filter(({ node }) => node !== oldLeader.id);
   const commits = at.all('emit Committed').map(({ content }) => content.command);
   const winner = rivals.find(({ content }) => commits.includes(content.command));
   if (!winner) return { doneCount: 1 };

@@ -40,10 +40,7 @@ export const store = {
 
   nounOf: (end) => (isServer(end) ? 'server' : 'client'),
   cards: {
-    node: (at) =>
-      isServer(at)
-        ? serverRows(at)
-        : callRows(at, ({ input }) => operationWords(input.content.operation)),
+    node: (at) => (isServer(at) ? serverRows(at) : callRows(at, titleWithOperation)),
     covers: ['values', 'log', 'applied', 'outputs'],
   },
   evidence: (failure) =>
@@ -63,12 +60,7 @@ export const store = {
 
   tour: {
     tiers: { upper: [2, 70, 4], lower: [21, 9, 37] },
-    cards: {
-      node: (at) =>
-        isServer(at)
-          ? serverRowsInTour(at)
-          : callRows(at, ({ input }) => `call #${input.content.number}`),
-    },
+    cards: { node: (at) => (isServer(at) ? serverRowsInTour(at) : callRows(at, titleWithNumber)) },
   },
 };
 
@@ -85,7 +77,7 @@ function callsAt(at) {
 
 /** @param {Moment} at */
 function allCalls(at) {
-  return at.nodes.flatMap((id) => callsAt(at.of(id)));
+  return at.ofEachNode().flatMap(callsAt);
 }
 
 /**
@@ -111,6 +103,16 @@ function callsOnCurrentKey(at) {
   return allCalls(at).filter((call) => keyOf(call) === key);
 }
 
+/** @param {Request} call */
+function titleWithOperation({ input }) {
+  return operationWords(input.content.operation);
+}
+
+/** @param {Request} call */
+function titleWithNumber({ input }) {
+  return `call #${input.content.number}`;
+}
+
 /**
  * Shows a client's latest calls, and the servers that it has asked since making the last one.
  * @param {Moment} at
@@ -124,12 +126,9 @@ function callRows(at, titleOf) {
   const asked = requests.slice(-maxAskedServers).map(({ peer }) => chip(at.tag(peer)));
   if (requests.length > asked.length) asked[0] = chip('…');
 
-  return [
-    ...recentRequests(at, calls, maxShownCalls).map((call) =>
-      row(titleOf(call), outcomeChip(at, call)),
-    ),
-    asked.length > 0 && row('sent to', ...asked),
-  ];
+  const shown = recentRequests(at, calls, maxShownCalls);
+  const rows = shown.map((call) => row(titleOf(call), outcomeChip(at, call)));
+  return [...rows, asked.length > 0 && row('sent to', ...asked)];
 }
 
 /**
@@ -172,15 +171,14 @@ function serverRowsInTour(at) {
   const { log } = at.view;
   const appends = at.own('send AppendEntries', 'deliver AppendEntries');
   const hasLoggedCall = appends.some(({ content }) => content.entries.length > 0);
+  const awaitsCommit = hasLoggedCall && log.last_index > log.commit_index;
 
   // Only a repeated call gets its reply at once, without going through the log.
   const repeated = at.own('send Reply').find(({ cause }) => cause?.name === 'Request');
 
   return [
     valueRow(at, 'x'),
-    hasLoggedCall &&
-      log.last_index > log.commit_index &&
-      row('', chip(`logged entry ${log.last_index}`, 'busy')),
+    awaitsCommit && row('', chip(`logged entry ${log.last_index}`, 'busy')),
     repeated && row('', chip(`#${repeated.content.id.sequence} is a repeat`, 'busy')),
   ];
 }
@@ -221,5 +219,10 @@ function progress(at) {
 function lostReplyOf(at, { input, end }) {
   const { value } = input.content.operation.Append;
   const losses = between(at.all('lose'), input, end).filter(({ peer }) => peer === input.node);
-  return losses.find((loss) => ` ${at.after(loss).view.values.x ?? ''}`.includes(` ${value}`));
+
+  // The appended values end with spaces, so a leading one keeps "1 " from matching "11 ".
+  return losses.find((loss) => {
+    const applied = at.after(loss).view.values.x ?? '';
+    return ` ${applied}`.includes(` ${value}`);
+  });
 }

@@ -6,7 +6,7 @@
 /** @import {Progress, Topic} from '../topic.js' */
 import { present } from '../../util/lists.js';
 import { between } from '../progress.js';
-import { chip, latest, row } from '../rows.js';
+import { chip, latest, moreChip, row } from '../rows.js';
 
 /** @typedef {{status: string, incarnation: number}} MemberState */
 
@@ -93,8 +93,7 @@ function beliefRows(at) {
     return beliefChip(at.tag(id) + details, state);
   });
 
-  const more =
-    members.length > shown.length && chip(`${members.length - shown.length} more`, 'vacant');
+  const more = moreChip(members.length - shown.length);
   const lacksRelay = members.length < minMembersForRelay && at.nodes.length >= minMembersForRelay;
   return [
     row('knows', ...chips, more),
@@ -141,10 +140,7 @@ function evidence(failure) {
  */
 function progress(at) {
   /** @param {RunEvent} change */
-  const isGroupComplete = (change) =>
-    at.nodes.every(
-      (id) => Object.keys(at.after(change).of(id).view.members).length === at.nodes.length,
-    );
+  const isGroupComplete = (change) => at.after(change).ofEachNode().every(knowsEveryone);
   const complete = at.all('emit Changed').find(isGroupComplete);
   if (!complete) return { doneCount: 0 };
 
@@ -172,6 +168,11 @@ function progress(at) {
     `${at.tag(suspicion.node)} suspected ${at.tag(suspect)}, which refuted that by raising its ` +
     'incarnation number.';
   return { doneCount: 4, outcome };
+}
+
+/** @param {Moment} member */
+function knowsEveryone({ view, nodes }) {
+  return Object.keys(view.members).length === nodes.length;
 }
 
 /**

@@ -37,13 +37,18 @@ function coordinatorRows(at) {
 function participantRows(at) {
   /** @type {{values: object, locked: string[]}} */
   const { values, locked } = at.view;
-
-  let state = chip('idle', 'large vacant');
-  if (locked.length > 0) state = chip('in doubt', 'large busy');
-  if (Object.keys(values).length > 0) state = chip('committed', 'large good');
-
   const locks = locked.map((key) => chip(`key ${key}`, 'bad'));
-  return [row('', state), listRow('locks', locks, 'none')];
+  return [row('', stateChip(values, locked)), listRow('locks', locks, 'none')];
+}
+
+/**
+ * The tour has a single transaction, so a participant with a value has committed it.
+ * @param {object} values
+ * @param {string[]} locked
+ */
+function stateChip(values, locked) {
+  if (Object.keys(values).length > 0) return chip('committed', 'large good');
+  return locked.length > 0 ? chip('in doubt', 'large busy') : chip('idle', 'large vacant');
 }
 
 /** @param {Moment} at */

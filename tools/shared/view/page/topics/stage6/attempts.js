@@ -24,7 +24,10 @@ import { range } from '../../util/lists.js';
 /** @type {Record<string, AttemptState>} the state that each of a worker's inputs leads to */
 const outcomes = { Executed: 'done', Failed: 'failed', Unreachable: 'unreachable' };
 
-/** @param {{task: {phase: string, number: number}}} content */
+/**
+ * Returns a name such as "map 3".
+ * @param {{task: {phase: string, number: number}}} content
+ */
 export function taskName({ task }) {
   return `${task.phase} ${task.number}`;
 }
@@ -57,16 +60,18 @@ export function attemptsOf(at) {
       if (state === 'done') attempt.hasFinished = true;
     }
 
-    if (event.name !== 'Execute') continue;
-    attempts.push({
-      task: taskName(event.content),
-      worker: event.node,
-      state: 'running',
-      hasFinished: false,
-      start: event,
-    });
+    if (event.name === 'Execute') attempts.push(attemptStartedBy(event));
   }
   return attempts;
+}
+
+/**
+ * @param {RunEvent} start
+ * @returns {Attempt}
+ */
+function attemptStartedBy(start) {
+  const task = taskName(start.content);
+  return { task, worker: start.node, state: 'running', hasFinished: false, start };
 }
 
 /**

@@ -63,8 +63,11 @@ function storedBatches(at) {
   /** @type {Batch[]} */
   let batches = [];
   for (const { name, content } of at.own('persist Entry', 'persist Truncation')) {
-    if (name === 'Entry') batches.push(content.batch);
-    else batches = batches.filter(({ offset }) => offset < content.end);
+    if (name === 'Entry') {
+      batches.push(content.batch);
+    } else {
+      batches = batches.filter(({ offset }) => offset < content.end);
+    }
   }
   return batches;
 }

@@ -7,14 +7,14 @@
 /** @import {Attempt} from './attempts.js' */
 import { countOf, listOf } from '../../text/format.js';
 import { present, unique } from '../../util/lists.js';
-import { chip, latest, listRow, row } from '../rows.js';
+import { chip, listRow, row } from '../rows.js';
 import { attemptsOf, taskName, tasksOfJob } from './attempts.js';
 import { boardRowsInTour } from './scheduling_tour.js';
+import { tileRow } from './task_tiles.js';
 
 /** In a larger cluster, the coordinator shares its tier, and the tiles go below the scene. */
 const maxNodesWithWideCoordinator = 5;
 
-const maxTiles = 13;
 const maxTaskChips = 8;
 const maxSetbacksInEvidence = 4;
 
@@ -84,35 +84,6 @@ function coordinatorRows(at) {
   return [jobRow(at), hasRoomForTiles(at) && tileRow(at)];
 }
 
-/**
- * The coordinator has no view, so we show what the workers have really done with each task.
- * @param {Moment} at
- */
-function tileRow(at) {
-  const attempts = attemptsOf(at);
-  const needsMapOutputs = !isJobComplete(at, attempts);
-  const tiles = tasksOfJob(at).map((task) => {
-    const own = attempts.filter((attempt) => attempt.task === task);
-    return tileOf(at, task, own, { needsMapOutputs });
-  });
-
-  const shown = latest(tiles, maxTiles, ({ isEventful }) => isEventful);
-  const omittedCount = tiles.length - shown.length;
-  const chips = shown.map(({ text, tone }) => chip(text, `tile ${tone}`));
-  return row('', ...chips, omittedCount > 0 && chip(`${omittedCount} more`, 'tile vacant'));
-}
-
-/**
- * A coordinator with a bug may announce the end too early, so we also look at the reduce tasks.
- * @param {Moment} at
- * @param {Attempt[]} attempts
- */
-function isJobComplete(at, attempts) {
-  const doneTasks = attempts.filter(({ state }) => state === 'done').map(({ task }) => task);
-  const reduceTasks = tasksOfJob(at).filter((task) => task.startsWith('reduce'));
-  return at.all('emit JobDone').length > 0 && reduceTasks.every((task) => doneTasks.includes(task));
-}
-
 /** @param {Moment} at */
 function jobRow(at) {
   const end = at.own('emit JobDone', 'emit JobFailed').at(-1);
@@ -121,48 +92,6 @@ function jobRow(at) {
     return row('the job', chip(`is done: ${end.content.records} records`, 'good'));
   }
   return row('the job', chip(`has failed because of ${taskName(end.content)}`, 'bad'));
-}
-
-/**
- * @param {Moment} at
- * @param {string} task
- * @param {Attempt[]} attempts those of this task
- * @param {{needsMapOutputs: boolean}} job
- */
-function tileOf(at, task, attempts, { needsMapOutputs }) {
-  /** @param {Attempt['state']} state */
-  const workersWhere = (state) =>
-    attempts.filter((each) => each.state === state).map(({ worker }) => at.tag(worker));
-  const failureCount = workersWhere('failed').length;
-
-  // Once the job is complete, it no longer matters that a finished task's output has been lost.
-  const finishers = attempts
-    .filter(({ hasFinished }) => hasFinished)
-    .map(({ worker }) => at.tag(worker));
-  const formerHolders = needsMapOutputs ? [] : finishers.slice(0, 1);
-
-  /** @type {{workers: string[], verb: string, tone: Tone}[]} */
-  const candidates = [
-    { workers: workersWhere('done').slice(0, 1), verb: 'done', tone: 'good' },
-    { workers: workersWhere('running'), verb: 'runs', tone: 'busy' },
-    { workers: formerHolders, verb: 'was done', tone: 'good' },
-    { workers: workersWhere('lost').slice(-1), verb: 'lost', tone: 'bad' },
-  ];
-  const status = candidates.find(({ workers }) => workers.length > 0);
-
-  const lines = present([
-    task,
-    status ? `${status.verb} on ${status.workers.join(', ')}` : 'waiting',
-    failureCount > 0 && `failed ${failureCount}×`,
-    failureCount === 0 && attempts.length > 1 && `${attempts.length} attempts`,
-  ]);
-  /** @type {Tone} */
-  const tone = status?.tone ?? (failureCount > 0 ? 'bad' : 'vacant');
-  return {
-    text: lines.join('\n'),
-    tone,
-    isEventful: attempts.length > 1 || ['bad', 'busy'].includes(tone),
-  };
 }
 
 /** @param {Moment} at */
@@ -212,10 +141,11 @@ function evidence(failure) {
 function progress(at) {
   const attempts = attemptsOf(at);
   /** @param {Attempt} attempt */
-  const othersBefore = (attempt) =>
-    attemptsOf(at.after(attempt.start))
-      .slice(0, -1)
-      .filter(({ task }) => task === attempt.task);
+  const othersBefore = (attempt) => {
+    // We need the states that the earlier attempts had when this one started.
+    const earlier = attemptsOf(at.after(attempt.start)).slice(0, -1);
+    return earlier.filter(({ task }) => task === attempt.task);
+  };
 
   const repeats = attempts.filter(
     (each, position) => attempts.findIndex(({ task }) => task === each.task) < position,

@@ -9,7 +9,10 @@ import { taskName, tasksOfJob } from './attempts.js';
 
 const tones = /** @type {const} */ ({ runs: 'busy', done: 'good', lost: 'bad' });
 
-/** @param {Moment} at */
+/**
+ * Shows a tile for each map task. The tour ends before the reduce tasks begin.
+ * @param {Moment} at
+ */
 export function boardRowsInTour(at) {
   const assignments = knownAssignments(at);
   const mapTasks = tasksOfJob(at).filter((task) => task.startsWith('map'));
@@ -32,23 +35,18 @@ function knownAssignments(at) {
   /** @type {Map<string, Assignment>} */
   const byTask = new Map();
 
-  for (const { name, peer, content } of at.own(
-    'send AssignTask',
-    'deliver Heartbeat',
-    'fire WorkerTimeout',
-  )) {
+  const events = at.own('send AssignTask', 'deliver Heartbeat', 'fire WorkerTimeout');
+  for (const { name, peer, content } of events) {
     const assignments = [...byTask.values()];
 
     if (name === 'AssignTask') {
       byTask.set(taskName(content.what), { worker: peer, attempt: content.attempt, verb: 'runs' });
     } else if (name === 'WorkerTimeout') {
-      for (const each of assignments.filter(({ worker }) => worker === content.worker)) {
-        each.verb = 'lost';
-      }
+      const lost = assignments.filter(({ worker }) => worker === content.worker);
+      for (const assignment of lost) assignment.verb = 'lost';
     } else if (content.outcome) {
-      for (const each of assignments.filter(({ attempt }) => attempt === content.attempt)) {
-        each.verb = 'done';
-      }
+      const reported = assignments.find(({ attempt }) => attempt === content.attempt);
+      if (reported) reported.verb = 'done';
     }
   }
   return byTask;

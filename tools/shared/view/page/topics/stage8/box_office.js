@@ -12,6 +12,7 @@ import {
   requestsAt,
   responseChip,
   resultWords,
+  sortedByActivity,
   unsuccessfulChip,
 } from '../requests.js';
 import { chip, listRow, row } from '../rows.js';
@@ -55,7 +56,10 @@ export const boxOffice = {
   tour: boxOfficeTour,
 };
 
-/** @param {Moment} end */
+/**
+ * Tells what a node is from its inputs and outputs or, if it has been idle, from its view.
+ * @param {Moment} end
+ */
 function nounOf(end) {
   const view = end.view ?? {};
   if (end.own('input Request').length > 0 || 'open_requests' in view) return 'gateway';
@@ -78,13 +82,16 @@ function requestWords(operation) {
  * @param {Moment} at
  */
 function allRequests(at) {
-  const protocol = { inputs: ['input Request'], responses: ['emit Response'] };
-  const requests = at.nodes.flatMap((id) =>
-    requestsAt(at.of(id), { ...protocol, idOf: (content) => content.id }),
-  );
-  return requests.sort(
-    (one, other) => (one.end ?? one.input).index - (other.end ?? other.input).index,
-  );
+  return sortedByActivity(at.ofEachNode().flatMap(requestsOf));
+}
+
+/** @param {Moment} at */
+function requestsOf(at) {
+  return requestsAt(at, {
+    inputs: ['input Request'],
+    responses: ['emit Response'],
+    idOf: ({ id }) => id,
+  });
 }
 
 /**
@@ -143,13 +150,8 @@ function serverRows(at) {
 /** @param {Moment} at */
 function replicaRows(at) {
   const values = Object.entries(at.view.values).slice(-maxShownValues);
-  return [
-    listRow(
-      '',
-      values.map(([key, value]) => chip(`${key}\n${quoted(value)}`, 'good')),
-      'empty',
-    ),
-  ];
+  const chips = values.map(([key, value]) => chip(`${key}\n${quoted(value)}`, 'good'));
+  return [listRow('', chips, 'empty')];
 }
 
 /**

@@ -7,6 +7,9 @@
 import { resultWords } from '../requests.js';
 import { chip, row } from '../rows.js';
 
+/** The nodes in the tour's run. */
+const ids = { gateway: 2, server: 12, storeClient: 30, replicas: [33, 32, 31] };
+
 /** @type {Record<string, string>} the outsider at the other end of each input or output */
 const outsidersByType = {
   Request: 'customer',
@@ -17,9 +20,7 @@ const outsidersByType = {
 
 /** @type {Record<string, (at: Moment) => Rows>} */
 const rowsByNoun = {
-  customer: (at) => [
-    stepRow('ticket', count(at, 'input Request') > 0, count(at, 'emit Response') > 0),
-  ],
+  customer: customerRows,
   gateway: (at) => [row('open requests', chip(at.view.open_requests))],
   server: serverRows,
   'payment provider': (at) => [row('charges', chip(count(at, 'input Charged')))],
@@ -44,7 +45,10 @@ export const boxOfficeTour = {
   },
   hidesRoles: true,
   outsiders: { customer: 'user', 'payment provider': '$' },
-  tiers: { upper: ['customer', 2, 12, 'payment provider'], lower: [33, 32, 31, 30] },
+  tiers: {
+    upper: ['customer', ids.gateway, ids.server, 'payment provider'],
+    lower: [...ids.replicas, ids.storeClient],
+  },
   peerOf,
   cards: { node: (at) => rowsByNoun[at.noun]?.(at) ?? [] },
 };
@@ -87,16 +91,27 @@ function storeResultWords(result) {
     : resultWords(result);
 }
 
+/** @param {Moment} at */
+function customerRows(at) {
+  const isBegun = count(at, 'input Request') > 0;
+  const isDone = count(at, 'emit Response') > 0;
+  return [stepRow('ticket', { isBegun, isDone })];
+}
+
 /**
  * The server makes two calls to the store: one to claim the seat, and one to see who was first.
  * @param {Moment} at
  */
 function serverRows(at) {
-  const answerCount = count(at, 'input Done');
+  const hasCalled = count(at, 'emit Call') > 0;
+  const hasClaimed = count(at, 'input Done') >= 1;
+  const hasVerified = count(at, 'input Done') >= 2;
+  const hasCharged = count(at, 'input Charged') > 0;
+
   return [
-    stepRow('claim', count(at, 'emit Call') > 0, answerCount >= 1),
-    stepRow('verify', answerCount >= 1, answerCount >= 2),
-    stepRow('charge', answerCount >= 2, count(at, 'input Charged') > 0),
+    stepRow('claim', { isBegun: hasCalled, isDone: hasClaimed }),
+    stepRow('verify', { isBegun: hasClaimed, isDone: hasVerified }),
+    stepRow('charge', { isBegun: hasVerified, isDone: hasCharged }),
   ];
 }
 
@@ -109,10 +124,9 @@ function replicaRows({ view }) {
 
 /**
  * @param {string} text
- * @param {boolean} isBegun
- * @param {boolean} isDone
+ * @param {{isBegun: boolean, isDone: boolean}} state
  */
-function stepRow(text, isBegun, isDone) {
+function stepRow(text, { isBegun, isDone }) {
   if (isDone) return row('', chip(`✓ ${text}`, 'good'));
   return row('', chip(text, isBegun ? 'busy' : 'vacant'));
 }
