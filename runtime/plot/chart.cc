@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "runtime/plot/scale.h"
 #include "runtime/text/untrusted_text.h"
@@ -42,10 +43,13 @@ class Painter {
 
   std::string paint() {
     text(12, y_, chart_.title, " font-size='15' font-weight='bold'");
-    for (std::size_t i = 0; i < chart_.periods.size(); ++i) {
+    for (const Period& period : chart_.periods) {
+      const std::size_t number = shades_.size();
+      if (!shades_.try_emplace(period.name, number).second) continue;
+
       y_ += row;
-      shade(i, 12, 28, y_ - 11, 13);
-      text(34, y_, chart_.periods[i].name);
+      shade(number, 12, 28, y_ - 11, 13);
+      text(34, y_, period.name);
     }
 
     for (const Panel& each : chart_.panels) panel(each);
@@ -112,8 +116,8 @@ class Painter {
     legend(panel);
     y_ += 12 + height;
 
-    for (std::size_t i = 0; i < chart_.periods.size(); ++i) {
-      shade(i, x_of(chart_.periods[i].begin), x_of(chart_.periods[i].end), y_ - height, height);
+    for (const Period& period : chart_.periods) {
+      shade(shades_.at(period.name), x_of(period.begin), x_of(period.end), y_ - height, height);
     }
 
     if (panel.lines.size() > 3) style_ = std::string(style) + more_styles;
@@ -145,6 +149,7 @@ class Painter {
   }
 
   const Chart& chart_;
+  std::map<std::string, std::size_t> shades_;  // by the name of a period
   Scale x_;
   double y_;  // the baseline of what was drawn last
   std::string style_ = style;

@@ -45,7 +45,7 @@ struct Chart {
   std::string description;  // alternative text for screen readers
   Axis x;
   std::vector<Panel> panels = {};
-  std::vector<Period> periods = {};  // at most two, since there are only two shades
+  std::vector<Period> periods = {};  // with at most two names, each of which gets a shade
 };
 
 /// Deterministically renders a standalone SVG that fits a phone and supports dark mode.

@@ -20,6 +20,7 @@ struct Options {
   bool https = false;
   bool is_open = false;
   bool has_netns = false;
+  bool is_night = false;
   std::uint16_t port = 8080;
   std::string database = "store";
   Command forwarded;  // passed through to the service
@@ -110,6 +111,10 @@ int up(const Project& project, const Options& options) {
                                  stage.number, stage.number));
   }
 
+  if (options.is_night && options.database != "store") {
+    throw UsageError("--night needs the store of stage 4; leave out --database");
+  }
+
   install_packages(project, {app / ("packages-" + options.database + ".txt")});
   if (options.has_netns) install_packages(project, {"hosts.txt"});
   if (options.kind == SolutionKind::reference && options.database != "postgres") {
@@ -121,7 +126,9 @@ int up(const Project& project, const Options& options) {
   Command command = {
       build_borrowing_demo(project, stage, options.kind, options.on_reference, "service")};
   add_words(command, {"--database", options.database});
-  add_words(command, {"--data", options.database == "shards" ? data / "shards" : data});
+  add_words(command, {"--data", options.database == "store" ? data : data / options.database});
+  add_words(command, {"--receipts", project.state() / "receipts"});
+  if (options.is_night) command.emplace_back("--night");
   if (options.https) add_words(command, {"--tls", data / "tls"});
 
   add_words(command, network_options(options));
@@ -130,7 +137,7 @@ int up(const Project& project, const Options& options) {
   add_words(command, store_options(project, options));
   add_words(command, stage_options(project, options));
 
-  suggest_ssh_tunnel({options.port, options.port + 1});
+  if (!options.is_night) suggest_ssh_tunnel({options.port, options.port + 1});
   exec(command);
 }
 
@@ -138,6 +145,11 @@ void define(CLI::App& app, Options& options) {
   app.add_option("STAGE", options.stage)->required();
   add_reference_flag(app, options.kind);
   app.add_flag("--on-reference", options.on_reference);
+
+  app.add_flag("--night", options.is_night);
+  add_forwarded_option(app, "--seed", options.forwarded)
+      ->check(CLI::TypeValidator<std::uint64_t>() & CLI::NonNegativeNumber);
+  add_forwarded_option(app, "--seconds", options.forwarded)->check(CLI::Range(10, 600));
 
   app.add_option("--port", options.port)->check(CLI::Range(1024, 17'000));
   app.add_flag("--https", options.https);

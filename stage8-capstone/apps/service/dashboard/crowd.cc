@@ -9,6 +9,7 @@
 
 #include "stage8-capstone/api/box_office.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
@@ -19,11 +20,14 @@ using namespace std::chrono_literals;
 
 // The application servers can handle 160 requests per second (topology.cc).
 const std::map<std::string, int> requests_per_second = {
-    {"none", 0}, {"steady", 90}, {"spike", 320}};
+    {"none", 0}, {"browsing", 30}, {"steady", 90}, {"spike", 320}};
 
 /// The visitors take turns, so that none sends more than one request per second even in a spike.
 constexpr std::uint32_t visitor_count = 400;
 constexpr unsigned requests_per_order = 20;
+
+/// More than an opening night has.
+constexpr std::size_t max_answers = 4096;
 
 /// A proxy tells visitors apart by their addresses, of which Linux's loopback has millions.
 std::optional<asio::ip::address> address_of_visitor(std::uint32_t number,
@@ -35,8 +39,13 @@ std::optional<asio::ip::address> address_of_visitor(std::uint32_t number,
 }
 
 /// Hearing that a seat is taken is useful, too.
-bool is_useful(const std::optional<http::Response>& response) {
-  return response && (response->status == 200 || response->status == 409);
+bool is_useful(unsigned status) {
+  return status == 200 || status == 409;
+}
+
+/// Section 0 is left for people, so that they can always find a seat.
+std::uint32_t random_section(std::mt19937& random) {
+  return 1 + static_cast<std::uint32_t>(random() % (box_office::sections - 1));
 }
 
 }  // namespace
@@ -54,6 +63,34 @@ bool Crowd::set_size(const std::string& size) {
   if (!requests_per_second.contains(size)) return false;
   size_ = size;
   return true;
+}
+
+asio::awaitable<bool> Crowd::browse() {
+  http::Request request;  // without a box office, only the front page works
+  if (box_office_part.is_written()) {
+    request.target = fmt::format("/seats?section={}", random_section(random_));
+  }
+  co_return is_useful(co_await send(request));
+}
+
+asio::awaitable<bool> Crowd::buy(std::uint64_t order) {
+  const http::Request request{
+      .method = "PUT",
+      .target = fmt::format("/seats?section={}&seat={}&customer={}", section_of(order),
+                            seat_of(order), customer_of(order))};
+
+  const std::uint64_t epoch = epoch_;
+  const unsigned status = co_await send(request);
+  if (epoch != epoch_) co_return false;
+
+  if (status == 200) answers_[order].is_confirmed = true;
+  if (status == 409 && answers_.size() < max_answers) answers_[order].is_sold_out = true;
+  co_return is_useful(status);
+}
+
+void Crowd::forget_orders() {
+  answers_.clear();
+  ++epoch_;
 }
 
 void Crowd::remember_frontends() {
@@ -75,48 +112,58 @@ Crowd::Moves Crowd::moves() const {
 
 asio::awaitable<void> Crowd::arrive() {
   constexpr Clock::duration idle_interval = 100ms;
-  constexpr Clock::duration max_backlog = 100ms;
+  constexpr Clock::duration max_backlog = 250ms;
+  constexpr Clock::duration starvation_memory = 5s;
 
-  std::size_t turn = 0;
   for (Clock::time_point next = Clock::now();;) {
     const int rate = requests_per_second.at(size_);
-    if (rate > 0) asio::co_spawn(io_, visit(turn++ % visitor_count), asio::detached);
+    if (rate == 0) {
+      co_await wait_for(idle_interval);
+      next = Clock::now();
+      continue;
+    }
 
-    // We make up for a late timer, but not for a long suspension of the process.
-    next = std::max(next, Clock::now() - max_backlog);
-    next += rate > 0 ? Clock::duration(1s) / rate : idle_interval;
+    // We make up for a late timer, but a long backlog would turn into a spike.
+    ++turnout_.due;
+    if (Clock::now() - next > max_backlog) {
+      ++turnout_.missed;
+      starved_until_ = Clock::now() + starvation_memory;
+    } else {
+      asio::co_spawn(io_, visit(), asio::detached);
+    }
+
+    next += Clock::duration(1s) / rate;
     co_await wait_for(next - Clock::now());
   }
 }
 
-asio::awaitable<void> Crowd::visit(std::size_t number) {
+asio::awaitable<bool> Crowd::visit() {
+  const bool may_buy = size_ != "browsing" && box_office_part.is_written();
+  if (!may_buy || random_() % requests_per_order != 0) return browse();
+
+  const auto customer = 1 + random_() % (max_customer - 1);
+  const auto seat = static_cast<std::uint32_t>(random_() % box_office::seats_per_section);
+  return buy(order_of(customer, random_section(random_) * box_office::seats_per_section + seat));
+}
+
+/// Returns the response's status, or 0 if there was none in time.
+asio::awaitable<unsigned> Crowd::send(http::Request request) {
+  const std::size_t number = turn_++ % visitor_count;
   Visitor& visitor = visitors_[number];
-  const http::Request request = next_request(number);
+  request.headers.emplace_back("Client", fmt::format("visitor-{}", number));
 
   const Clock::time_point begin = Clock::now();
   const auto response = co_await visitor.browser.ask(request, box_office::user_timeout);
-  requests_.add(Clock::now() - begin, /*has_failed=*/!is_useful(response));
+  const unsigned status = response ? response->status : 0;
+  requests_.add(Clock::now() - begin, /*has_failed=*/!is_useful(status));
 
   // The first server in the header is the frontend, unless the balancer has responded by itself.
   const std::string servers = response ? passed_header(*response) : "";
-  if (servers.empty()) co_return;
-  visitor.frontend = servers.substr(0, servers.find(','));
-  visitor.has_returned = true;
-}
-
-http::Request Crowd::next_request(std::size_t visitor) {
-  http::Request request{.headers = {{"Client", fmt::format("visitor-{}", visitor)}}};
-  if (!box_office_part.is_written()) return request;  // only the front page works
-
-  // Section 0 is left for people, so that they can always find a seat.
-  request.target = fmt::format("/seats?section={}", 1 + random_() % (box_office::sections - 1));
-  if (random_() % requests_per_order != 0) return request;
-
-  const auto seat = random_() % box_office::seats_per_section;
-  const auto customer = 1 + random_() % (UINT32_MAX - 1);
-  request.method = "PUT";
-  request.target += fmt::format("&seat={}&customer={}", seat, customer);
-  return request;
+  if (!servers.empty()) {
+    visitor.frontend = servers.substr(0, servers.find(','));
+    visitor.has_returned = true;
+  }
+  co_return status;
 }
 
 }  // namespace octet::service::app

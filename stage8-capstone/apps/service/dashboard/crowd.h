@@ -2,7 +2,9 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
+#include <cstdint>
 #include <deque>
+#include <map>
 #include <random>
 #include <string>
 #include <vector>
@@ -23,12 +25,44 @@ class Crowd {
     std::size_t moved = 0;
   };
 
+  /// What the service has told the customer of one order, on any of her attempts.
+  struct Answer {
+    bool is_confirmed = false;
+    bool is_sold_out = false;
+  };
+  using Answers = std::map<std::uint64_t, Answer>;  // by order
+
+  /// How many visitors should have arrived so far, and how many of them didn't because this process
+  /// got too little processor time.
+  struct Turnout {
+    std::size_t due = 0;
+    std::size_t missed = 0;
+  };
+
   Crowd(asio::io_context& io, std::vector<net::Address> entrances);
 
-  /// Accepts "none", "steady" (below the capacity) or "spike" (above it), and rejects other sizes.
+  /// Accepts "none", "browsing" (a few who buy nothing), "steady" (below the capacity) or "spike"
+  /// (above it), and rejects other sizes.
   bool set_size(const std::string& size);
   const std::string& size() const { return size_; }
   bool is_present() const { return size_ != "none"; }
+
+  // Each of these sends one request in addition to the crowd's own, from the next visitor, and
+  // returns whether the response was useful.
+
+  asio::awaitable<bool> browse();
+  asio::awaitable<bool> buy(std::uint64_t order);
+
+  /// The orders that have had an answer. Beyond a few thousand, we add only confirmations.
+  const Answers& answers() const { return answers_; }
+
+  /// Forgets all answers, including those that are still on their way.
+  void forget_orders();
+
+  const Turnout& turnout() const { return turnout_; }
+
+  /// Whether visitors have been missed in the last few seconds.
+  bool is_starved() const { return Clock::now() < starved_until_; }
 
   /// All requests so far. One has failed unless it got a useful response within a second.
   const UpstreamStats& requests() const { return requests_; }
@@ -46,12 +80,18 @@ class Crowd {
   };
 
   asio::awaitable<void> arrive();
-  asio::awaitable<void> visit(std::size_t number);
-  http::Request next_request(std::size_t visitor);
+  asio::awaitable<bool> visit();
+  asio::awaitable<unsigned> send(http::Request request);
 
   asio::io_context& io_;
   std::deque<Visitor> visitors_;
+  std::size_t turn_ = 0;
   std::string size_ = "none";
+
+  Answers answers_;
+  std::uint64_t epoch_ = 0;  // counts the calls of forget_orders()
+  Turnout turnout_;
+  Clock::time_point starved_until_;
   UpstreamStats requests_;
   std::mt19937 random_{std::random_device()()};
 };

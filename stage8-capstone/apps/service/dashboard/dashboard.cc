@@ -11,11 +11,9 @@
 
 #include "runtime/support/missing_code.h"
 #include "runtime/tcp/spawn.h"
-#include "stage8-capstone/api/box_office.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/dashboard/page.h"
-#include "stage8-capstone/apps/service/dashboard/shop_urls.h"
 #include "stage8-capstone/apps/service/stages/jobs.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
@@ -65,7 +63,10 @@ http::Response svg_response(const std::optional<std::string>& picture) {
 
 }  // namespace
 
-Dashboard::Dashboard(asio::io_context& io, Fleet& fleet) : io_(io), fleet_(fleet) {
+Dashboard::Dashboard(asio::io_context& io, Fleet& fleet, const night::NightOptions& night_options)
+    : io_(io),
+      fleet_(fleet),
+      night_(io, {fleet, scraper_, views_, crowd_, hall_, books_}, night_options) {
   if (fleet.config().is_sharded()) groups_.emplace(io, fleet, views_);
   asio::co_spawn(io, tick(), tcp::rethrow);
 }
@@ -81,6 +82,9 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
   if (path == "/") co_return html_response(dashboard_page);
   if (path == "/state") co_return json_response(state());
   if (path == "/books/timeline.svg") co_return svg_response(books_.timeline());
+  if (path == "/night/receipt.html" && !night_.receipt().empty()) {
+    co_return html_response(night_.receipt());
+  }
   if (path == "/names/caches") co_return addresses_of(fleet_.tier("caches"));
   if (path == "/metrics") co_return metrics_page(alert_evaluator_.metrics());
   co_return http::Response{.status = 404};
@@ -99,14 +103,13 @@ nlohmann::json Dashboard::state() const {
 
   const Crowd::Moves moves = crowd_.moves();
   state["crowd"] = crowd_.size();
+  state["isCrowdStarved"] = crowd_.is_starved();
   state["history"] = history_.samples();
   state["moves"] = {
       {"since", history_.latest_mark()}, {"returned", moves.returned}, {"moved", moves.moved}};
 
-  state["hall"] = {{"sections", box_office::sections},
-                   {"seatsPerSection", box_office::seats_per_section},
-                   {"charges", scraper_.latest_ledger()},
-                   {"shopUrls", shop_urls(config.listen)}};
+  state["hall"] = hall_.state();
+  state["night"] = night_.state();
   state["purchase"] = latest_purchase_.state();
   state["books"] = books_.state();
   state["hasMissingCode"] = has_missing_code(state);
@@ -158,6 +161,13 @@ bool Dashboard::apply(const std::string& target) {
     std::getline(path, *word, '/');
   }
 
+  // A night has the crowd, the hall and the books to itself, but anyone may add to its faults.
+  const bool is_reserved =
+      action.verb == "crowd" || action.verb == "hall" || target == "/books/close";
+  if (is_reserved && night_.is_running()) return false;
+
+  if (target == "/night/open") return night_.open();
+  if (target == "/hall/new") return open_new_hall();
   if (target == "/books/close") return books_.close();
   if (target == "/books/kill-worker") return books_.kill_worker();
   if (target == "/kill/dashboard" && fleet_.config().starts_servers) raise(SIGKILL);
@@ -176,6 +186,15 @@ bool Dashboard::apply(const std::string& target) {
   }
   history_.mark(action.verb + " " + (action.value.empty() ? action.subject : action.value));
   crowd_.remember_frontends();
+  return true;
+}
+
+bool Dashboard::open_new_hall() {
+  if (!hall_.can_open_new() || books_.is_running()) return false;
+
+  hall_.open_new();
+  books_.clear();
+  history_.mark("new hall");
   return true;
 }
 

@@ -13,6 +13,8 @@
 #include "stage8-capstone/apps/service/dashboard/scraper.h"
 #include "stage8-capstone/apps/service/electives/autoscaling/scaler.h"
 #include "stage8-capstone/apps/service/electives/shards/groups.h"
+#include "stage8-capstone/apps/service/hall/hall.h"
+#include "stage8-capstone/apps/service/opening-night/night.h"
 #include "stage8-capstone/apps/service/stages/6-mapreduce/books.h"
 
 namespace octet::service::app {
@@ -23,6 +25,7 @@ namespace octet::service::app {
 ///     GET /                                     the page
 ///     GET /state                                what the page shows
 ///     GET /books/timeline.svg                   the attempts of the latest MapReduce job
+///     GET /night/receipt.html                   the receipt of the latest opening night
 ///     GET /names/caches                         where frontends find the caches
 ///     GET /metrics                              which servers run, for Prometheus
 ///     POST /kill/server-2                       and all other actions of Fleet::apply_action()
@@ -35,9 +38,13 @@ namespace octet::service::app {
 ///     POST /scale/on                            lets part 8h decide how many frontends there are
 ///     POST /books/close                         starts the MapReduce job
 ///     POST /books/kill-worker
+///     POST /hall/new                            restarts the service with all seats free
+///     POST /night/open                          starts an opening night
 class Dashboard {
  public:
-  Dashboard(asio::io_context& io, Fleet& fleet);
+  Dashboard(asio::io_context& io, Fleet& fleet, const night::NightOptions& night_options);
+
+  night::Night& night() { return night_; }
 
   asio::awaitable<http::Response> answer(const http::Request& request);
 
@@ -53,6 +60,7 @@ class Dashboard {
   nlohmann::json stages() const;
 
   bool apply(const std::string& target);
+  bool open_new_hall();
   bool change_servers(const Action& action);
 
   asio::awaitable<void> tick();
@@ -70,7 +78,10 @@ class Dashboard {
   History history_;
 
   LatestPurchase latest_purchase_{io_, fleet_};
-  Books books_{io_, fleet_, scraper_};
+  Books books_{io_, fleet_, scraper_, crowd_};
+
+  Hall hall_{io_, fleet_, scraper_, crowd_};
+  night::Night night_;
 };
 
 }  // namespace octet::service::app

@@ -96,10 +96,6 @@ asio::awaitable<void> Scraper::watch() {
     for (const auto& server : servers) co_await scrape(server, gauges);
     gauges_ = std::move(gauges);
 
-    // The hall shows the ledger rather than seat maps, because the ledger is never stale and
-    // reading it puts no load on the box office.
-    if (auto ledger = co_await fetch_ledger()) ledger_ = std::move(*ledger);
-
     note_idle_servers();
     co_await wait_for(scrape_interval);
   }

@@ -30,7 +30,6 @@ class Scraper {
 
   /// Fetches the payment provider's ledger, such as {"35845": 1}, or returns nullopt.
   asio::awaitable<std::optional<nlohmann::json>> fetch_ledger();
-  const nlohmann::json& latest_ledger() const { return ledger_; }
 
  private:
   asio::awaitable<void> watch();
@@ -43,7 +42,6 @@ class Scraper {
   Gauges gauges_;
   std::map<std::string, nlohmann::json> statuses_;  // by server
   std::map<std::string, std::string> in_effect_;    // each server's settings when we scraped it
-  nlohmann::json ledger_ = nlohmann::json::object();
 };
 
 }  // namespace octet::service::app

@@ -139,6 +139,20 @@ void Fleet::remove(const std::shared_ptr<Server>& server) {
   std::erase(servers_, server);
 }
 
+void Fleet::restart_without_data() {
+  for (const auto& server : servers_) apply_action("kill", server->name);
+
+  for (const auto& server : servers_) remove_all(config_.data / server->name);
+  remove_all(config_.logs());
+  remove_all(config_.ledger());
+
+  for (const auto& server : servers_) {
+    for (const char* const action : {"fast", "heal", "undrain", "reconnect", "start"}) {
+      apply_action(action, server->name);
+    }
+  }
+}
+
 std::string Fleet::settings_for(const Server& server) const {
   nlohmann::json settings;
   if (server.is_balancer()) {

@@ -62,6 +62,9 @@ class Fleet {
   /// Kills a server and removes it from the fleet.
   void remove(const std::shared_ptr<Server>& server);
 
+  /// Kills all servers, deletes their data, and starts them again without any faults.
+  void restart_without_data();
+
   /// Returns the JSON for POST /settings at a server's control port.
   std::string settings_for(const Server& server) const;
 

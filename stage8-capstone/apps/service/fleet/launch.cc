@@ -136,13 +136,21 @@ void print_addresses(const Options& options) {
   std::fflush(stdout);
 }
 
+/// Since we don't announce this dashboard, the supervisor will exit with it.
+int run_one_night(asio::io_context& io, night::Night& night) {
+  if (!night.open()) throw std::runtime_error(night.why_impossible());
+
+  run_until_stopped(io);
+  return static_cast<int>(night.outcome());
+}
+
 }  // namespace
 
 int run_supervisor(const Options& options, const std::vector<std::string>& arguments) {
   asio::io_context io(1);
   check_options(options);
   const Descriptor data_lock = lock_data(options.fleet.data);
-  std::filesystem::remove_all(options.fleet.logs());  // they describe an earlier provider's ledger
+  std::filesystem::remove_all(options.fleet.scratch());
 
   check_port_is_free(io, options.listen.port);
   check_port_is_free(io, options.dashboard.port);
@@ -168,22 +176,25 @@ int run_supervisor(const Options& options, const std::vector<std::string>& argum
   dashboard.insert(dashboard.end(), {"--supervised", std::to_string(offset)});
   dashboard.insert(dashboard.end(), {"--dashboard", to_string(options.dashboard)});
 
-  int status = 0;
+  // Ctrl-C is the normal way to stop the service, but it leaves a night without a result.
+  int status = options.night.is_from_terminal ? static_cast<int>(night::Outcome::no_result) : 0;
   Supervisor supervisor(io, network ? &*network : nullptr);
-  asio::co_spawn(io, supervisor.supervise(dashboard), [&](std::exception_ptr error, int result) {
-    if (error) std::rethrow_exception(error);
-    status = result;
-    io.stop();
-  });
+  asio::co_spawn(io, supervisor.supervise(dashboard),
+                 [&](std::exception_ptr error, ExitStatus result) {
+                   if (error) std::rethrow_exception(error);
+                   if (result.signal == 0) status = result.exit_code;
+                   if (result.signal != 0) status = std::max(status, 1);
+                   io.stop();
+                 });
   run_until_stopped(io);
   return status;
 }
 
-void run_dashboard(const Options& options) {
+int run_dashboard(const Options& options) {
   asio::io_context io(1);
   const ControlPort port(options.dashboard, options.fleet.secret);
   Fleet fleet(io, options.fleet);
-  Dashboard dashboard(io, fleet);
+  Dashboard dashboard(io, fleet, options.night);
   Collector collector(io, [&](const std::string& address) { return fleet.name_at(address); });
   if (options.traces.port != 0) collector.copy_to(options.traces);
 
@@ -202,8 +213,11 @@ void run_dashboard(const Options& options) {
     print_missing_parts();
     print_addresses(options);
   }
+  if (options.night.is_from_terminal) return run_one_night(io, dashboard.night());
+
   fleet.announce();
   run_until_stopped(io);
+  return 0;
 }
 
 }  // namespace octet::service::app

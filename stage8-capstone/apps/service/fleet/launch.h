@@ -12,6 +12,6 @@ namespace octet::service::app {
 int run_supervisor(const Options& options, const std::vector<std::string>& arguments);
 
 /// Runs the dashboard, either as the supervisor's child or beside servers that Docker has started.
-void run_dashboard(const Options& options);
+int run_dashboard(const Options& options);
 
 }  // namespace octet::service::app

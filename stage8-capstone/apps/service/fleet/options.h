@@ -6,6 +6,7 @@
 
 #include "runtime/net/address.h"
 #include "stage8-capstone/apps/service/fleet/topology.h"
+#include "stage8-capstone/apps/service/opening-night/options.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/node_runner.h"
 
 namespace octet::service::app {
@@ -19,6 +20,7 @@ struct Options {
   std::string dashboard_url;   // base of the links to traces, or empty for no links
   net::Address traces;         // receives a copy of all traces; unused if the port is 0
   std::uint32_t max_rate = 0;  // requests per second per client at a frontend
+  night::NightOptions night;
 
   // For a single server.
   std::string name;
@@ -35,6 +37,7 @@ struct Options {
 
   NodeOptions node;
   net::Address payments;
+  std::filesystem::path ledger;  // the payment provider's, or empty to keep it in memory
 };
 
 }  // namespace octet::service::app

@@ -239,7 +239,7 @@ Servers log_collectors(const FleetConfig& config) {
 
 /// Returns the payment provider, the application servers and the gateways.
 Servers box_office_servers(const FleetConfig& config) {
-  Servers all = {web_server(config, providers, 1)};
+  Servers all = {web_server(config, providers, 1, {"--ledger", config.ledger()})};
 
   const std::string payments = address(config, config.port(providers.port[1]), providers.name(1));
   const Words options = {"--service-time", work_ms,      "--payments",

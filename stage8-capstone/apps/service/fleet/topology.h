@@ -25,7 +25,7 @@ struct FleetConfig {
   std::set<int> borrowed_stages;  // whose code is ours rather than the student's
   std::set<int> missing_stages;   // whose programs exist, although she hasn't begun their parts
 
-  std::filesystem::path data;                 // the folder of the store's records and the logs
+  std::filesystem::path data;                 // the folder of the store, the ledger and the logs
   std::filesystem::path tls;                  // certificate folder, or empty to disable HTTPS
   net::Address listen = net::loopback(8080);  // for browsers
   std::string secret;                         // for links beyond the loopback
@@ -37,6 +37,8 @@ struct FleetConfig {
   int port_offset = 0;         // added to every port in ports.h
 
   std::filesystem::path logs() const { return data / "logs"; }
+  std::filesystem::path ledger() const { return data / "ledger"; }
+  std::filesystem::path scratch() const { return data / "scratch"; }  // cleared at every start
 
   /// The port that this instance uses in place of `default_port`.
   std::uint16_t port(int default_port) const {

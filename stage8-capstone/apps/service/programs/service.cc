@@ -11,6 +11,7 @@
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
 #include "stage8-capstone/apps/service/fleet/launch.h"
+#include "stage8-capstone/apps/service/hall/store_reader.h"
 #include "stage8-capstone/apps/service/servers/balancer.h"
 #include "stage8-capstone/apps/service/servers/web_servers.h"
 
@@ -78,6 +79,22 @@ void add_program_options(CLI::App& app, FleetConfig& fleet) {
   app.add_option("--missing", fleet.missing_stages, "stages whose programs contain unwritten code");
 }
 
+void add_night_options(CLI::App& app, night::NightOptions& night) {
+  app.add_flag("--night", night.is_from_terminal, "run one opening night, and exit");
+  app.add_option("--seed", night.seed, "selects the night's customers and faults");
+  app.add_option("--seconds", night.seconds, "the length of a night")->capture_default_str();
+  app.add_option("--receipts", night.receipts, "the folder for the receipts of nights");
+}
+
+void add_audit(CLI::App& app, AuditOptions& options) {
+  CLI::App& audit = *app.add_subcommand("audit", "print which seats the store holds, and for whom");
+  add_addresses(audit, "--next", options.store, "the store's clients")
+      ->required()
+      ->allow_extra_args(false);
+  audit.add_option("--patience", options.patience_s, "seconds to wait for the store")->required();
+  audit.add_option("ORDERS", options.orders, "the orders in question");
+}
+
 /// Adds a server subcommand that also accepts the program's global options.
 void add_server(CLI::App& app, const char* role, Options& options) {
   CLI::App& server = *app.add_subcommand(role, "run a single server in this role")->fallthrough();
@@ -115,6 +132,7 @@ void add_servers(CLI::App& app, Options& options) {
     role(name).add_option("--clock-skew", options.clock_skew_ms, "added to the wall clock, in ms");
   }
 
+  role("provider").add_option("--ledger", options.ledger, "the file that records the charges");
   role("proxy").add_flag("--share-port", options.shares_port, "let a twin use the same port");
   role("frontend").get_option("--next")->required();
   add_node_options(role("gateway"), options.node);
@@ -139,12 +157,14 @@ bool run_server(const CLI::App& app, const Options& options) {
   return false;
 }
 
-int run(int argc, char** argv) {
+int run(int argc, char** argv, Options& options) {
   CLI::App app("The box office on real processes. ./lab up 8 starts it with the right options.");
-  Options options;
+  AuditOptions audit;
   add_service_options(app, options);
   add_program_options(app, options.fleet);
+  add_night_options(app, options.night);
   add_servers(app, options);
+  add_audit(app, audit);
   const auto run_postgres = postgres::add_commands(app);
   app.add_subcommand("dashboard", "the dashboard alone, for the servers of compose.yaml")
       ->fallthrough()
@@ -160,28 +180,36 @@ int run(int argc, char** argv) {
   report_crashes();
   if (run_server(app, options) || run_postgres()) return 0;
 
+  if (app.got_subcommand("audit")) {
+    run_audit(audit, options.fleet.database);
+    return 0;
+  }
+
   if (app.got_subcommand("dashboard")) {
     options.fleet.starts_servers = false;
     if (app.count("--listen") > 0) options.dashboard = options.listen;
-    run_dashboard(options);
-    return 0;
+    return run_dashboard(options);
   }
 
   options.fleet.listen = options.listen;
   if (supervised->empty()) return run_supervisor(options, {argv + 1, argv + argc});
-  run_dashboard(options);
-  return 0;
+  return run_dashboard(options);
 }
 
 }  // namespace
 }  // namespace octet::service::app
 
-int main(int argc, char** argv) try {
-  return octet::service::app::run(argc, argv);
-} catch (const std::invalid_argument& error) {
-  fmt::print(stderr, "{}\n", error.what());
-  return 2;
-} catch (const std::exception& error) {
-  fmt::print(stderr, "{}\n", error.what());
-  return 1;
+int main(int argc, char** argv) {
+  using namespace octet::service::app;
+
+  Options options;
+  try {
+    return run(argc, argv, options);
+  } catch (const std::invalid_argument& error) {
+    fmt::print(stderr, "{}\n", error.what());
+    return 2;
+  } catch (const std::exception& error) {
+    fmt::print(stderr, "{}\n", error.what());
+    return options.night.is_from_terminal ? static_cast<int>(night::Outcome::no_result) : 1;
+  }
 }

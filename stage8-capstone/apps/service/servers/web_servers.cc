@@ -180,7 +180,7 @@ void run_application_server(const Options& options) {
 
 void run_provider(const Options& options) {
   asio::io_context io(1);
-  PaymentProvider provider;
+  PaymentProvider provider(options.ledger);
 
   const auto answer = [&](const http::Request& request, const CallContext&) -> Reply {
     co_return provider.answer(request);

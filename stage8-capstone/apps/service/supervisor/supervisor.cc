@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <asio/posix/stream_descriptor.hpp>
 #include <chrono>
 #include <csignal>
@@ -26,10 +25,10 @@ constexpr std::size_t max_failure_size = 500;
 
 }  // namespace
 
-asio::awaitable<int> Supervisor::supervise(Command dashboard) {
+asio::awaitable<ExitStatus> Supervisor::supervise(Command dashboard) {
   for (;;) {
     const ExitStatus status = co_await run_dashboard(dashboard);
-    if (!has_dashboard_started_) co_return std::max(status.exit_code, 1);
+    if (!has_dashboard_started_) co_return status;
 
     fmt::print(stderr, "the dashboard has ended with {}; restarting it in {} s\n",
                to_string(status), dashboard_restart_delay.count());

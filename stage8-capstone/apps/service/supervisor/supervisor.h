@@ -24,8 +24,8 @@ class Supervisor {
   Supervisor(asio::io_context& io, hosts::Network* network) : io_(io), network_(network) {}
 
   /// Runs the dashboard with this command, and restarts it whenever it ends. Returns its exit
-  /// status if it fails to start the first time, in which case it has printed the reason.
-  asio::awaitable<int> supervise(Command dashboard);
+  /// status if it ends without ever having announced itself.
+  asio::awaitable<ExitStatus> supervise(Command dashboard);
 
  private:
   asio::awaitable<ExitStatus> run_dashboard(const Command& command);

@@ -212,8 +212,7 @@ json totals_after_sales(RunningService& service, const std::function<void()>& me
   json totals;
   service.wait_until("the logs have arrived", [&] {
     totals = service.close_books(meanwhile).value("report", json::object())["totals"];
-    return totals.is_object() &&
-           (totals.contains("damaged") || totals.value("sales", 0) >= sale_count);
+    return totals.is_object() && totals.value("sales", 0) >= sale_count;
   });
   return totals;
 }
@@ -224,14 +223,19 @@ TEST(MapReduce, TheTotalsSurviveAKilledWorker) {
 
   EXPECT_EQ(totals.value("sales", 0), sale_count);
   EXPECT_EQ(totals.value("charges", 0), sale_count);
-  for (const char* const problem : {"lost", "damaged", "unpaid", "unlogged"}) {
+  for (const char* const problem : {"lost", "damaged", "unpaid", "unlogged", "notInStore"}) {
     EXPECT_EQ(totals.value(problem, 0), 0) << problem;
   }
 }
 
-TEST(MapReduce, SplitsThatCutLinesDamageTheReport) {
+TEST(MapReduce, SplitsThatCutLinesDisagreeWithASequentialRun) {
   RunningService service(with_mistake(&Pieces::books, PLANTED_BOOKS, 603));
-  EXPECT_GT(totals_after_sales(service, [] {}).value("damaged", 0), 0);
+  service.buy_seat();
+
+  service.wait_until("the books reject the job's output", [&] {
+    const std::string problem = service.close_books().value("problem", "");
+    return problem.find("a sequential run") != problem.npos;
+  });
 }
 
 TEST(MapReduce, TheReportMentionsASaleWhoseRecordsWereLost) {

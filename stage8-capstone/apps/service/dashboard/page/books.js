@@ -11,10 +11,13 @@ import { hasStage } from './stages.js';
 
 /** The counts that mean trouble. */
 const discrepancies = [
-  { name: 'unpaid', description: 'sales without a charge' },
-  { name: 'unlogged', description: 'charges without a logged sale' },
-  { name: 'chargedTwice', description: 'orders charged twice' },
   { name: 'soldTwice', description: 'seats sold twice' },
+  { name: 'chargedTwice', description: 'seats charged twice' },
+  { name: 'paidForNothing', description: 'seats refused after payment' },
+  { name: 'unpaid', description: 'sales without a charge' },
+  { name: 'notInStore', description: "sales that the store doesn't hold" },
+  { name: 'falselySoldOut', description: 'seats wrongly called sold out' },
+  { name: 'unlogged', description: 'charges without a logged sale' },
   { name: 'lost', description: 'lost log records' },
   { name: 'damaged', description: 'damaged lines' },
 ];
@@ -24,6 +27,7 @@ const columns = [
   { name: 'sales', heading: 'sales' },
   { name: 'charges', heading: 'charges' },
   { name: 'unpaid', heading: 'unpaid' },
+  { name: 'notInStore', heading: 'not in the store' },
   { name: 'unlogged', heading: 'not logged' },
 ];
 
@@ -44,7 +48,7 @@ function summarizeReport({ totals }) {
   if (findings.length > 0) {
     return { text: `${overview} Found ${findings.join('; ')}.`, isBad: true };
   }
-  return { text: `${overview} The books balance, and no record is missing.` };
+  return { text: `${overview} The books balance with the store, and the logs have no gaps.` };
 }
 
 /**
@@ -55,7 +59,7 @@ function summarizeJob({ isRunning, progress = [], problem, report }) {
   if (isRunning) return { text: progress.at(-1) ?? '' };
   if (problem) return { text: problem, isBad: true };
   if (report) return summarizeReport(report);
-  return { text: "A MapReduce job checks the logs against the payment provider's ledger." };
+  return { text: 'A MapReduce job checks the sales against the payments and the store.' };
 }
 
 /**
@@ -102,7 +106,7 @@ function updateButton(selector, { isEnabled, onClick }) {
 }
 
 /** @param {State} state */
-export function showBooks({ books, stages }) {
+export function showBooks({ books, stages, night }) {
   const { isRunning, progress = [], report } = books;
   const hasPieces = hasStage(stages, 1) && hasStage(stages, 6);
 
@@ -116,7 +120,7 @@ export function showBooks({ books, stages }) {
   const hasWorkers = isRunning && progress.length > 1;
 
   updateButton('#close-books', {
-    isEnabled: hasPieces && !isRunning,
+    isEnabled: hasPieces && !isRunning && !night.progress,
     onClick: () => act('books', 'close'),
   });
   updateButton('#kill-worker', {

@@ -5,25 +5,31 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include "stage6-mapreduce/api/mapreduce.h"
 #include "stage8-capstone/apps/service/stages/2-clocks/log_record.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 
 /// The MapReduce job that closes the books. Its input consists of log records, in any order and
-/// with duplicates, and of the payment provider's ledger:
+/// with duplicates, and of facts about orders from three other sources:
 ///
-///     ledger ORDER CHARGES settled    the charge is old enough to have been logged
-///     ledger ORDER CHARGES recent     its log record may still be on its way
+///     told ORDER confirmed            what a customer in the crowd has heard, or "sold-out"
+///     ledger ORDER CHARGES settled    the provider's charges, old enough to have been logged
+///     ledger ORDER CHARGES recent     their log record may still be on its way
+///     store ORDER this-order          who has the seat, or "another-order" or "no-one"
 ///
-/// Keying both kinds of line by section makes each reduce call a *join* of the two sources. Every
-/// output value is a JSON object of counts, which can be added up.
+/// Keying all of them by section makes each reduce call a *join* of the sources. Every output value
+/// is a JSON object with "counts", which can be added up. A section's also lists its "wrongSeats".
 namespace octet::service::app::books {
 
 inline void map_line(const std::string& line, const mapreduce::Emit& emit) {
   const auto section_key = [](std::uint64_t order) {
     return "section " + std::to_string(section_of(order));
   };
+
+  // Without this count, a job that loses one of two duplicates would go unnoticed.
+  emit("lines", "");
 
   if (const std::optional<LogRecord> record = parse_log_record(line)) {
     emit("log " + record->server + " " + std::to_string(record->run),
@@ -37,7 +43,9 @@ inline void map_line(const std::string& line, const mapreduce::Emit& emit) {
 
   std::string source;
   std::uint64_t order = 0;
-  if (std::istringstream(line) >> source >> order && source == "ledger") {
+  const bool is_fact = std::istringstream(line) >> source >> order &&
+                       (source == "told" || source == "ledger" || source == "store");
+  if (is_fact) {
     emit(section_key(order), line);
   } else {
     emit("damaged", "");
@@ -49,17 +57,33 @@ inline nlohmann::json count_records(const mapreduce::Values& sequence_numbers) {
   std::set<std::uint64_t> seen;
   while (const auto number = sequence_numbers()) seen.insert(std::stoull(std::string(*number)));
 
-  return {{"records", seen.size()}, {"lost", *seen.rbegin() - seen.size()}};
+  return {{"counts", {{"records", seen.size()}, {"lost", *seen.rbegin() - seen.size()}}}};
 }
 
-/// What the logs and the ledger say about one order.
+/// What all sources say about one order.
 struct OrderFacts {
-  bool is_logged = false;
-  bool is_settled = false;
+  std::uint64_t order = 0;
+  bool is_logged = false;  // as a sale
+  std::set<std::string> told;
   std::uint64_t charges = 0;
-};
+  bool is_settled = false;
+  std::string holder;  // empty if the order is too recent for us to have asked the store
 
-inline std::map<std::uint64_t, OrderFacts> join_orders(const mapreduce::Values& values) {
+  bool is_sale() const { return is_logged || told.contains("confirmed"); }
+  bool has_bought() const { return is_sale() || is_settled; }
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(OrderFacts, order, is_logged, told, charges, is_settled, holder)
+
+/// A seat for which the sources contradict each other.
+struct WrongSeat {
+  std::uint32_t seat = 0;  // numbered as by hall_seat_of()
+  std::set<std::string> discrepancies;
+  std::vector<OrderFacts> orders;
+};
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WrongSeat, seat, discrepancies, orders)
+
+/// Returns the facts about each order, grouped by seat.
+inline std::map<std::uint32_t, std::vector<OrderFacts>> join(const mapreduce::Values& values) {
   std::map<std::uint64_t, OrderFacts> orders;
   while (const auto value = values()) {
     std::istringstream fields{std::string(*value)};
@@ -68,30 +92,53 @@ inline std::map<std::uint64_t, OrderFacts> join_orders(const mapreduce::Values& 
     fields >> source >> order;
 
     OrderFacts& facts = orders[order];
-    if (source == "sale") {
-      facts.is_logged = true;
-    } else {
-      std::string age;
-      fields >> facts.charges >> age;
-      facts.is_settled = age == "settled";
-    }
+    facts.order = order;
+    std::string word;
+    if (source == "sale") facts.is_logged = true;
+    if (source == "told" && fields >> word) facts.told.insert(word);
+    if (source == "ledger" && fields >> facts.charges >> word) facts.is_settled = word == "settled";
+    if (source == "store") fields >> facts.holder;
   }
-  return orders;
+
+  std::map<std::uint32_t, std::vector<OrderFacts>> seats;
+  for (const auto& [order, facts] : orders) seats[hall_seat_of(order)].push_back(facts);
+  return seats;
+}
+
+/// Checks the orders for one seat against rules 8k.1 to 8k.4.
+inline std::set<std::string> find_discrepancies(const std::vector<OrderFacts>& orders) {
+  std::set<std::string> found;
+  if (std::ranges::count_if(orders, &OrderFacts::has_bought) > 1) found.insert("soldTwice");
+
+  for (const OrderFacts& facts : orders) {
+    if (facts.charges > 1) found.insert("chargedTwice");
+    if (facts.is_sale() && facts.charges == 0) found.insert("unpaid");
+
+    const bool was_turned_away = facts.told.contains("sold-out");
+    if (was_turned_away && facts.charges > 0) found.insert("paidForNothing");
+    if (facts.holder.empty()) continue;
+
+    if (facts.has_bought() && facts.holder != "this-order") found.insert("notInStore");
+    if (was_turned_away && facts.holder != "another-order") found.insert("falselySoldOut");
+  }
+  return found;
 }
 
 inline nlohmann::json reconcile_section(const mapreduce::Values& values) {
   std::map<std::string, std::uint64_t> counts;
-  std::set<std::uint32_t> seats;
-  for (const auto& [order, facts] : join_orders(values)) {
-    if (!facts.is_logged && !facts.is_settled) continue;  // it belongs to the next report
+  std::vector<WrongSeat> wrong_seats;
+  for (const auto& [seat, orders] : join(values)) {
+    for (const OrderFacts& facts : orders) {
+      if (!facts.has_bought()) continue;  // any charge belongs to the next report
+      counts["charges"] += facts.charges;
+      ++counts[facts.is_sale() ? "sales" : "unlogged"];
+    }
 
-    counts["charges"] += facts.charges;
-    ++counts[facts.is_logged ? "sales" : "unlogged"];
-    if (facts.charges == 0) ++counts["unpaid"];
-    if (facts.charges > 1) ++counts["chargedTwice"];
-    if (!seats.insert(seat_of(order)).second) ++counts["soldTwice"];
+    const std::set<std::string> discrepancies = find_discrepancies(orders);
+    for (const std::string& discrepancy : discrepancies) ++counts[discrepancy];
+    if (!discrepancies.empty()) wrong_seats.push_back({seat, discrepancies, orders});
   }
-  return counts;
+  return {{"counts", counts}, {"wrongSeats", wrong_seats}};
 }
 
 inline nlohmann::json reduce_key(std::string_view key, const mapreduce::Values& values) {
@@ -100,7 +147,7 @@ inline nlohmann::json reduce_key(std::string_view key, const mapreduce::Values& 
 
   std::uint64_t lines = 0;
   while (values()) ++lines;
-  return {{"damaged", lines}};
+  return {{"counts", {{key, lines}}}};
 }
 
 inline mapreduce::Job job() {

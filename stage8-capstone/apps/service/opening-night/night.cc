@@ -1,0 +1,282 @@
+#include "stage8-capstone/apps/service/opening-night/night.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/experimental/awaitable_operators.hpp>
+#include <cstdio>
+#include <fstream>
+#include <random>
+#include <ranges>
+
+#include "runtime/contains.h"
+#include "runtime/tcp/spawn.h"
+#include "runtime/text/untrusted_text.h"
+#include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/service/dashboard/monitor.h"
+#include "stage8-capstone/apps/service/opening-night/customers.h"
+#include "stage8-capstone/apps/service/opening-night/receipt.h"
+#include "stage8-capstone/apps/service/opening-night/verdict.h"
+
+namespace octet::service::app::night {
+namespace {
+
+/// The logs, the store, the books and the box office.
+const std::vector<int> required_stages = {1, 4, 6, 8};
+
+constexpr std::uint64_t max_random_seed = 9999;  // short enough to type
+
+/// We consider the service ready once it has shown this many seat maps in a row.
+constexpr int seat_maps_until_ready = 20;
+
+// A healthy service needs a few seconds for either of these.
+constexpr std::chrono::seconds max_opening_time(60);
+constexpr std::chrono::seconds max_last_call_time(60);
+
+/// Lets the servers ship their last log records before we kill them.
+constexpr std::chrono::seconds shipping_time(1);
+
+std::int64_t wall_clock_us() {
+  const auto since_1970 = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::microseconds>(since_1970).count();
+}
+
+std::size_t count_confirmed(const Crowd& crowd) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(std::views::values(crowd.answers()), &Crowd::Answer::is_confirmed));
+}
+
+}  // namespace
+
+Night::Night(asio::io_context& io, const Venue& venue, NightOptions options)
+    : io_(io), venue_(venue), options_(std::move(options)) {}
+
+Night::~Night() = default;
+
+bool Night::open() {
+  if (is_running_ || venue_.books.is_running() || !why_impossible().empty()) return false;
+
+  record_ = std::make_unique<Record>();
+  record_->seed = options_.seed.value_or(1 + std::random_device()() % max_random_seed);
+  record_->length = std::chrono::seconds(options_.seconds);
+  record_->opened_us = wall_clock_us();
+  record_->stages = stage_jobs(venue_.fleet.config());
+
+  is_running_ = true;
+  result_ = nullptr;
+  receipt_.clear();
+  asio::co_spawn(io_, run(), tcp::rethrow);
+  return true;
+}
+
+std::string Night::why_impossible() const {
+  if (!venue_.hall.can_open_new()) {
+    return "Opening night needs the store of stage 4, on servers that ./lab up 8 has started.";
+  }
+
+  for (const StageJob& job : stage_jobs(venue_.fleet.config())) {
+    if (job.origin != Origin::missing || !contains(required_stages, job.stage)) continue;
+    return fmt::format("Opening night needs stage {} ({}). You can borrow it with --on-reference.",
+                       job.stage, job.parts);
+  }
+  return "";
+}
+
+nlohmann::json Night::state() const {
+  nlohmann::json state = {{"whyImpossible", why_impossible()},
+                          {"seconds", options_.seconds},
+                          {"progress", nullptr},
+                          {"result", result_}};
+  if (!is_running_) return state;
+
+  const std::vector<Record::Incident>& incidents = record_->incidents;
+  state["progress"] = {
+      {"activity", activity_},
+      {"elapsed", record_->samples.empty() ? 0 : record_->samples.back().time.count() / 1000},
+      {"confirmed", count_confirmed(venue_.crowd)},
+      {"faults", incidents.size()},
+      {"latestFault", is_selling_ && !incidents.empty() ? incidents.back().description : ""}};
+  return state;
+}
+
+asio::awaitable<void> Night::run() {
+  try {
+    co_await perform();
+  } catch (const SolutionError& error) {
+    record_->mistakes.insert(error.what());
+  } catch (const std::runtime_error& error) {
+    record_->obstacles.insert(error.what());
+  }
+
+  note_crashes();
+  finish();
+}
+
+asio::awaitable<void> Night::perform() {
+  announce(fmt::format("Opening an empty hall for the night with seed {}", record_->seed));
+  co_await open_doors();
+
+  using asio::experimental::awaitable_operators::operator&&;
+  is_selling_ = true;
+  co_await (sell_under_faults() && watch());
+
+  co_await wait_for(shipping_time);
+  nemesis_.crash_everything();
+  const Fault total_crash{.tier = "database", .begin = elapsed(), .end = elapsed()};
+  note_fault(total_crash, "killed the store and the box office together");
+
+  announce("Closing the books");
+  record_->report = co_await venue_.books.reconcile(/*task_time=*/Millis(0));
+  record_->logs = venue_.books.logs();
+}
+
+asio::awaitable<void> Night::open_doors() {
+  venue_.crowd.set_size("none");
+  venue_.books.clear();
+  venue_.hall.open_new();
+
+  const Clock::time_point deadline = Clock::now() + max_opening_time;
+  for (int seat_maps = 0; seat_maps < seat_maps_until_ready;) {
+    if (Clock::now() > deadline) {
+      throw std::runtime_error(fmt::format("the service hasn't served seat maps steadily in {} s",
+                                           max_opening_time.count()));
+    }
+
+    const bool is_served = co_await venue_.crowd.browse();
+    seat_maps = is_served ? seat_maps + 1 : 0;
+    if (!is_served) co_await wait_for(Millis(100));
+  }
+
+  opened_ = Clock::now();
+  record_->opened_us = wall_clock_us();
+}
+
+asio::awaitable<void> Night::sell_under_faults() {
+  using asio::experimental::awaitable_operators::operator&&;
+  Record& record = *record_;
+  Crowd& crowd = venue_.crowd;
+
+  announce(fmt::format("Selling seats for {} seconds while faults strike", options_.seconds));
+  const Crowd::Turnout before = crowd.turnout();
+  crowd.set_size("browsing");
+
+  Customers customers(io_, crowd);
+  const Nemesis::OnFault on_fault = std::bind_front(&Night::note_fault, this);
+  co_await (customers.run(plan_arrivals(record.seed, record.length), opened_) &&
+            nemesis_.run(plan_store_faults(record.seed, record.length), opened_, on_fault) &&
+            nemesis_.run(plan_other_faults(record.seed, record.length), opened_, on_fault));
+
+  crowd.set_size("none");
+  record.visitors_due = crowd.turnout().due - before.due;
+  record.visitors_missed = crowd.turnout().missed - before.missed;
+  record.orders = customers.order_count();
+  record.answered_during_faults = record.orders - customers.unanswered().size();
+
+  announce("Healing all faults, and calling back the customers who got no answer");
+  note_crashes();
+  nemesis_.revive_all();
+  co_await customers.last_call(Clock::now() + max_last_call_time);
+  record.unanswered = customers.unanswered().size();
+  is_selling_ = false;
+}
+
+/// Samples the crowd's experience once a second, for as long as seats are being sold.
+asio::awaitable<void> Night::watch() {
+  Monitor monitor;
+  monitor.read("crowd", {{"entrance", venue_.crowd.requests()}}, Clock::now());
+
+  while (is_selling_) {
+    co_await wait_for(std::chrono::seconds(1));
+    note_crashes();
+
+    monitor.read("crowd", {{"entrance", venue_.crowd.requests()}}, Clock::now());
+    Monitor::Stats rates = monitor.of_reporter("crowd");
+    record_->samples.push_back({.time = elapsed(),
+                                .offered = rates["rate"],
+                                .goodput = rates["goodput"],
+                                .confirmed = count_confirmed(venue_.crowd)});
+  }
+}
+
+void Night::note_fault(const Fault& fault, const std::string& description) {
+  record_->incidents.push_back({.begin = elapsed(),
+                                .end = std::max(fault.end, elapsed()),
+                                .description = description,
+                                .is_in_store = fault.tier == "database"});
+  if (!options_.is_from_terminal) return;
+
+  fmt::print("{:>5} s {:>4} seats   {}\n", elapsed().count() / 1000, count_confirmed(venue_.crowd),
+             description);
+  std::fflush(stdout);
+}
+
+/// Notes the processes that have ended without our help, and the pieces that have failed.
+void Night::note_crashes() {
+  std::set<std::string>& mistakes = record_->mistakes;
+  const auto note_mistake = [&](const Server& server, const std::string& problem) {
+    // A whole tier tends to fail in the same way, which we mention only once.
+    const auto is_same = [&](const std::string& known) { return known.ends_with(problem); };
+    if (std::ranges::any_of(mistakes, is_same)) return;
+    mistakes.insert(fmt::format("a problem at {}: {}", server.name, problem));
+  };
+
+  for (const auto& server : venue_.fleet.servers()) {
+    const std::string failure = printable_line(server->process.failure);
+    if (names_solution_file(failure)) {
+      note_mistake(*server, failure);
+    } else if (!failure.empty()) {
+      record_->obstacles.insert(fmt::format("the process {} has ended: {}", server->name, failure));
+    }
+
+    const nlohmann::json status = venue_.scraper.status(*server);
+    for (const nlohmann::json& entry : status.value("problems", nlohmann::json::object())) {
+      const std::string problem = entry;
+      if (names_solution_file(problem)) note_mistake(*server, problem);
+    }
+  }
+}
+
+void Night::finish() {
+  const Verdict verdict = judge(*record_);
+  outcome_ = verdict.outcome;
+  receipt_ = receipt_page(*record_);
+  is_running_ = false;
+
+  const std::string whereabouts = save_receipt();
+  result_ = {{"outcome", name_of(verdict.outcome)},
+             {"headline", verdict.headline},
+             {"reasons", verdict.reasons},
+             {"fileName", receipt_file_name(*record_)},
+             {"whereabouts", whereabouts}};
+  if (!options_.is_from_terminal) return;
+
+  fmt::print("\n{}\n{}\n", receipt_text(*record_), whereabouts);
+  io_.stop();
+}
+
+/// Returns a sentence that says where the receipt is, or an empty string if we keep no receipts.
+std::string Night::save_receipt() const {
+  if (options_.receipts.empty()) return "";
+
+  std::error_code shows_below;
+  create_directories(options_.receipts, shows_below);
+  const std::filesystem::path file = options_.receipts / receipt_file_name(*record_);
+  const bool is_saved = static_cast<bool>(std::ofstream(file) << receipt_ << std::flush);
+  return fmt::format("{} {}", is_saved ? "Your receipt is in" : "We couldn't write your receipt to",
+                     proximate(file).string());
+}
+
+void Night::announce(const std::string& activity) {
+  activity_ = activity;
+  if (!options_.is_from_terminal) return;
+
+  fmt::print("{}\n", activity);
+  std::fflush(stdout);
+}
+
+Millis Night::elapsed() const {
+  return std::chrono::duration_cast<Millis>(Clock::now() - opened_);
+}
+
+}  // namespace octet::service::app::night

@@ -1,0 +1,19 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+
+namespace octet::service::app::night {
+
+/// The values are the exit statuses of `./lab up 8 --night`.
+enum class Outcome : std::uint8_t { clean = 0, wrong = 1, no_result = 3 };
+
+struct NightOptions {
+  bool is_from_terminal = false;      // run one night at once, print its verdict and exit
+  std::optional<std::uint64_t> seed;  // or a new one for each night
+  unsigned seconds = 120;             // during which customers arrive and faults occur
+  std::filesystem::path receipts;     // the folder in which to keep them, if any
+};
+
+}  // namespace octet::service::app::night
