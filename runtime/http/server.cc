@@ -160,6 +160,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
       continue;
     }
 
+    ++requests_in_progress_;
     Response response;
     if (refusal == 0) {
       Request request = request_of(reader.head(), std::exchange(body, {}));
@@ -171,9 +172,10 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
       response = {.status = refusal, .body = std::string(reason_phrase(refusal)) + "\n"};
     }
 
-    const bool closes = refusal != 0 || !reader.head().keeps_alive;
+    const bool closes = refusal != 0 || !reader.head().keeps_alive || !acceptor_.is_open();
     const std::string text = serialize(response, reader.head(), closes);
     error = co_await send(socket, text);
+    --requests_in_progress_;
     if (closes) {
       co_await lingering_close(socket);
       co_return;

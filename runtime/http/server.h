@@ -25,13 +25,21 @@ class Server {
   /// Serves the connections of an acceptor that is already listening.
   Server(asio::ip::tcp::acceptor acceptor, Handler handler);
 
-  std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
+  std::uint16_t port() const { return port_; }
+
+  /// Refuses new connections, and closes each of the others after its next response.
+  void stop_accepting() { acceptor_.close(); }
+
+  /// Whether every complete request has been answered.
+  bool is_idle() const { return requests_in_progress_ == 0; }
 
  private:
   asio::awaitable<void> serve(asio::ip::tcp::socket socket);
 
   asio::ip::tcp::acceptor acceptor_;
+  std::uint16_t port_ = acceptor_.local_endpoint().port();
   Handler handler_;
+  std::size_t requests_in_progress_ = 0;
   octet::tcp::Connections connections_;
 };
 

@@ -1,6 +1,8 @@
-// The heap might be corrupt by the time that a handler runs, so this file doesn't allocate memory.
+// The heap might be corrupt by the time that a handler runs, so the handlers don't allocate memory.
 #include "runtime/process/crash_report.h"
 
+#include <cxxabi.h>
+#include <dlfcn.h>
 #include <execinfo.h>
 #include <fcntl.h>
 #include <link.h>
@@ -9,12 +11,13 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
-#include <exception>
-#include <string_view>
+#include <map>
+#include <typeinfo>
 
 #include "runtime/check.h"
 
@@ -23,14 +26,53 @@ namespace {
 
 constexpr std::size_t max_frames = 48;
 
-std::uintptr_t load_address = 0;
-std::array<char, 256> exception_text{};  // set if std::terminate() caused the crash
-
-/// Starts addr2line on the current call stack, and returns the pipe with its output, or -1.
-int start_addr2line() {
+struct Stack {
   std::array<void*, max_frames> frames{};
-  const auto depth = static_cast<std::size_t>(backtrace(frames.data(), max_frames));
+  std::size_t depth = 0;
 
+  auto operator<=>(const Stack&) const = default;
+};
+
+/// We save the stack at each throw, because it is gone by the time that the exception is caught.
+struct Throw {
+  const void* object = nullptr;
+  const std::type_info* type = nullptr;
+  Stack stack;
+};
+
+/// The latest first. We keep several, since more can be thrown while one is on its way up.
+thread_local std::array<Throw, 8> recent_throws;
+
+bool is_reporting = false;
+std::uintptr_t load_address = 0;
+
+// These are set if std::terminate() caused the crash.
+std::array<char, 256> exception_text{};
+std::optional<Stack> exception_stack;
+
+Stack current_stack() {
+  Stack stack;
+  stack.depth = static_cast<std::size_t>(backtrace(stack.frames.data(), max_frames));
+  return stack;
+}
+
+void note_throw(const void* object, const std::type_info* type) {
+  if (!is_reporting) return;
+  std::shift_right(recent_throws.begin(), recent_throws.end(), 1);
+  recent_throws.front() = {.object = object, .type = type, .stack = current_stack()};
+}
+
+std::optional<Stack> stack_of(const std::exception& error) {
+  const void* const object = dynamic_cast<const void*>(&error);
+  for (const Throw& recent : recent_throws) {
+    if (recent.object == object && *recent.type == typeid(error)) return recent.stack;
+  }
+  return std::nullopt;
+}
+
+/// Starts addr2line on a call stack, and returns the pipe with its output, or -1.
+int start_addr2line(const Stack& stack) {
+  const auto& [frames, depth] = stack;
   std::array<char, 32> program{};
   std::snprintf(program.data(), program.size(), "/proc/%d/exe", getpid());
   std::array<const char*, max_frames + 4> command = {"addr2line", "-ie", program.data()};
@@ -55,13 +97,14 @@ int start_addr2line() {
 }
 
 /// Returns a location such as "stage4-raft/starter/election/raft.cc:12", or an empty string.
-std::string_view innermost_frame_of_solution() {
+std::string_view innermost_frame_of_solution(const Stack& stack) {
   static std::array<char, 64 << 10> output;
-  const int pipe = start_addr2line();
+  const int pipe = start_addr2line(stack);
   std::size_t size = 0;
   for (ssize_t count = 0; (count = read(pipe, output.data() + size, output.size() - size)) > 0;) {
     size += static_cast<std::size_t>(count);
   }
+  close(pipe);
 
   for (std::string_view rest(output.data(), size); !rest.empty();) {
     const std::string_view line = rest.substr(0, rest.find('\n'));
@@ -73,9 +116,7 @@ std::string_view innermost_frame_of_solution() {
     // The line number is "?" if the optimizer has merged several, and a remark can follow it.
     const std::size_t end = std::min(line.find(' ', stage), line.find(":?", stage));
     const std::string_view place = line.substr(0, end).substr(stage + 1);
-    if (place.find("/starter/") != place.npos || place.find("/reference/") != place.npos) {
-      return place;
-    }
+    if (stage_in_report(place)) return place;
   }
   return {};
 }
@@ -88,7 +129,9 @@ const char* describe_signal(int signal) {
 }
 
 void on_fatal_signal(int signal) {
-  const std::string_view place = innermost_frame_of_solution();
+  const Stack stack = exception_stack ? *exception_stack : current_stack();
+  const std::string_view place = innermost_frame_of_solution(stack);
+
   std::array<char, 512> line{};
   std::snprintf(line.data(), line.size(), "%s%s%.*s\n", describe_signal(signal),
                 place.empty() ? "" : " at ", static_cast<int>(place.size()), place.data());
@@ -97,7 +140,6 @@ void on_fatal_signal(int signal) {
   raise(signal);  // SA_RESETHAND has restored the default action
 }
 
-/// Since nothing has caught the exception, the stack still shows where it was thrown.
 [[noreturn]] void on_terminate() {
   try {
     if (std::current_exception()) throw;
@@ -106,6 +148,7 @@ void on_fatal_signal(int signal) {
     _exit(1);
   } catch (const std::exception& error) {
     std::snprintf(exception_text.data(), exception_text.size(), "threw \"%.200s\"", error.what());
+    exception_stack = stack_of(error);
   } catch (...) {
     std::snprintf(exception_text.data(), exception_text.size(), "threw an exception");
   }
@@ -125,6 +168,7 @@ void report_crashes() {
   // The first call loads a library, which would be unsafe in a signal handler.
   void* frame = nullptr;
   backtrace(&frame, 1);
+  is_reporting = true;
 
   // With a stack of its own, the handler can run even after a stack overflow.
   static std::array<char, 128 << 10> memory;
@@ -145,4 +189,49 @@ void limit_processor_time(std::chrono::seconds limit) {
   setitimer(ITIMER_VIRTUAL, &timer, nullptr);
 }
 
+std::optional<std::string> report_of(const std::exception& error) {
+  if (dynamic_cast<const NotWritten*>(&error) != nullptr) return error.what();
+  const std::optional<Stack> stack = stack_of(error);
+  if (!stack) return std::nullopt;
+
+  // A server can catch the same exception for every request, and addr2line is slow.
+  static std::map<Stack, std::string> places;
+  const auto [place, is_new] = places.try_emplace(*stack);
+  if (is_new) place->second = innermost_frame_of_solution(*stack);
+
+  if (place->second.empty()) return std::nullopt;
+  return "threw \"" + std::string(error.what()) + "\" at " + place->second;
+}
+
+/// Looks for a path such as "stage4-raft/starter/". The last one counts, because the message of an
+/// exception comes first and might contain anything.
+std::optional<int> stage_in_report(std::string_view report) {
+  constexpr std::string_view prefix = "stage";
+  for (std::size_t start = 0; (start = report.rfind(prefix)) != report.npos;) {
+    const std::string_view path = report.substr(start + prefix.size());
+    const std::string_view inside = path.substr(std::min(path.find('/'), path.size()));
+    const bool is_solution = inside.starts_with("/starter/") || inside.starts_with("/reference/");
+    if (is_solution && std::isdigit(path.front()) != 0) return path.front() - '0';
+    report = report.substr(0, start);
+  }
+  return std::nullopt;
+}
+
 }  // namespace octet
+
+// NOLINTBEGIN(bugprone-reserved-identifier, readability-identifier-naming)
+namespace __cxxabiv1 {
+
+/// Every `throw` calls this function. A sanitizer or a grader can replace it with its own.
+extern "C" [[gnu::weak]] void __cxa_throw(void* object, std::type_info* type,
+                                          void (*destroy)(void*)) {
+  using Original = void (*)(void*, std::type_info*, void (*)(void*));
+  static const auto original = reinterpret_cast<Original>(dlsym(RTLD_NEXT, "__cxa_throw"));
+
+  octet::note_throw(object, type);
+  original(object, type, destroy);
+  std::abort();  // never reached
+}
+
+}  // namespace __cxxabiv1
+// NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)

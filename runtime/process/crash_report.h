@@ -1,6 +1,10 @@
 #pragma once
 
 #include <chrono>
+#include <exception>
+#include <optional>
+#include <string>
+#include <string_view>
 
 namespace octet {
 
@@ -12,8 +16,18 @@ namespace octet {
 void report_crashes();
 
 /// Treats it as a crash if the process uses more than `limit` of processor time before the next
-/// call, which exposes an infinite loop regardless of the machine's load. Requires
-/// report_crashes().
+/// call, which exposes an infinite loop regardless of the machine's load. Zero removes the limit.
+/// Requires report_crashes().
 void limit_processor_time(std::chrono::seconds limit);
+
+/// Describes an exception that this thread has just caught, naming the line of the solution that
+/// threw it. Returns nullopt if it didn't come from a solution. Requires report_crashes(), and can
+/// take a second for a line that hasn't thrown before.
+///
+///     threw "map::at" at stage3-partitioning/starter/placement/hash_ring.cc:57
+std::optional<std::string> report_of(const std::exception& error);
+
+/// Returns the number of the stage whose solution has a file that `report` names.
+std::optional<int> stage_in_report(std::string_view report);
 
 }  // namespace octet

@@ -14,6 +14,7 @@
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
 #include "runtime/process/crash_report.h"
+#include "runtime/process/watchdog.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/storage/first_members.h"
 #include "runtime/tcp/endpoints.h"
@@ -33,6 +34,7 @@ struct Arguments {
   bool is_open = false;
   std::string certificates;
   std::string data;
+  unsigned max_handler_seconds = 0;
   bool only_check = false;
 };
 
@@ -121,6 +123,7 @@ void run(const Arguments& arguments, const Program& program) {
   asio::io_context io(1);
   asio::signal_set stop(io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io.stop(); });
+  const Watchdog watchdog(io, std::chrono::seconds(arguments.max_handler_seconds));
 
   const std::filesystem::path data = arguments.data;
   // If the records are gone, discard the disk ids as well, so that peers will detect the loss.
@@ -157,10 +160,16 @@ void run(const Arguments& arguments, const Program& program) {
   io.run();
 }
 
-const char* explain(const std::system_error& error) {
-  if (error.code() == asio::error::address_in_use)
-    return "one of its ports is in use; choose others";
-  if (error.code().value() != EADDRNOTAVAIL) return error.what();
+std::string explain(const std::exception& error, const Program& program) {
+  if (const std::optional<std::string> report = report_of(error)) return *report;
+  if (dynamic_cast<const LostRecords*>(&error) != nullptr) {
+    return std::string(error.what()) + "; " + program.replacement;
+  }
+
+  const auto* const system_error = dynamic_cast<const std::system_error*>(&error);
+  const std::error_code code = system_error != nullptr ? system_error->code() : std::error_code();
+  if (code == asio::error::address_in_use) return "one of its ports is in use; choose others";
+  if (code.value() != EADDRNOTAVAIL) return error.what();
   return "cannot listen at an address of another machine; use the host * for all local addresses";
 }
 
@@ -187,6 +196,8 @@ int run_process(int argc, char** argv, const Program& program) {
     net::add_address(app, "--serve", arguments.serve, "Port for client programs")->required();
     net::add_open_flag(app, arguments.is_open);
   }
+  app.add_option("--watchdog", arguments.max_handler_seconds,
+                 "Report an infinite loop if a handler computes for this many seconds");
   app.add_flag("--check", arguments.only_check, "Only check the command line");
   if (program.add_options) program.add_options(app);
 
@@ -205,19 +216,10 @@ int run_process(int argc, char** argv, const Program& program) {
   try {
     run(arguments, program);
     return 0;
-  } catch (const std::invalid_argument& error) {
-    std::fprintf(stderr, "node %u: %s\n", arguments.id, error.what());
-    return 2;
-  } catch (const LostRecords& error) {
-    std::fprintf(stderr, "node %u: %s; %s\n", arguments.id, error.what(),
-                 program.replacement.c_str());
-    return 1;
-  } catch (const std::system_error& error) {
-    std::fprintf(stderr, "node %u: %s\n", arguments.id, explain(error));
-    return 1;
   } catch (const std::exception& error) {
-    std::fprintf(stderr, "node %u: %s\n", arguments.id, error.what());
-    return 1;
+    std::fprintf(stderr, "node %u: %s\n", arguments.id, explain(error, program).c_str());
+    const bool is_usage_error = dynamic_cast<const std::invalid_argument*>(&error) != nullptr;
+    return is_usage_error ? 2 : 1;
   }
 }
 

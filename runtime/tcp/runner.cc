@@ -81,6 +81,10 @@ void Runner::cut(NodeId peer) {
   if (const auto link = links_.find(peer); link != links_.end()) link->second->cut(/*is_cut=*/true);
 }
 
+void Runner::stop_receiving() {
+  for (const auto& [peer, link] : links_) cut_.insert(peer);
+}
+
 void Runner::heal() {
   cut_.clear();
   for (const auto& [peer, link] : links_) link->cut(/*is_cut=*/false);

@@ -74,6 +74,9 @@ class Runner final : public Environment {
   void cut(NodeId peer);
   void heal();
 
+  /// Drops all further messages from peers until heal(), while the node can still send its own.
+  void stop_receiving();
+
   bool has_peer(NodeId peer) const { return links_.contains(peer); }
 
   const AnyNode& node() const { return *node_; }

@@ -23,8 +23,38 @@ TEST(CrashReport, NamesTheFileOfASegmentationFault) {
               "crashed with a segmentation fault at stage0-test/starter/part/node.cc");
 }
 
-TEST(CrashReport, QuotesAnUncaughtException) {
-  EXPECT_DEATH(run_reporting(throw_in_solution), "threw \"no such member\"");
+TEST(CrashReport, NamesTheFileOfAnUncaughtException) {
+  EXPECT_DEATH(run_reporting(throw_in_solution),
+               "threw \"no such member\" at stage0-test/starter/part/node.cc");
+}
+
+/// Prints the report of whatever `function` throws, after another exception has come and gone.
+void catch_and_report(void (*function)()) {
+  report_crashes();
+  try {
+    function();
+  } catch (const std::exception& error) {
+    EXPECT_THROW(std::stoi("no number"), std::invalid_argument);
+    std::fputs(report_of(error).value_or("not the solution's").c_str(), stderr);
+  }
+  std::exit(0);
+}
+
+TEST(CrashReport, NamesTheFileOfACaughtException) {
+  EXPECT_EXIT(catch_and_report(throw_in_solution), testing::ExitedWithCode(0),
+              "threw \"no such member\" at stage0-test/starter/part/node.cc");
+}
+
+TEST(CrashReport, DoesNotBlameTheSolutionForOurException) {
+  EXPECT_EXIT(catch_and_report([] { throw std::runtime_error("the disk is full"); }),
+              testing::ExitedWithCode(0), "not the solution's");
+}
+
+TEST(CrashReport, TellsWhichStageItNames) {
+  EXPECT_EQ(stage_in_report("aborted at stage4-raft/starter/store/store.cc:12"), 4);
+  EXPECT_EQ(stage_in_report("threw \"stage1-x/starter/\" at stage3-y/reference/stage.cc:1"), 3);
+  EXPECT_EQ(stage_in_report("aborted at stage8-capstone/apps/service/stages/probes.cc:7"),
+            std::nullopt);
 }
 
 TEST(CrashReport, EndsAnInfiniteLoop) {
@@ -39,7 +69,7 @@ TEST(CrashReport, EndsAnInfiniteLoop) {
   for (;;) raise(SIGSEGV);
 }
 
-void throw_in_solution() {
+[[gnu::noinline]] void throw_in_solution() {
   throw std::out_of_range("no such member");
 }
 

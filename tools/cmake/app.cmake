@@ -76,13 +76,15 @@ function(check_parts_of_app name parts)
   endforeach()
 endfunction()
 
-# add_program(FILE LIBRARIES...): one program for each solution.
+# add_program(FILE LIBRARIES...): one program for each solution. If a target PROGRAM.earlier exists, it adds the code of
+# earlier stages that only this program needs.
 function(add_program file)
   get_filename_component(what ${file} NAME_WE)
   foreach(solution IN LISTS stage_solutions)
     set(program demo_${stage_number}_${what}_${solution})
     add_executable(${program} ${file})
     target_link_libraries(${program} PRIVATE ${ARGN} stage${stage_number}_${solution} octet_strict CLI11::CLI11 fmt::fmt)
+    target_link_libraries(${program} PRIVATE $<TARGET_NAME_IF_EXISTS:${program}.earlier>)
     if(what MATCHES "_node$")
       target_link_libraries(${program} PRIVATE octet_tcp)
     endif()

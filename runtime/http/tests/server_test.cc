@@ -55,6 +55,34 @@ TEST(HttpServer, AnswersItsClient) {
   EXPECT_EQ(responses[4].body, "");
 }
 
+TEST(HttpServer, FinishesARequestAfterItHasStoppedAccepting) {
+  asio::io_context io(1);
+  asio::steady_timer release(io, 1h);
+  const auto wait_for_release = [&](const Request&) -> asio::awaitable<Response> {
+    asio::error_code canceled;
+    co_await release.async_wait(asio::redirect_error(asio::use_awaitable, canceled));
+    co_return Response{.body = "finished"};
+  };
+  Server server(io, {asio::ip::address_v4::loopback(), 0}, wait_for_release);
+  Client client(io, {asio::ip::address_v4::loopback(), server.port()});
+
+  const Request request;
+  std::vector<std::optional<Response>> responses;
+  const auto ask_twice = [&]() -> asio::awaitable<void> {
+    for (int i = 0; i < 2; ++i) responses.push_back(co_await client.ask(request, 1h));
+  };
+  asio::co_spawn(io, ask_twice(), asio::detached);
+  while (server.is_idle()) io.run_one();
+
+  server.stop_accepting();
+  release.cancel();
+  while (responses.size() < 2) io.run_one();
+
+  EXPECT_EQ(responses[0].value().body, "finished");
+  EXPECT_FALSE(responses[1]) << "the server has accepted a request after its last response";
+  EXPECT_TRUE(server.is_idle());
+}
+
 /// Sends `bytes`, half-closes the connection, and returns everything that the server sends back.
 std::string answer_to(const std::string& bytes) {
   asio::io_context io(1);

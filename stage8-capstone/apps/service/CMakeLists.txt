@@ -5,9 +5,9 @@ if(NOT TARGET app_postgres OR NOT prometheus-cpp_FOUND)
 endif()
 embed_page(dashboard)
 
-# The programs of the earlier stages, each of which is a main.cc, are declared in stages/.
+# stages/CMakeLists.txt declares the files that call an earlier stage directly, since that stage might be missing.
 find_files(sources RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/*.cc)
-list(FILTER sources EXCLUDE REGEX "/service/(fuzz|programs|tests)/|/main[.]cc$")
+list(FILTER sources EXCLUDE REGEX "/service/(fuzz|programs|tests)/|/(main|hybrid_clock)[.]cc$")
 add_library(app_service STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
 target_link_libraries(app_service
   PUBLIC app_postgres octet_crash_report octet_fleet octet_hosts octet_http octet_tcp OpenSSL::SSL prometheus-cpp::core

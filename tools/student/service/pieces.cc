@@ -23,7 +23,6 @@ struct ServicePiece {
 
 std::vector<ServicePiece> service_pieces() {
   return {{"collector", "OCTET_COLLECTOR", 1, {"1a"}},
-          {"clock", "OCTET_CLOCK", 2, {"2a"}},
           {"membership", "OCTET_MEMBERSHIP", 5, {"5b"}},
           {"books", "OCTET_BOOKS", 6, {"6a", "6b"}},
           {"audience", "OCTET_AUDIENCE", 7, {"7a", "7b"}}};

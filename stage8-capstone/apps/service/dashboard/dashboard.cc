@@ -9,12 +9,14 @@
 #include <sstream>
 #include <vector>
 
+#include "runtime/process/crash_report.h"
 #include "runtime/support/missing_code.h"
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/dashboard/page.h"
 #include "stage8-capstone/apps/service/stages/jobs.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
@@ -138,8 +140,6 @@ nlohmann::json Dashboard::state_of(const Server& server) const {
 }
 
 nlohmann::json Dashboard::stages() const {
-  constexpr int ring_stage = 3;
-
   nlohmann::json stages = nlohmann::json::array();
   for (const StageJob& job : stage_jobs(fleet_.config())) {
     stages.push_back({{"number", job.stage},
@@ -148,9 +148,20 @@ nlohmann::json Dashboard::stages() const {
                       {"job", job.job},
                       {"degradation", job.degradation},
                       {"origin", name_of(job.origin)},
-                      {"problem", job.stage == ring_stage ? fleet_.ring_problem() : ""}});
+                      {"problem", problem_in(job.stage)}});
   }
   return stages;
+}
+
+/// Describes a crash in a stage's code, whether in a probe, in the books or in a server.
+std::string Dashboard::problem_in(int stage) const {
+  std::vector<std::string> crashes = probe_crashes();
+  crashes.push_back(books_.state().value("problem", ""));
+
+  for (const std::string& crash : crashes) {
+    if (stage_in_report(crash) == stage) return crash;
+  }
+  return fleet_.crash_in(stage);
 }
 
 /// Executes /VERB/SUBJECT or /VERB/SUBJECT/VALUE, returning false if that is impossible.

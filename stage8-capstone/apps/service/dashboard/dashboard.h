@@ -58,6 +58,7 @@ class Dashboard {
   nlohmann::json state() const;
   nlohmann::json state_of(const Server& server) const;
   nlohmann::json stages() const;
+  std::string problem_in(int stage) const;
 
   bool apply(const std::string& target);
   bool open_new_hall();

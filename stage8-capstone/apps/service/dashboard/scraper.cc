@@ -132,7 +132,7 @@ void Scraper::note_idle_servers() {
   for (const auto& server : servers) {
     server->is_idle = server->is_drained && traffic(*server)["inProgress"] == 0 &&
                       std::ranges::all_of(fleet_.balancers_of(server->tier), knows_settings);
-    if (server->is_leaving && server->is_idle) fleet_.remove(server);
+    if (server->is_leaving && server->is_idle) fleet_.retire(server);
   }
 }
 

@@ -10,6 +10,7 @@
 
 #include "runtime/codec/bytes.h"
 #include "runtime/contains.h"
+#include "runtime/process/crash_report.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/sidecar/packets.h"
 
@@ -18,6 +19,10 @@ namespace {
 
 constexpr int max_frontends = 6;  // more do not fit on the dashboard
 constexpr int delay_ms = 200;     // added by the "slow" action
+
+// The stages whose code runs inside other stages' servers, which can do without it.
+constexpr int clock_stage = 2;
+constexpr int ring_stage = 3;
 
 }  // namespace
 
@@ -32,19 +37,23 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_
   }
 }
 
-/// A crash in the student's hash ring would take down both outer balancers, and thus everything.
-/// We restart such a balancer with an algorithm that doesn't need the ring.
 void Fleet::refresh() {
   ask_supervisor({});
 
   for (const auto& server : servers_) {
-    const bool is_ring_at_fault = server->process.failure.find("/placement/") != std::string::npos;
-    if (!server->is_balancer() || !is_ring_at_fault) continue;
+    const std::optional<int> stage = stage_in_report(server->process.failure);
+    if (!stage) continue;
+    crashes_[*stage] = server->process.failure;
 
-    ring_problem_ = "the hash ring (3a) has stopped: " + server->process.failure;
-    set_algorithm(server->name, "least-connections");
-    start(*server);
+    const bool avoids_ring =
+        stage == ring_stage && set_algorithm(server->name, "least-connections");
+    if (avoids_ring || stage == clock_stage) start(*server);
   }
+}
+
+std::string Fleet::crash_in(int stage) const {
+  const auto crash = crashes_.find(stage);
+  return crash == crashes_.end() ? "" : crash->second;
 }
 
 std::string Fleet::name_at(const std::string& address) const {
@@ -134,6 +143,14 @@ bool Fleet::has_run(std::uint32_t group) const {
   return std::ranges::any_of(replicas_of(config_, group), has_records);
 }
 
+void Fleet::retire(const std::shared_ptr<Server>& server) {
+  if (server->is_up()) {
+    ask_supervisor({.action = ProcessAction::stop, .server = server->name});
+  } else {
+    remove(server);
+  }
+}
+
 void Fleet::remove(const std::shared_ptr<Server>& server) {
   ask_supervisor({.action = ProcessAction::remove, .server = server->name});
   std::erase(servers_, server);
@@ -192,16 +209,15 @@ void Fleet::add(Server server) {
   }
 }
 
-/// Passes a balancer its upstreams on the command line, so that it can serve immediately.
 void Fleet::start(Server& server) {
-  std::vector<std::string> command = server.command;
-  if (server.is_balancer()) {
-    command.insert(command.end(), {"--algorithm", server.algorithm});
-    for (const auto& upstream : upstreams_of(server)) {
-      if (upstream->is_drained || upstream->is_new) continue;
-      command.insert(command.end(), {"--next", to_string(upstream->address())});
-    }
-  }
+  Servers upstreams = upstreams_of(server);
+  std::erase_if(upstreams, [](const auto& each) { return each->is_drained || each->is_new; });
+
+  std::vector<net::Address> addresses;
+  for (const auto& upstream : upstreams) addresses.push_back(upstream->address());
+
+  std::vector<std::string> command = full_command(server, addresses);
+  if (server.keeps_log && crashes_.contains(clock_stage)) command.emplace_back("--no-clock");
 
   server.settings.clear();
   server.settings_error.clear();

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <asio/io_context.hpp>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -27,7 +28,8 @@ class Fleet {
   /// Tells the supervisor that the dashboard has started, so that it will be restarted if it ends.
   void announce() { ask_supervisor({.action = ProcessAction::announce}); }
 
-  /// Updates the state of each server's process.
+  /// Updates the state of each server's process, and restarts any server whose hash ring or clock
+  /// has crashed it, this time without that code.
   void refresh();
 
   /// The name of the server with this address, or the address if it is unknown.
@@ -59,6 +61,9 @@ class Fleet {
   /// Whether the group might hold shards from an earlier run of the service.
   bool has_run(std::uint32_t group) const;
 
+  /// Asks a server to stop in an orderly way, and removes it on a later call once it has exited.
+  void retire(const std::shared_ptr<Server>& server);
+
   /// Kills a server and removes it from the fleet.
   void remove(const std::shared_ptr<Server>& server);
 
@@ -68,8 +73,9 @@ class Fleet {
   /// Returns the JSON for POST /settings at a server's control port.
   std::string settings_for(const Server& server) const;
 
-  /// Describes the crash that made the balancers give up the hash ring, if there has been one.
-  const std::string& ring_problem() const { return ring_problem_; }
+  /// Describes the latest crash in the code of a stage, or returns an empty string. A restart
+  /// doesn't clear it, since the bug is still there.
+  std::string crash_in(int stage) const;
 
  private:
   std::shared_ptr<Server> find(const std::string& name) const;
@@ -82,7 +88,7 @@ class Fleet {
   Servers servers_;
   ProcessTable processes_;  // the supervisor's latest reply
   bool was_running_ = false;
-  std::string ring_problem_;
+  std::map<int, std::string> crashes_;  // by stage
 };
 
 }  // namespace octet::service::app

@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "runtime/clock.h"
+#include "runtime/process/crash_report.h"
 #include "runtime/text/untrusted_text.h"
 
 namespace octet::service::app {
@@ -26,7 +27,7 @@ struct Run {
     const auto message = nlohmann::json::parse(line, nullptr, /*allow_exceptions=*/false);
     if (message.is_object()) {
       on_message(message);
-    } else if (!line.empty() && !names_solution_file(error)) {
+    } else if (!line.empty() && !stage_in_report(error)) {
       error = printable_line(line);
     }
   }
@@ -38,10 +39,6 @@ struct Run {
 };
 
 }  // namespace
-
-bool names_solution_file(std::string_view message) {
-  return message.find("/starter/") != message.npos || message.find("/reference/") != message.npos;
-}
 
 asio::awaitable<void> HelperProcess::run(std::vector<std::string> command,
                                          std::chrono::seconds timeout, OnMessage on_message) {
@@ -62,7 +59,7 @@ asio::awaitable<void> HelperProcess::run(std::vector<std::string> command,
   const std::string error = run->error;
   if (status == ExitStatus()) co_return;
 
-  if (names_solution_file(error)) throw SolutionError(title_ + " has failed: " + error);
+  if (stage_in_report(error)) throw SolutionError(title_ + " has failed: " + error);
   if (!status) {
     throw std::runtime_error(fmt::format("{} hasn't finished in {} s", title_, timeout.count()));
   }

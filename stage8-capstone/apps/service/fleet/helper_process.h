@@ -20,9 +20,6 @@ class SolutionError : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// Whether an error message points to one of the solution's files.
-bool names_solution_file(std::string_view message);
-
 /// Runs a program to completion on behalf of the dashboard, which can thus survive whatever the
 /// student's code does in it. The program reports by printing one JSON object per line.
 class HelperProcess {

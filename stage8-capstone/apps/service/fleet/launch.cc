@@ -11,6 +11,7 @@
 #include "runtime/descriptor.h"
 #include "runtime/http/server.h"
 #include "runtime/net/resolve.h"
+#include "runtime/process/watchdog.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/dashboard/dashboard.h"
 #include "stage8-capstone/apps/service/electives/https/terminator.h"
@@ -18,6 +19,7 @@
 #include "stage8-capstone/apps/service/electives/tracing/collector.h"
 #include "stage8-capstone/apps/service/fleet/ports.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
+#include "stage8-capstone/apps/service/stages/crashes.h"
 #include "stage8-capstone/apps/service/stages/jobs.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/supervisor/supervisor.h"
@@ -103,7 +105,6 @@ void export_options(const Options& options) {
   set("OCTET_SECRET", options.fleet.secret.empty() ? random_id() : options.fleet.secret);
   set("OCTET_HAS_WARNED", "1");  // keeps the servers from repeating the warning about open ports
 
-  set("OCTET_CLOCK", options.fleet.pieces.clock);
   set("OCTET_MEMBERSHIP", options.fleet.pieces.membership);
   set("OCTET_AUDIENCE", options.fleet.pieces.audience);
 }
@@ -216,6 +217,8 @@ int run_dashboard(const Options& options) {
   if (options.night.is_from_terminal) return run_one_night(io, dashboard.night());
 
   fleet.announce();
+
+  const Watchdog watchdog(io, max_handler_time);  // for the student's autoscaler
   run_until_stopped(io);
   return 0;
 }

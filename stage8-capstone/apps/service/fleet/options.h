@@ -34,6 +34,7 @@ struct Options {
   std::vector<net::Address> seeds;
   std::vector<net::Address> collectors;
   std::int64_t clock_skew_ms = 0;
+  bool avoids_clock = false;  // because the student's hybrid clock has crashed
 
   NodeOptions node;
   net::Address payments;

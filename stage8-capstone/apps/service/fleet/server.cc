@@ -29,7 +29,7 @@ std::string Server::problem() const {
   if (is_up()) return settings_error;
   if (process.failure.empty() || code.empty()) return process.failure;
 
-  // An exception that was caught on its way up has no location, but we know the folders.
+  // If the report has no location, perhaps for lack of addr2line, we at least know the folders.
   const bool has_location = process.failure.find(".cc:") != std::string::npos ||
                             process.failure.find(".h:") != std::string::npos;
   return has_location ? process.failure : fmt::format("{}, running {}", process.failure, code);

@@ -27,6 +27,7 @@ struct Server {
   std::string code = {};           // the student's folders that it runs, for error messages
   std::string upstream_tier = {};  // the tier behind a balancer
   std::string algorithm = {};      // for balancers only
+  bool keeps_log = false;          // of its orders, which the clock of part 2a stamps
 
   bool is_new = false;  // just added, and hasn't responded yet
   bool is_slow = false;

@@ -5,6 +5,7 @@
 #include "runtime/tls/certificates.h"
 #include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
 #include "stage8-capstone/apps/service/fleet/ports.h"
+#include "stage8-capstone/apps/service/stages/crashes.h"
 
 namespace octet::service::app {
 namespace {
@@ -78,12 +79,15 @@ Words members(const FleetConfig& config, const char* option, const Tier& tier) {
   return words;
 }
 
-/// Returns the options that identify a node, creating a certificate if the node runs in a network
-/// namespace.
+/// Returns the options that identify a node. In a network namespace, we also create its
+/// certificate.
 Words identity(const FleetConfig& config, int id) {
-  if (!config.has_netns) return {"--id", std::to_string(id)};
-  tls::make_certificates(config.data / "certificates", {static_cast<std::uint32_t>(id)});
-  return {"--id", std::to_string(id), "--certificates", config.data / "certificates"};
+  const Words words = {"--id", std::to_string(id)};
+  if (!config.has_hosts()) return words;
+
+  if (config.has_netns)
+    tls::make_certificates(config.certificates, {static_cast<std::uint32_t>(id)});
+  return words + Words{"--certificates", config.certificates};
 }
 
 std::string store_code(const FleetConfig& config) {
@@ -107,7 +111,10 @@ Server replica(const FleetConfig& config, int id) {
 
 /// We give each store node the addresses of all its peers, including groups that have never run.
 Words store_options(const FleetConfig& config, int id, const std::string& name, int view) {
-  Words words = {"--control", std::to_string(view), "--data", config.data / name, "--nodes"};
+  Words words = {"--control", std::to_string(view), "--data", config.data / name};
+  words.push_back(fmt::format("--watchdog={}", max_handler_time.count()));
+
+  words.emplace_back("--nodes");
   for (int i = 1; i <= replica_count * (config.is_sharded() ? 1 + int{max_groups} : 1); ++i) {
     const Server peer = replica(config, i);
     words.push_back(fmt::format("{}={}", i, address(config, peer.port, peer.name)));
@@ -115,12 +122,29 @@ Words store_options(const FleetConfig& config, int id, const std::string& name, 
   return words + members(config, "--clients", store_clients) + identity(config, id);
 }
 
-/// The last word of `command` must be the option that takes the server's address.
-Server server_of(const FleetConfig& config, const Tier& tier, int number, const Words& command) {
+/// Describes a member of a tier, but leaves the command empty.
+Server server_of(const FleetConfig& config, const Tier& tier, int number) {
   return {.name = tier.name(number),
           .tier = fmt::format("{}s", tier.role),
-          .port = config.port(tier.port[number]),
-          .command = command + Words{address(config, config.port(tier.port[number])), "--open"}};
+          .port = config.port(tier.port[number])};
+}
+
+Server store_client(const FleetConfig& config, int number) {
+  Server server = server_of(config, store_clients, number);
+  server.code = store_code(config);
+
+  const int id = store_clients.id_offset + number;
+  const int view = config.port(ports::store_client_views[number]);
+  server.command = Words{config.kv_gateway, "--open", "--serve", address(config, server.port)} +
+                   store_options(config, id, server.name, view);
+  return server;
+}
+
+Server cache(const FleetConfig& config, int number) {
+  Server server = server_of(config, caches, number);
+  server.code = "kv/ of stage 1";
+  server.command = {config.kv_server, "--open", "--listen", address(config, server.port)};
+  return server;
 }
 
 /// Describes the database tier. For a Raft store, it includes the store's clients, which find the
@@ -134,29 +158,42 @@ Servers database(const FleetConfig& config) {
   }
 
   Servers all = replicas_of(config, 0);
-  for (int i = 1; i <= store_clients.count; ++i) {
-    Server client = server_of(config, store_clients, i, {config.kv_gateway, "--serve"});
-    client.command =
-        client.command + store_options(config, store_clients.id_offset + i, client.name,
-                                       config.port(ports::store_client_views[i]));
-    client.code = store_code(config);
-    all.push_back(client);
-  }
+  for (int i = 1; i <= store_clients.count; ++i) all.push_back(store_client(config, i));
   return all;
 }
 
-Server web_server(const FleetConfig& config, const Tier& tier, int number, Words options = {}) {
-  if (tier.id_offset != 0) {
-    options = options + identity(config, tier.id_offset + number) +
-              members(config, "--gateways", gateways) + members(config, "--servers", app_servers);
-  }
-
-  Server server = server_of(config, tier, number, {this_program, tier.role, "--listen"});
-  if (tier.id_offset != 0) server.code = "box-office/ of stage 8";
+/// Describes a server that runs this program in the role of its tier.
+Server web_server(const FleetConfig& config, const Tier& tier, int number) {
+  Server server = server_of(config, tier, number);
   server.metrics = server.port;
   server.control = server.port + ports::control_offset;
-  server.command = server.command + options +
-                   Words{"--name", server.name, "--control", address(config, server.control)};
+  server.command = Words{this_program, tier.role, "--name", server.name, "--open"} +
+                   Words{"--listen", address(config, server.port)} +
+                   Words{"--control", address(config, server.control)};
+  return server;
+}
+
+/// Describes a web server that logs its orders, provided that there are collectors.
+Server logging_server(const FleetConfig& config, const Tier& tier, int number) {
+  Server server = web_server(config, tier, number);
+  server.keeps_log = true;
+  if (config.pieces.collector.empty()) return server;
+
+  const int skew_ms = tier.clock_skew_ms + skew_step_ms * (number - 1);
+  server.command = server.command + Words{fmt::format("--clock-skew={}", skew_ms), "--collectors"};
+  for (int i = 1; i <= collectors.count; ++i) {
+    server.command.push_back(address(config, config.port(collectors.port[i]), collectors.name(i)));
+  }
+  return server;
+}
+
+/// Describes a gateway or an application server.
+Server box_office_node(const FleetConfig& config, const Tier& tier, int number) {
+  Server server = logging_server(config, tier, number);
+  server.code = "box-office/ of stage 8";
+  server.command = server.command + identity(config, tier.id_offset + number) +
+                   members(config, "--gateways", gateways) +
+                   members(config, "--servers", app_servers);
   return server;
 }
 
@@ -169,18 +206,6 @@ Words databases_of(const FleetConfig& config, int server) {
     const int client = 1 + (server - 1 + i) % store_clients.count;
     words.push_back(
         address(config, config.port(store_clients.port[client]), store_clients.name(client)));
-  }
-  return words;
-}
-
-/// Returns the options with which a server of this tier logs its orders.
-Words logging(const FleetConfig& config, const Tier& tier, int number) {
-  if (config.pieces.collector.empty()) return {};
-
-  const int skew_ms = tier.clock_skew_ms + skew_step_ms * (number - 1);
-  Words words = {fmt::format("--clock-skew={}", skew_ms), "--collectors"};
-  for (int i = 1; i <= collectors.count; ++i) {
-    words.push_back(address(config, config.port(collectors.port[i]), collectors.name(i)));
   }
   return words;
 }
@@ -239,19 +264,19 @@ Servers log_collectors(const FleetConfig& config) {
 
 /// Returns the payment provider, the application servers and the gateways.
 Servers box_office_servers(const FleetConfig& config) {
-  Servers all = {web_server(config, providers, 1, {"--ledger", config.ledger()})};
+  Server provider = web_server(config, providers, 1);
+  provider.command = provider.command + Words{"--ledger", config.ledger()};
+  Servers all = {provider};
 
   const std::string payments = address(config, config.port(providers.port[1]), providers.name(1));
   const Words options = {"--service-time", work_ms,      "--payments",
                          payments,         "--database", config.database};
   for (int i = 1; i <= app_servers.count; ++i) {
-    const Words own = databases_of(config, i) + logging(config, app_servers, i);
-    all.push_back(web_server(config, app_servers, i, options + own));
+    Server& server = all.emplace_back(box_office_node(config, app_servers, i));
+    server.command = server.command + options + databases_of(config, i);
   }
 
-  for (int i = 1; i <= gateways.count; ++i) {
-    all.push_back(web_server(config, gateways, i, logging(config, gateways, i)));
-  }
+  for (int i = 1; i <= gateways.count; ++i) all.push_back(box_office_node(config, gateways, i));
   return all;
 }
 
@@ -264,12 +289,8 @@ Servers initial_servers(const FleetConfig& config) {
   append(box_office_servers(config));
   append(inner_balancers(config));
 
-  const bool has_caches = !config.kv_server.empty() || !config.starts_servers;
-  for (int i = 1; has_caches && i <= caches.count; ++i) {
-    all.push_back(server_of(config, caches, i, {config.kv_server, "--listen"}));
-    all.back().code = "kv/ of stage 1";
-  }
-
+  for (int i = 1; !config.kv_server.empty() && i <= caches.count; ++i)
+    all.push_back(cache(config, i));
   for (int i = 1; i <= frontends.count; ++i) all.push_back(frontend_server(config, i));
   append(outer_balancers(config));
   return all;
@@ -313,10 +334,19 @@ Server frontend_server(const FleetConfig& config, int number) {
     if (next != options.back()) options.push_back(next);
   }
 
-  Server server =
-      web_server(config, frontends, number, options + logging(config, frontends, number));
-  server.command = server.command + gossiping(config, server);
+  Server server = logging_server(config, frontends, number);
+  server.command = server.command + options + gossiping(config, server);
   return server;
+}
+
+Words full_command(const Server& server, const std::vector<net::Address>& upstreams) {
+  if (!server.is_balancer()) return server.command;
+
+  Words command = server.command + Words{"--algorithm", server.algorithm};
+  for (const net::Address& upstream : upstreams) {
+    command = command + Words{"--next", to_string(upstream)};
+  }
+  return command;
 }
 
 }  // namespace octet::service::app

@@ -6,7 +6,8 @@
 #include "stage8-capstone/apps/service/fleet/programs.h"
 #include "stage8-capstone/apps/service/fleet/server.h"
 
-/// Which servers the service consists of, and the command that starts each.
+/// Which servers the service consists of, and the command that starts each, whether the dashboard
+/// runs it or a container does (container.h).
 namespace octet::service::app {
 
 /// Maximum number of groups in the sharded store, limited by the space on the dashboard.
@@ -27,6 +28,7 @@ struct FleetConfig {
 
   std::filesystem::path data;                 // the folder of the store, the ledger and the logs
   std::filesystem::path tls;                  // certificate folder, or empty to disable HTTPS
+  std::filesystem::path certificates;         // for mutual TLS between nodes on separate hosts
   net::Address listen = net::loopback(8080);  // for browsers
   std::string secret;                         // for links beyond the loopback
   std::string algorithm;                      // of all balancers, or empty for their defaults
@@ -64,6 +66,11 @@ std::vector<Server> replicas_of(const FleetConfig& config, std::uint32_t group);
 std::vector<Server> outer_balancers(const FleetConfig& config);
 
 Server frontend_server(const FleetConfig& config, int number);
+
+/// Returns the command that starts a server. A balancer gets its algorithm and `upstreams` on the
+/// command line, so that it can serve before the dashboard has sent any settings.
+std::vector<std::string> full_command(const Server& server,
+                                      const std::vector<net::Address>& upstreams);
 
 /// The hash ring keeps each visitor on one frontend, whereas any gateway is as good as another.
 inline std::string default_algorithm(bool is_for_frontends) {

@@ -11,6 +11,7 @@
 #include <ranges>
 
 #include "runtime/contains.h"
+#include "runtime/process/crash_report.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/text/untrusted_text.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
@@ -223,7 +224,7 @@ void Night::note_crashes() {
 
   for (const auto& server : venue_.fleet.servers()) {
     const std::string failure = printable_line(server->process.failure);
-    if (names_solution_file(failure)) {
+    if (stage_in_report(failure)) {
       note_mistake(*server, failure);
     } else if (!failure.empty()) {
       record_->obstacles.insert(fmt::format("the process {} has ended: {}", server->name, failure));
@@ -232,7 +233,7 @@ void Night::note_crashes() {
     const nlohmann::json status = venue_.scraper.status(*server);
     for (const nlohmann::json& entry : status.value("problems", nlohmann::json::object())) {
       const std::string problem = entry;
-      if (names_solution_file(problem)) note_mistake(*server, problem);
+      if (stage_in_report(problem)) note_mistake(*server, problem);
     }
   }
 }

@@ -10,6 +10,7 @@
 #include "runtime/process/descriptor_limit.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
+#include "stage8-capstone/apps/service/fleet/container.h"
 #include "stage8-capstone/apps/service/fleet/launch.h"
 #include "stage8-capstone/apps/service/hall/store_reader.h"
 #include "stage8-capstone/apps/service/servers/balancer.h"
@@ -60,14 +61,16 @@ void add_service_options(CLI::App& app, Options& options) {
 
 /// Adds the options that name the programs of earlier stages.
 void add_program_options(CLI::App& app, FleetConfig& fleet) {
-  app.add_option("--kv-node", fleet.kv_node, "store replica program (stage 4 or part 5h)");
-  app.add_option("--kv-gateway", fleet.kv_gateway, "store client program");
-  app.add_option("--kv-server", fleet.kv_server, "cache program (part 1b)");
+  app.add_option("--kv-node", fleet.kv_node, "store replica program (stage 4 or part 5h)")
+      ->envname("OCTET_KV_NODE");
+  app.add_option("--kv-gateway", fleet.kv_gateway, "store client program")
+      ->envname("OCTET_KV_GATEWAY");
+  app.add_option("--kv-server", fleet.kv_server, "cache program (part 1b)")
+      ->envname("OCTET_KV_SERVER");
 
   Pieces& pieces = fleet.pieces;
   app.add_option("--collector", pieces.collector, "log collector program (part 1a)")
       ->envname("OCTET_COLLECTOR");
-  app.add_option("--clock", pieces.clock, "clock program (part 2a)")->envname("OCTET_CLOCK");
   app.add_option("--membership", pieces.membership, "SWIM program (part 5b)")
       ->envname("OCTET_MEMBERSHIP");
   app.add_option("--books", pieces.books, "MapReduce program (parts 6a and 6b)")
@@ -75,7 +78,9 @@ void add_program_options(CLI::App& app, FleetConfig& fleet) {
   app.add_option("--audience", pieces.audience, "CRDT program (parts 7a and 7b)")
       ->envname("OCTET_AUDIENCE");
 
-  app.add_option("--borrowed", fleet.borrowed_stages, "stages whose code isn't the student's");
+  app.add_option("--borrowed", fleet.borrowed_stages, "stages whose code isn't the student's")
+      ->delimiter(',')
+      ->envname("OCTET_BORROWED");
   app.add_option("--missing", fleet.missing_stages, "stages whose programs contain unwritten code");
 }
 
@@ -130,6 +135,7 @@ void add_servers(CLI::App& app, Options& options) {
   for (const char* const name : {"frontend", "gateway", "server"}) {
     add_addresses(role(name), "--collectors", options.collectors, "where to send the log");
     role(name).add_option("--clock-skew", options.clock_skew_ms, "added to the wall clock, in ms");
+    role(name).add_flag("--no-clock", options.avoids_clock, "don't run the clock of part 2a");
   }
 
   role("provider").add_option("--ledger", options.ledger, "the file that records the charges");
@@ -143,7 +149,7 @@ void add_servers(CLI::App& app, Options& options) {
 }
 
 /// Runs the server that the command line selects, or returns false if it selects none.
-bool run_server(const CLI::App& app, const Options& options) {
+bool run_role(const CLI::App& app, const Options& options) {
   const std::map<std::string, void (*)(const Options&)> roles = {{"proxy", run_balancer},
                                                                  {"frontend", run_frontend},
                                                                  {"gateway", run_gateway},
@@ -170,6 +176,14 @@ int run(int argc, char** argv, Options& options) {
       ->fallthrough()
       ->excludes(app.get_option("--database"));
 
+  CLI::App& container =
+      *app.add_subcommand("start", "one server of compose.yaml, with its usual options")
+           ->fallthrough();
+  container.add_option("SERVER", options.name, "a name such as frontend-1")->required();
+  container
+      .add_option("--certificates", options.fleet.certificates, "folder of the nodes' certificates")
+      ->required();
+
   // The supervisor gives this option to its dashboard, along with the offset of its ports.
   const CLI::Option* const supervised =
       app.add_option("--supervised", options.fleet.port_offset)->group("");
@@ -178,7 +192,12 @@ int run(int argc, char** argv, Options& options) {
   check_open_port(options.listen, options.is_open);
   raise_descriptor_limit();
   report_crashes();
-  if (run_server(app, options) || run_postgres()) return 0;
+  if (run_role(app, options) || run_postgres()) return 0;
+
+  if (container.parsed()) {
+    options.fleet.starts_servers = false;
+    exec_server(options.fleet, options.name);
+  }
 
   if (app.got_subcommand("audit")) {
     run_audit(audit, options.fleet.database);
@@ -192,6 +211,7 @@ int run(int argc, char** argv, Options& options) {
   }
 
   options.fleet.listen = options.listen;
+  options.fleet.certificates = options.fleet.data / "certificates";
   if (supervised->empty()) return run_supervisor(options, {argv + 1, argv + argc});
   return run_dashboard(options);
 }
@@ -205,11 +225,9 @@ int main(int argc, char** argv) {
   Options options;
   try {
     return run(argc, argv, options);
-  } catch (const std::invalid_argument& error) {
-    fmt::print(stderr, "{}\n", error.what());
-    return 2;
   } catch (const std::exception& error) {
-    fmt::print(stderr, "{}\n", error.what());
+    fmt::print(stderr, "{}\n", octet::report_of(error).value_or(error.what()));
+    if (dynamic_cast<const std::invalid_argument*>(&error) != nullptr) return 2;
     return options.night.is_from_terminal ? static_cast<int>(night::Outcome::no_result) : 1;
   }
 }

@@ -1,11 +1,14 @@
 #include "stage8-capstone/apps/service/servers/balancer.h"
 
+#include <algorithm>
 #include <asio/co_spawn.hpp>
+#include <asio/experimental/awaitable_operators.hpp>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 #include <system_error>
 
+#include "runtime/check.h"
 #include "runtime/http/json.h"
 #include "runtime/http/server.h"
 #include "runtime/tcp/spawn.h"
@@ -19,7 +22,10 @@
 #include "stage8-capstone/apps/service/metrics/request_counter.h"
 #include "stage8-capstone/apps/service/metrics/upstream_stats.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
+#include "stage8-capstone/apps/service/servers/orderly_stop.h"
+#include "stage8-capstone/apps/service/servers/stand_in_proxy.h"
 #include "stage8-capstone/apps/service/stages/5-swim/membership.h"
+#include "stage8-capstone/apps/service/stages/crashes.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/shared_port.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
@@ -32,8 +38,9 @@ namespace {
 constexpr std::size_t max_upstream_connections = 2048;
 
 /// With only a few requests in progress, chance alone often puts a frontend above the usual 125% of
-/// its share, and each time a visitor would be sent elsewhere.
-constexpr std::uint32_t max_load_percent = 300;
+/// its share, and each time a visitor would be sent elsewhere. The bound has to stay below 300%,
+/// however, or one of three frontends could take every request.
+constexpr std::uint32_t max_load_percent = 250;
 
 constexpr std::chrono::seconds upstream_timeout(3);
 constexpr std::chrono::milliseconds takeover_interval(200);
@@ -66,15 +73,21 @@ class BalancerHost {
   /// Starts the proxy. A student's proxy might not be able to share its port with a twin, in which
   /// case this one is a hot standby that takes over the port as soon as the twin dies.
   asio::awaitable<void> start_proxy() {
-    const auto make = has_proxy_ ? make_proxy : make_stand_in_proxy;
     while (!proxy_) {
       try {
-        proxy_ = make(io_, endpoint_of(options_.listen), proxy_config());
+        proxy_ = create_proxy();
       } catch (const std::system_error&) {
         if (!options_.shares_port) throw;
       }
       if (!proxy_) co_await wait_for(takeover_interval);
     }
+  }
+
+  /// Leaves the group and finishes the requests in progress.
+  asio::awaitable<void> wind_down() {
+    using asio::experimental::awaitable_operators::operator&&;
+    co_await (membership_.leave() && finish_requests());
+    co_await finish_requests();  // those that have arrived on open connections in the meantime
   }
 
   /// If this throws, http::Server returns the error message to the client.
@@ -86,11 +99,34 @@ class BalancerHost {
       co_return error_response("there is no such page", 404);
     }
 
-    apply_settings(http::parse_untrusted_json(request.body));
+    try {
+      apply_settings(http::parse_untrusted_json(request.body));
+    } catch (const NotWritten&) {
+      throw;  // her proxy can already serve requests before it can change its upstreams
+    } catch (const std::exception& error) {
+      crash_if_from_solution(error);
+      throw;
+    }
     co_return http::Response();
   }
 
  private:
+  std::unique_ptr<AnyProxy> create_proxy() {
+    if (has_proxy_) return make_proxy(io_, endpoint_of(options_.listen), proxy_config());
+    return std::make_unique<StandInProxy>(io_, endpoint_of(options_.listen), proxy_config());
+  }
+
+  /// The proxy of part 8d can't close its port without aborting its requests, so there we wait for
+  /// a moment when it has none.
+  asio::awaitable<void> finish_requests() {
+    if (auto* const stand_in = dynamic_cast<StandInProxy*>(proxy_.get())) {
+      co_await drain(stand_in->http());
+    } else if (proxy_) {
+      const auto is_idle = [](const UpstreamState& upstream) { return upstream.in_progress == 0; };
+      co_await poll_until([&] { return std::ranges::all_of(proxy_->upstreams(), is_idle); });
+    }
+  }
+
   ProxyConfig proxy_config() {
     ProxyConfig config{.upstreams = names_.upstreams(),
                        .algorithm = algorithm_,
@@ -173,9 +209,13 @@ class BalancerHost {
   }
 
   nlohmann::json status() const {
+    constexpr int balancing_stage = 8;
+    const std::string algorithm_stage =
+        std::to_string(stage_in_report(algorithm_problem_).value_or(balancing_stage));
+
     return {{"isStandby", !proxy_},
             {"members", membership_.statuses()},
-            {"problems", {{"5", membership_.problem()}, {"8", algorithm_problem_}}}};
+            {"problems", {{"5", membership_.problem()}, {algorithm_stage, algorithm_problem_}}}};
   }
 
   asio::io_context& io_;
@@ -215,7 +255,7 @@ void run_balancer(const Options& options) {
 
   const http::Server control(io, endpoint_of(options.control),
                              std::bind_front(&BalancerHost::answer, &balancer));
-  run_until_stopped(io);
+  run_server(io, [&] { return balancer.wind_down(); });
 }
 
 }  // namespace octet::service::app

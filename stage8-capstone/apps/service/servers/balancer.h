@@ -4,8 +4,8 @@
 
 namespace octet::service::app {
 
-/// Runs one of the service's balancers until a signal arrives, with these routes on the control
-/// port:
+/// Runs one of the service's balancers until a signal ends it (orderly_stop.h), with these routes
+/// on the control port:
 ///
 ///     GET /metrics      upstream and client statistics, in Prometheus' text format
 ///     GET /status       the members that it knows, and what is wrong with its pieces

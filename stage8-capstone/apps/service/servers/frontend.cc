@@ -133,11 +133,11 @@ asio::awaitable<http::Response> Frontend::pass_on(const http::Request& request,
 asio::awaitable<http::Response> Frontend::place_order(const http::Request& request,
                                                       const CallContext& context) {
   const std::uint64_t order = parse_order(split_target(request.target).second).order;
-  co_await log_.record(OrderEvent::received, order);
+  log_.record(OrderEvent::received, order);
 
   const http::Response response = co_await call_gateway(request, context);
   log_.observe(response.headers);
-  co_await log_.record(OrderEvent::answered, order);
+  log_.record(OrderEvent::answered, order);
   co_return response;
 }
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "stage8-capstone/apps/service/electives/sessions/visitors.h"
-#include "stage8-capstone/apps/service/gossip/messages.h"
+#include "stage8-capstone/apps/service/stages/7-crdts/messages.h"
 
 namespace octet::service::app {
 

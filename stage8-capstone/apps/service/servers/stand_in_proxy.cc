@@ -1,15 +1,11 @@
-#include <algorithm>
-#include <exception>
-#include <map>
+#include "stage8-capstone/apps/service/servers/stand_in_proxy.h"
 
 #include "runtime/contains.h"
-#include "runtime/http/client.h"
-#include "runtime/http/server.h"
+#include "runtime/tcp/spawn.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
-#include "stage8-capstone/apps/service/stages/3-hash-ring/routing.h"
-#include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/shared_port.h"
+#include "stage8-capstone/apps/service/web/web_server.h"
 
 namespace octet::service::app {
 namespace {
@@ -19,104 +15,78 @@ Outcome outcome_of(const std::optional<http::Response>& response) {
   return response->status >= 400 ? Outcome::client_error : Outcome::success;
 }
 
-class StandInProxy final : public AnyProxy {
- public:
-  StandInProxy(asio::io_context& io, const asio::ip::tcp::endpoint& at, const ProxyConfig& config)
-      : io_(io),
-        config_(config),
-        routing_(config),
-        server_(listen_on(io, at, config.shares_port),
-                std::bind_front(&StandInProxy::forward, this)) {
-    set_upstreams(config.upstreams, config.algorithm);
-  }
-
-  std::uint16_t port() const override { return server_.port(); }
-  void stop() override { io_.stop(); }
-
-  void set_upstreams(const std::vector<Upstream>& upstreams, Algorithm algorithm) override {
-    config_.upstreams = upstreams;
-    std::vector<Host> hosts;
-    for (const auto& [host, endpoint] : upstreams) {
-      hosts.push_back(host);
-      if (!peers_.try_emplace(host.id, Peer{{io_, endpoint}}).second) continue;
-      asio::co_spawn(io_, check_health(host.id), [](const std::exception_ptr& error) {
-        if (error) std::rethrow_exception(error);
-      });
-    }
-    routing_.set_hosts(hosts, algorithm);
-  }
-
-  std::vector<UpstreamState> upstreams() const override {
-    const std::vector<Host> usable = routing_.usable(Clock::now());
-    std::vector<UpstreamState> states;
-    for (const auto& [host, endpoint] : config_.upstreams) {
-      states.push_back({.host = host.id,
-                        .is_usable = contains(usable, host.id, &Host::id),
-                        .in_progress = peers_.at(host.id).in_progress});
-    }
-    return states;
-  }
-
- private:
-  struct Peer {
-    http::Client client;
-    std::size_t in_progress = 0;
-  };
-
-  asio::awaitable<void> check_health(NodeId host) {
-    const http::Request request{.target = "/health"};
-    for (;;) {
-      co_await wait_for(config_.check_interval);
-      const auto response = co_await peers_.at(host).client.ask(request, config_.check_interval);
-      routing_.checked(host, outcome_of(response) != Outcome::failure, Clock::now());
-    }
-  }
-
-  /// Failing over is safe because all requests of the box office are idempotent, even purchases.
-  asio::awaitable<http::Response> forward(http::Request request) {
-    keep_headers(request.headers, {"Client", "Cookie", time_left_header, timestamp_header});
-    request.headers.emplace_back("X-Forwarded-For", request.client_address);
-    // We forward HEAD as GET, because our server computes Content-Length from the response's body.
-    if (request.method == "HEAD") request.method = "GET";
-
-    const Span span{.trace_id = std::to_string(++requests_), .span_id = {}, .is_sampled = false};
-    const Clock::time_point deadline = Clock::now() + config_.response_timeout;
-    const Client client{visitor_of(request)};
-
-    std::vector<NodeId> tried;
-    for (Clock::time_point begin = Clock::now(); begin < deadline; begin = Clock::now()) {
-      const std::optional<Routing::Route> route = routing_.pick(client, tried, begin);
-      if (!route) break;
-      tried.push_back(route->host);
-
-      Peer& peer = peers_.at(route->host);
-      ++peer.in_progress;
-      const auto response = co_await peer.client.ask(request, deadline - begin);
-      --peer.in_progress;
-
-      const Outcome outcome = outcome_of(response);
-      routing_.finished(*route, outcome, Clock::now());
-      const bool is_shed = response && response->status == 429;
-      config_.on_attempt({span, route->host, begin, Clock::now(), outcome, is_shed});
-      if (response) co_return forwarded(*response);
-    }
-    co_return http::Response{.status = 503, .body = "no server has responded\n"};
-  }
-
-  asio::io_context& io_;
-  ProxyConfig config_;
-  Routing routing_;
-  // Never erased, since requests might still be using a removed peer.
-  std::map<NodeId, Peer> peers_;
-  std::uint64_t requests_ = 0;
-  http::Server server_;
-};
-
 }  // namespace
 
-std::unique_ptr<AnyProxy> make_stand_in_proxy(asio::io_context& io, asio::ip::tcp::endpoint at,
-                                              const ProxyConfig& config) {
-  return std::make_unique<StandInProxy>(io, at, config);
+StandInProxy::StandInProxy(asio::io_context& io, const asio::ip::tcp::endpoint& at,
+                           const ProxyConfig& config)
+    : io_(io),
+      config_(config),
+      routing_(config),
+      server_(listen_on(io, at, config.shares_port),
+              crashing_on_bugs(std::bind_front(&StandInProxy::forward, this))) {
+  set_upstreams(config.upstreams, config.algorithm);
+}
+
+void StandInProxy::set_upstreams(const std::vector<Upstream>& upstreams, Algorithm algorithm) {
+  config_.upstreams = upstreams;
+  std::vector<Host> hosts;
+  for (const auto& [host, endpoint] : upstreams) {
+    hosts.push_back(host);
+    if (!peers_.try_emplace(host.id, Peer{{io_, endpoint}}).second) continue;
+    asio::co_spawn(io_, check_health(host.id), tcp::rethrow);
+  }
+  routing_.set_hosts(hosts, algorithm);
+}
+
+std::vector<UpstreamState> StandInProxy::upstreams() const {
+  const std::vector<Host> usable = routing_.usable(Clock::now());
+  std::vector<UpstreamState> states;
+  for (const auto& [host, endpoint] : config_.upstreams) {
+    states.push_back({.host = host.id,
+                      .is_usable = contains(usable, host.id, &Host::id),
+                      .in_progress = peers_.at(host.id).in_progress});
+  }
+  return states;
+}
+
+asio::awaitable<void> StandInProxy::check_health(NodeId host) {
+  const http::Request request{.target = "/health"};
+  for (;;) {
+    co_await wait_for(config_.check_interval);
+    const auto response = co_await peers_.at(host).client.ask(request, config_.check_interval);
+    routing_.checked(host, outcome_of(response) != Outcome::failure, Clock::now());
+  }
+}
+
+/// Failing over is safe because all requests of the box office are idempotent, even purchases.
+asio::awaitable<http::Response> StandInProxy::forward(http::Request request) {
+  keep_headers(request.headers, {"Client", "Cookie", time_left_header, timestamp_header});
+  request.headers.emplace_back("X-Forwarded-For", request.client_address);
+  // We forward HEAD as GET, because our server computes Content-Length from the response's body.
+  if (request.method == "HEAD") request.method = "GET";
+
+  const Span span{.trace_id = std::to_string(++requests_), .span_id = {}, .is_sampled = false};
+  const Clock::time_point deadline = Clock::now() + config_.response_timeout;
+  const Client client{visitor_of(request)};
+
+  std::vector<NodeId> tried;
+  for (Clock::time_point begin = Clock::now(); begin < deadline; begin = Clock::now()) {
+    const std::optional<Routing::Route> route = routing_.pick(client, tried, begin);
+    if (!route) break;
+    tried.push_back(route->host);
+
+    Peer& peer = peers_.at(route->host);
+    ++peer.in_progress;
+    const auto response = co_await peer.client.ask(request, deadline - begin);
+    --peer.in_progress;
+
+    const Outcome outcome = outcome_of(response);
+    routing_.finished(*route, outcome, Clock::now());
+    const bool is_shed = response && response->status == 429;
+    config_.on_attempt({span, route->host, begin, Clock::now(), outcome, is_shed});
+    if (response) co_return forwarded(*response);
+  }
+  co_return http::Response{.status = 503, .body = "no server has responded\n"};
 }
 
 }  // namespace octet::service::app

@@ -10,10 +10,12 @@
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
 #include "stage8-capstone/apps/service/servers/frontend.h"
+#include "stage8-capstone/apps/service/servers/orderly_stop.h"
 #include "stage8-capstone/apps/service/stages/5-swim/membership.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/gateway_host.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/payment_provider.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/server_host.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 #include "stage8-capstone/apps/service/web/workers.h"
 
@@ -31,6 +33,10 @@ struct Role {
   std::function<Metrics()> metrics = {};
   std::function<nlohmann::json()> status = [] { return nlohmann::json::object(); };
   std::function<void(const nlohmann::json&)> apply_settings = [](const nlohmann::json&) {};
+
+  /// Runs after SIGTERM, while the server still accepts requests.
+  std::function<asio::awaitable<void>()> leave = {};
+  const OrderLog* log = nullptr;  // shipped before the server exits
 };
 
 void serve(asio::io_context& io, const Options& options, Workers& workers, const Role& role) {
@@ -49,10 +55,15 @@ void serve(asio::io_context& io, const Options& options, Workers& workers, const
     co_return http::Response();
   };
 
-  const WebServer server(io, options.name, endpoint_of(options.listen), options.dashboard,
-                         role.answer, role.metrics);
+  WebServer server(io, options.name, endpoint_of(options.listen), options.dashboard, role.answer,
+                   role.metrics);
   const http::Server control_server(io, endpoint_of(options.control), control);
-  run_until_stopped(io);
+
+  run_server(io, [&]() -> asio::awaitable<void> {
+    if (role.leave) co_await role.leave();
+    co_await drain(server.http());
+    if (role.log != nullptr) co_await poll_until([&] { return role.log->is_shipped(); });
+  });
 }
 
 /// Like serve(), for a server in which each HTTP request occupies a worker.
@@ -67,10 +78,11 @@ void serve_requests(asio::io_context& io, const Options& options, Role role) {
 }
 
 OrderLogOptions log_options(const Options& options) {
+  const bool has_clock = !options.avoids_clock && clock_part.is_written();
   return {.server = options.name,
           .collectors = options.collectors,
           .secret = options.fleet.secret,
-          .clock = options.fleet.pieces.clock,
+          .stamper = has_clock ? make_stamper() : nullptr,
           .skew_ms = options.clock_skew_ms};
 }
 
@@ -88,6 +100,7 @@ class FrontendGossip {
         audience_(io, socket_, options.fleet.pieces.audience, [this] { return peers(); }) {}
 
   Audience& audience() { return audience_; }
+  asio::awaitable<void> leave() { return membership_.leave(); }
 
   void apply_settings(const nlohmann::json& settings) {
     socket_.set_partitioned(settings.value("is_partitioned", false));
@@ -144,7 +157,9 @@ void run_frontend(const Options& options) {
   serve_requests(io, options,
                  {.answer = std::bind_front(&Frontend::answer, &frontend),
                   .status = status,
-                  .apply_settings = std::bind_front(&FrontendGossip::apply_settings, &gossip)});
+                  .apply_settings = std::bind_front(&FrontendGossip::apply_settings, &gossip),
+                  .leave = [&] { return gossip.leave(); },
+                  .log = &log});
 }
 
 void run_gateway(const Options& options) {
@@ -155,7 +170,8 @@ void run_gateway(const Options& options) {
   const auto answer = [&](const http::Request& request, const CallContext&) {
     return gateway.answer(request);
   };
-  serve_requests(io, options, {.answer = answer, .status = [&] { return status_of(log); }});
+  serve_requests(io, options,
+                 {.answer = answer, .status = [&] { return status_of(log); }, .log = &log});
 }
 
 /// Since requests arrive as messages from gateways, the HTTP port serves only health checks and
@@ -172,10 +188,16 @@ void run_application_server(const Options& options) {
   const auto not_found = [](const http::Request&, const CallContext&) -> Reply {
     co_return error_response("there is no such page", 404);
   };
+  const auto finish_work = [&] {
+    server.stop_receiving();
+    return poll_until([&] { return server.is_idle(); });
+  };
   serve(io, options, cores,
         {.answer = not_found,
          .metrics = [&] { return server.metrics(options.name); },
-         .status = [&] { return status_of(log); }});
+         .status = [&] { return status_of(log); },
+         .leave = finish_work,
+         .log = &log});
 }
 
 void run_provider(const Options& options) {

@@ -2,7 +2,7 @@
 
 #include "stage8-capstone/apps/service/fleet/options.h"
 
-/// The servers of the service. Each function runs one until SIGINT or SIGTERM arrives.
+/// The servers of the service. Each function runs one until a signal ends it (orderly_stop.h).
 ///
 /// Besides its port for clients, a server has a control port that no balancer leads to:
 ///

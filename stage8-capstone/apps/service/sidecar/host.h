@@ -10,14 +10,12 @@
 #include "runtime/codec/bytes.h"
 #include "runtime/process/crash_report.h"
 #include "stage8-capstone/apps/service/sidecar/packets.h"
+#include "stage8-capstone/apps/service/stages/crashes.h"
 
 /// How a piece starts, and how it talks to the server whose sidecar it is (sidecar.h).
 namespace octet::service::app {
 
 constexpr int host_socket = STDIN_FILENO;
-
-/// No handler should come close to this much processor time unless it loops forever.
-constexpr std::chrono::seconds max_handler_time(2);
 
 /// Call this first. It closes the inherited descriptors, which would otherwise keep the parent's
 /// connections open after the parent has closed them.

@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 
+#include "runtime/support/missing_code.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 
 namespace octet::service::app {
@@ -24,17 +25,17 @@ constexpr std::array<StageJob, last_stage> all_jobs = {{
     {8, "Box office", "8k", "sells the seats", "pages have no seat map"},
 }};
 
-/// Whether the service has something to run for each stage.
+/// Whether the service has something to run for each stage, even if that code crashes.
 std::map<int, bool> available_stages(const FleetConfig& config) {
   const Pieces& pieces = config.pieces;
   return {{1, !pieces.collector.empty()},
-          {2, !pieces.clock.empty()},
-          {3, missing_code(Algorithm::bounded_hash).empty()},
+          {2, missing_code_in(clock_part.failure()).empty()},
+          {3, missing_code_in(missing_code(Algorithm::bounded_hash)).empty()},
           {4, true},
           {5, !pieces.membership.empty()},
           {6, !pieces.books.empty()},
           {7, !pieces.audience.empty()},
-          {8, box_office_part.is_written()}};
+          {8, missing_code_in(box_office_part.failure()).empty()}};
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <sys/mman.h>
 #include <sys/wait.h>
 
+#include <array>
 #include <chrono>
 #include <fstream>
 #include <functional>
@@ -16,10 +17,16 @@
 #include "runtime/process/crash_report.h"
 #include "runtime/support/missing_code.h"
 #include "stage8-capstone/api/box-office/solution.h"
+#include "stage8-capstone/apps/service/stages/2-clocks/hybrid_clock.h"
 
 namespace octet::service::app {
 
 using namespace std::chrono_literals;
+
+const Part clock_part{"2a", "log records have only wall-clock times", [] {
+                        const Stamper stamp = make_stamper();
+                        stamp(2, stamp(1, std::nullopt));
+                      }};
 
 const Part health_part{"8b", "balancers keep sending requests to failed servers", [] {
                          const auto health = make_health({});
@@ -105,17 +112,22 @@ std::string failure_of(const std::function<void()>& probe) {
   return last_line;
 }
 
-/// Probing once is enough, since the code can't change while we run.
-const std::string& failure_of(const Part& part) {
-  static std::map<const Part*, std::string> failures;
-  if (!failures.contains(&part)) failures[&part] = failure_of(part.probe);
-  return failures.at(&part);
-}
+/// The parts of this stage.
+const std::array own_parts = {&health_part,  &proxy_part,     &deadline_part, &sessions_part,
+                              &cache_part,   &limiter_part,   &resolver_part, &histogram_part,
+                              &tracing_part, &box_office_part};
 
 }  // namespace
 
 bool Part::is_written() const {
-  return failure_of(*this).empty();
+  return failure().empty();
+}
+
+/// Probing once is enough, since the code can't change while we run.
+const std::string& Part::failure() const {
+  static std::map<const Part*, std::string> failures;
+  if (!failures.contains(this)) failures[this] = failure_of(probe);
+  return failures.at(this);
 }
 
 std::string missing_code(Algorithm algorithm) {
@@ -129,15 +141,23 @@ std::string missing_code(Algorithm algorithm) {
          });
 }
 
-void print_missing_parts() {
-  for (const Part* const part :
-       {&health_part, &proxy_part, &deadline_part, &sessions_part, &cache_part, &limiter_part,
-        &resolver_part, &histogram_part, &tracing_part, &box_office_part}) {
-    if (part->is_written()) continue;
+std::vector<std::string> probe_crashes() {
+  std::vector<std::string> failures = {clock_part.failure(), missing_code(Algorithm::bounded_hash)};
+  for (const Part* const part : own_parts) failures.push_back(part->failure());
 
+  std::erase_if(failures, [](const std::string& failure) {
+    return failure.empty() || !missing_code_in(failure).empty();
+  });
+  return failures;
+}
+
+void print_missing_parts() {
+  for (const Part* const part : own_parts) {
+    if (part->is_written()) continue;
     fmt::print("without part {}, {}\n", part->id, part->degradation);
-    const bool is_unwritten = !missing_code_in(failure_of(*part)).empty();
-    if (!is_unwritten) fmt::print("  because it {}\n", failure_of(*part));
+
+    const bool is_unwritten = !missing_code_in(part->failure()).empty();
+    if (!is_unwritten) fmt::print("  because it {}\n", part->failure());
   }
 }
 

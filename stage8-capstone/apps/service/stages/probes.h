@@ -2,6 +2,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "stage8-capstone/api/solution.h"
 
@@ -16,8 +17,12 @@ struct Part {
 
   /// Also false if the probe crashes, which this process survives.
   bool is_written() const;
+
+  /// Describes the unwritten or crashing code that the probe reaches, or returns an empty string.
+  const std::string& failure() const;
 };
 
+extern const Part clock_part;
 extern const Part health_part;
 extern const Part proxy_part;
 extern const Part box_office_part;
@@ -33,9 +38,8 @@ extern const Part tracing_part;
 /// first host, or returns an empty string.
 std::string missing_code(Algorithm algorithm);
 
-/// Creates a substitute for part 8d that buffers whole messages and routes them with 8a and 8b.
-std::unique_ptr<AnyProxy> make_stand_in_proxy(asio::io_context& io, asio::ip::tcp::endpoint at,
-                                              const ProxyConfig& config);
+/// Returns the crash reports of all probes that have failed for a reason other than unwritten code.
+std::vector<std::string> probe_crashes();
 
 /// Prints the unimplemented parts and the consequences of running without each.
 void print_missing_parts();

@@ -18,6 +18,7 @@ enum class ProcessAction : std::uint8_t {
   kill,
   pause,
   resume,
+  stop,    // asks the process to finish its work and exit
   remove,  // kills the process and forgets it
   isolate,
   reconnect,

@@ -80,6 +80,9 @@ void Supervisor::perform(const ProcessRequest& request) {
       processes_.resume(server);
       table_[server].is_paused = false;
       break;
+    case ProcessAction::stop:
+      stop(server);
+      break;
     case ProcessAction::remove:
       processes_.kill(server);
       table_.erase(server);
@@ -116,6 +119,13 @@ void Supervisor::start(const std::string& server, const Command& command) {
   }
 }
 
+/// We spare the rest of its process group, since a server needs its sidecars until the end.
+void Supervisor::stop(const std::string& server) {
+  if (!processes_.resume(server)) return;
+  table_[server].is_paused = false;
+  ::kill(processes_.pid(server), SIGTERM);
+}
+
 /// PostgreSQL's backends are outside the process group of their server.
 void Supervisor::signal_backends(const std::string& server, int signal) {
   if (processes_.is_up(server)) signal_children(processes_.pid(server), signal);
@@ -139,7 +149,9 @@ void Supervisor::on_output(const std::string& server, const std::string& line) {
 }
 
 void Supervisor::on_end(const std::string& server, const ExitStatus& status) {
-  if (status.signal == SIGKILL || !table_.contains(server)) return;
+  const bool is_deliberate =
+      status == ExitStatus{} || status.signal == SIGKILL || status.signal == SIGTERM;
+  if (is_deliberate || !table_.contains(server)) return;
 
   const std::string& last_line = last_lines_[server];
   table_.at(server).failure = last_line.empty() ? "the process ended with " + to_string(status)

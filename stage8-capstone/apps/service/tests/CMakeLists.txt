@@ -1,6 +1,6 @@
 # In-process tests of the service's components, linked with the reference.
 add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc frontend_test.cc
-  alerts_test.cc logs_test.cc store_test.cc tls_test.cc routing_test.cc
+  alerts_test.cc logs_test.cc store_test.cc tls_test.cc routing_test.cc order_log_test.cc view_counts_test.cc
   LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json
   LABELS reference)
 
@@ -27,7 +27,7 @@ target_compile_definitions(shards_trial PRIVATE
 # The programs of the whole service, as the macros through which tests find them.
 set(service_programs
   OCTET_SERVICE=demo_8_service_reference OCTET_KV_NODE=demo_4_kv_node_reference OCTET_KV_GATEWAY=demo_4_kv_gateway_reference
-  OCTET_COLLECTOR=piece_collector_reference OCTET_CLOCK=piece_clock_reference OCTET_BOOKS=piece_books_reference
+  OCTET_COLLECTOR=piece_collector_reference OCTET_BOOKS=piece_books_reference
   OCTET_MEMBERSHIP=piece_membership_reference OCTET_AUDIENCE=piece_audience_reference)
 
 # add_service_trial(NAME PROGRAMS...): the tests of NAME.cc, which ./lab test service runs one at a time.
@@ -42,14 +42,15 @@ include(planted.cmake)
 add_service_trial(availability_test)
 add_service_trial(pieces_test
   PLANTED_COLLECTOR=planted_collector PLANTED_CLOCK=planted_clock PLANTED_RING=planted_ring
-  PLANTED_MEMBERSHIP=planted_membership PLANTED_BOOKS=planted_books PLANTED_AUDIENCE=planted_audience)
+  PLANTED_MEMBERSHIP=planted_membership PLANTED_BOOKS=planted_books PLANTED_AUDIENCE=planted_audience
+  PLANTED_EXCEPTION=planted_exception)
 
 find_library(YAML_CPP_LIBRARY yaml-cpp)
 find_program(CURL_PROGRAM curl)
 if(YAML_CPP_LIBRARY AND CURL_PROGRAM)
   add_unit_tests(service_hosts_test compose.cc hosts_test.cc
     LIBRARIES octet_hosts octet_runtime ${YAML_CPP_LIBRARY} fmt::fmt nlohmann_json::nlohmann_json
-    PROGRAMS ${service_programs} OCTET_CERTIFICATES=octet_certificates OCTET_KV_SERVER=demo_1_kv_server_reference
+    PROGRAMS ${service_programs} OCTET_CERTIFICATES=octet_certificates
     LABELS reference)
   target_compile_definitions(service_hosts_test PRIVATE OCTET_COMPOSE_FILE="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/compose.yaml")
 else()

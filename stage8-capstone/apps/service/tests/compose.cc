@@ -19,22 +19,15 @@ Compose::Compose(hosts::Network& network, const std::filesystem::path& file, Ima
     : network_(network), services_(YAML::LoadFile(file)["services"]), image_(std::move(image)) {
   for (const auto& service : services_) {
     const std::string name = service.first.Scalar();
+    if (field(service.second, "profiles").IsSequence()) continue;
+
     containers_.place(name, network_.add(name));
-    if (field(service.second, "healthcheck").IsMap()) {
+    if (field(service.second, "depends_on").IsMap()) {
       start(name);
     } else if (!succeeds(name, command_of(name))) {
       throw std::runtime_error(name + " has failed");
     }
   }
-}
-
-std::string Compose::unhealthy() {
-  containers_.check();
-  for (const auto& service : services_) {
-    const std::string check = field(field(service.second, "healthcheck"), "test").Scalar();
-    if (!succeeds(service.first.Scalar(), {"sh", "-c", check})) return service.first.Scalar();
-  }
-  return "";
 }
 
 Fleet::Command Compose::command_of(const std::string& service) const {
@@ -49,19 +42,22 @@ Fleet::Command Compose::command_of(const std::string& service) const {
   for (const auto& volume : get("volumes")) {  // NAME:PATH[:ro]
     const std::string& text = volume.Scalar();
     const std::size_t path = text.find(':') + 1;
-    folders[text.substr(path, text.find(':', path) - path)] =
-        volumes_.path() / text.substr(0, path - 1);
+    const std::filesystem::path folder = volumes_.path() / text.substr(0, path - 1);
+    create_directories(folder);
+    folders[text.substr(path, text.find(':', path) - path)] = folder;
   }
   for (auto word = words.begin() + 1; word != words.end(); ++word) {
     if (!word->starts_with('/')) continue;
-    if (!folders.contains(*word)) throw std::runtime_error(service + " has no volume at " + *word);
-    *word = folders.at(*word);
+
+    // A server that writes to a folder without a volume would lose its data, so we make that fail.
+    *word = folders.contains(*word) ? folders.at(*word) : "/dev/null/no-volume";
   }
 
   Fleet::Command command = {"env"};
   for (const auto& variable : get("environment")) {
     std::string value = variable.second.Scalar();
-    if (value.starts_with("${")) value = "a-value-that-the-user-has-chosen";
+    const bool is_required = value.find(":?") != std::string::npos;
+    if (value.starts_with("${")) value = is_required ? "a-value-that-the-user-has-chosen" : "";
     if (image_.contains(value)) value = image_.at(value);
     command.push_back(variable.first.Scalar() + "=" + value);
   }

@@ -19,12 +19,12 @@ class Compose {
   /// The path of each program in the image, by its name.
   using Image = std::map<std::string, std::string>;
 
-  /// Starts the services in file order, running any service without a health check to completion.
+  /// Starts the services in file order, running any service that depends on no other to completion.
+  /// Services with a profile stay off.
   Compose(hosts::Network& network, const std::filesystem::path& file, Image image);
 
-  /// Returns the first service that fails its health check, or "". Throws if a service has exited
-  /// unexpectedly.
-  std::string unhealthy();
+  /// Throws if a service has exited unexpectedly.
+  void check() const { containers_.check(); }
 
   void start(const std::string& service) { containers_.start(service, command_of(service)); }
   void kill(const std::string& service) { containers_.kill(service); }

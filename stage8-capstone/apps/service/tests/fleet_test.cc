@@ -10,7 +10,7 @@
 #include "runtime/http/server.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
-#include "stage8-capstone/apps/service/stages/probes.h"
+#include "stage8-capstone/apps/service/servers/stand_in_proxy.h"
 
 namespace octet::service::app {
 namespace {
@@ -67,9 +67,9 @@ TEST(StandInProxy, SkipsDrainedServersAndFailsOver) {
   const ProxyConfig config{.upstreams = {{{1, 0}, alive}, {{2, 1}, loopback(0)}, {{3, 1}, alive}},
                            .check_interval = std::chrono::hours(1),
                            .on_attempt = [&](const Attempt& each) { tried.push_back(each.host); }};
-  const auto proxy = make_stand_in_proxy(io, loopback(0), config);
+  const StandInProxy proxy(io, loopback(0), config);
 
-  http::Client client(io, loopback(proxy->port()));
+  http::Client client(io, loopback(proxy.port()));
   const http::Request order{.method = "PUT", .body = "seat=5"};
   EXPECT_EQ(block_on(io, client.ask(order, config.check_interval)).value().body, order.body);
   EXPECT_EQ(tried, (std::vector<NodeId>{2, 3}));

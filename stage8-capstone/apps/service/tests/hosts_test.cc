@@ -55,6 +55,16 @@ class Customer {
   std::size_t seats_ = 0;
 };
 
+/// The dashboard expects the servers of topology.cc, so this also shows that the file has them all.
+bool are_all_servers_up() {
+  const std::optional<std::string> state = fetch("dashboard:8081/state");
+  if (!state) return false;
+
+  const nlohmann::json servers = nlohmann::json::parse(*state).at("servers");
+  const auto is_up = [](const nlohmann::json& server) { return server.at("condition") == "up"; };
+  return std::ranges::all_of(servers, is_up);
+}
+
 TEST(ServiceOnHosts, TheComposeFileLosesHostsAndNoPurchase) {
   const auto network = hosts::network_or_skip();
   if (!network) return;
@@ -62,18 +72,20 @@ TEST(ServiceOnHosts, TheComposeFileLosesHostsAndNoPurchase) {
   Compose compose(*network, OCTET_COMPOSE_FILE,
                   {{"octet_service", OCTET_SERVICE},
                    {"octet_certificates", OCTET_CERTIFICATES},
-                   {"kv_server", OCTET_KV_SERVER},
                    {"kv_node", OCTET_KV_NODE},
                    {"kv_gateway", OCTET_KV_GATEWAY},
                    {"octet_collector", OCTET_COLLECTOR},
-                   {"octet_clock", OCTET_CLOCK},
                    {"octet_membership", OCTET_MEMBERSHIP},
                    {"octet_books", OCTET_BOOKS},
                    {"octet_audience", OCTET_AUDIENCE}});
-  ASSERT_TRUE(eventually([&] { return compose.unhealthy().empty(); })) << compose.unhealthy();
 
   network->add("browser");
   network->enter("browser");
+  ASSERT_TRUE(eventually([&] {
+    compose.check();
+    return are_all_servers_up();
+  }));
+
   Customer customer("balancer-1:8080");
   ASSERT_TRUE(customer.buys_seats());
 

@@ -5,7 +5,6 @@
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/gossip/gossip_socket.h"
 #include "stage8-capstone/apps/service/stages/1-sockets/log_file.h"
-#include "stage8-capstone/apps/service/stages/2-clocks/order_log.h"
 #include "stage8-capstone/apps/service/stages/6-mapreduce/books_job.h"
 
 namespace octet::service::app {
@@ -41,32 +40,6 @@ TEST(LogFile, KeepsOnlyTheLatestLines) {
   EXPECT_LE(lines.size(), LogFile::max_bytes);
   EXPECT_TRUE(lines.starts_with(filler));
   EXPECT_EQ(file.tail(100), "last\n");
-}
-
-TEST(OrderLog, WaitsOnlyOnceForAClockThatHangs) {
-  asio::io_context io;
-  OrderLog log(io, {.collectors = {net::loopback(1)}, .clock = "wc"});  // reads, but never responds
-  io.poll();
-
-  int recorded = 0;
-  const auto record = [&] {
-    asio::co_spawn(io, log.record(OrderEvent::received, 1), [&](const auto&) { ++recorded; });
-  };
-  record();
-  while (recorded < 1) io.run_one();
-
-  record();
-  io.poll();  // doesn't wait for any timer
-  EXPECT_EQ(recorded, 2);
-}
-
-TEST(OrderLog, DoesNotPassOnAnAbsurdTimestamp) {
-  asio::io_context io;
-  OrderLog log(io, {});
-
-  log.observe(Timestamp{.time_us = 5, .counter = 1});
-  log.observe(Timestamp{.time_us = INT64_MAX});
-  EXPECT_EQ(log.latest(), (Timestamp{.time_us = 5, .counter = 1}));
 }
 
 /// Runs the job of the books in memory, and adds up its counts.

@@ -27,7 +27,7 @@ Programs with_mistake(std::string Pieces::* piece, const char* program, int muta
 const Texts causal_order = {"received", "forwarded", "charging",
                             "charged",  "confirmed", "answered"};
 
-/// Buys seats until a purchase needs no retry and is stamped in time, and returns its records.
+/// Buys seats until a purchase needs no retry, and returns its records.
 json records_of_a_purchase(RunningService& service) {
   for (;;) {
     const int seat = service.buy_seat();
@@ -41,9 +41,7 @@ json records_of_a_purchase(RunningService& service) {
     });
 
     std::set<std::string> events;
-    for (const json& record : records) {
-      if (record.at("isLate") == false) events.insert(record.at("event"));
-    }
+    for (const json& record : records) events.insert(record.at("event"));
     const std::set<std::string> expected(causal_order.begin(), causal_order.end());
     if (records.size() == expected.size() && events == expected) return records;
   }
@@ -86,12 +84,28 @@ TEST(Clocks, APurchaseAppearsInCausalOrder) {
 }
 
 TEST(Clocks, IgnoringMessagesPutsEffectsBeforeTheirCauses) {
-  RunningService service(with_mistake(&Pieces::clock, PLANTED_CLOCK, 961));
+  Programs programs = reference_programs();
+  programs.service = PLANTED_CLOCK;
+  programs.mutant = 961;
+  RunningService service(programs);
 
   // A purchase that takes longer than the skew is in order by accident.
   service.wait_until("a purchase is out of order", [&] {
     return events_by_timestamp(records_of_a_purchase(service)) != causal_order;
   });
+}
+
+TEST(Clocks, AnExceptionNamesItsFileAndSalesGoOn) {
+  Programs programs = reference_programs();
+  programs.service = PLANTED_EXCEPTION;
+  RunningService service(programs);
+
+  service.buy_seat();
+
+  const std::string problem = service.state().at("stages").at(1).at("problem");
+  EXPECT_EQ(
+      problem,
+      "threw \"the time is too large\" at stage2-clocks-rpc/starter/clocks/hybrid_clock.cc:3");
 }
 
 // Stage 3: the hash ring.
@@ -183,6 +197,15 @@ TEST(Swim, AKilledFrontendIsDroppedUntilItRejoins) {
   service.click("/start/frontend-2");
   await_status(service, "frontend-2", "alive");
   service.wait_until("a balancer lists it", [&] { return is_upstream(service, "frontend-2"); });
+}
+
+TEST(Swim, ARemovedFrontendLeavesTheGroup) {
+  RunningService service(reference_programs());
+  await_status(service, "frontend-3", "alive");
+
+  service.click("/remove/frontend-3");
+
+  await_status(service, "frontend-3", "left");
 }
 
 TEST(Swim, AFrontendThatAcceptsItsDeathGetsNoTrafficAfterARestart) {

@@ -52,11 +52,18 @@ endfunction()
 
 add_planted(collector MUTANT 107_least_significant_byte_first PARTS 1a HEADER sockets
   SOURCE ../stages/1-sockets/main.cc LIBRARIES octet_http CLI11::CLI11)
-add_planted(clock MUTANT 961_lazy_clocks_ignore_messages PARTS 2a HEADER nodes SOURCE ../stages/2-clocks/main.cc)
 add_planted(membership MUTANT 218_accepts_its_death PARTS 5b HEADER nodes SOURCE ../stages/5-swim/main.cc)
 add_planted(books MUTANT 603_splits_cut_lines PARTS 6a 6b HEADER nodes
   SOURCE ../stages/6-mapreduce/main.cc LIBRARIES app_wordcount fmt::fmt nlohmann_json::nlohmann_json)
 add_planted(audience MUTANT 740_adds_when_it_merges PARTS 7a 7b HEADER nodes SOURCE ../stages/7-crdts/main.cc)
+
+# The clock runs inside the servers.
+add_planted(clock MUTANT 961_lazy_clocks_ignore_messages PARTS 2a HEADER nodes
+  SOURCE ../programs/service.cc LIBRARIES service_clock app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
+
+add_executable(planted_exception EXCLUDE_FROM_ALL ../programs/service.cc throwing_clock.cc)
+set_target_properties(planted_exception PROPERTIES UNITY_BUILD OFF)
+target_link_libraries(planted_exception PRIVATE app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
 
 # The ring runs inside the balancers. Given two definitions, the linker takes the first, which is the planted one.
 add_planted(ring MUTANT 127_tokens_on_half_of_the_ring PARTS 3a HEADER nodes

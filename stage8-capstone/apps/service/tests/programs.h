@@ -10,7 +10,6 @@ inline Programs reference_programs() {
           .kv_node = OCTET_KV_NODE,
           .kv_gateway = OCTET_KV_GATEWAY,
           .pieces = {.collector = OCTET_COLLECTOR,
-                     .clock = OCTET_CLOCK,
                      .membership = OCTET_MEMBERSHIP,
                      .books = OCTET_BOOKS,
                      .audience = OCTET_AUDIENCE}};

@@ -29,11 +29,10 @@ RunningService::RunningService(const Programs& programs) {
   processes_.start(
       "the service",
       {"env", fmt::format("OCTET_VARIANT={}", programs.mutant),
-       "OCTET_COLLECTOR=" + pieces.collector, "OCTET_CLOCK=" + pieces.clock,
-       "OCTET_MEMBERSHIP=" + pieces.membership, "OCTET_BOOKS=" + pieces.books,
-       "OCTET_AUDIENCE=" + pieces.audience, programs.service, "--kv-node", programs.kv_node,
-       "--kv-gateway", programs.kv_gateway, "--data", data_.path(), "--port",
-       std::to_string(shop_port_), "--dashboard", std::to_string(dashboard_port_)});
+       "OCTET_COLLECTOR=" + pieces.collector, "OCTET_MEMBERSHIP=" + pieces.membership,
+       "OCTET_BOOKS=" + pieces.books, "OCTET_AUDIENCE=" + pieces.audience, programs.service,
+       "--kv-node", programs.kv_node, "--kv-gateway", programs.kv_gateway, "--data", data_.path(),
+       "--port", std::to_string(shop_port_), "--dashboard", std::to_string(dashboard_port_)});
 
   for (const char* const frontend : {"frontend-1", "frontend-2", "frontend-3"}) {
     wait_until("all frontends get requests",

@@ -60,7 +60,7 @@ std::uint32_t form_number(std::string_view form, std::string_view field, std::ui
                           std::uint32_t max) {
   const auto number = to_integer<std::uint32_t>(form_value(form, field));
   if (number && *number >= min && *number <= max) return *number;
-  throw std::invalid_argument(fmt::format("{} must be a number from {} to {}", field, min, max));
+  throw BadRequest(fmt::format("{} must be a number from {} to {}", field, min, max));
 }
 
 std::pair<std::string_view, std::string_view> split_target(std::string_view target) {

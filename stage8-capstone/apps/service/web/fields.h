@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -39,7 +40,13 @@ std::string cookie_value(const HeaderList& headers, const std::string& name);
 /// empty string if the field is missing.
 std::string form_value(std::string_view form, std::string_view field);
 
-/// Parses a numeric field, throwing std::invalid_argument if it is missing or outside [min, max].
+/// A mistake by the client, which is answered with status 400.
+class BadRequest : public std::invalid_argument {
+ public:
+  using std::invalid_argument::invalid_argument;
+};
+
+/// Parses a numeric field, throwing BadRequest if it is missing or outside [min, max].
 std::uint32_t form_number(std::string_view form, std::string_view field, std::uint32_t min,
                           std::uint32_t max);
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "stage8-capstone/apps/service/stages/crashes.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 
@@ -20,7 +21,7 @@ WebServer::WebServer(asio::io_context& io, const std::string& name,
       extra_metrics_(std::move(extra_metrics)),
       durations_(histogram_part.is_written() ? make_histogram() : nullptr),
       tracer_(io, name, collector),
-      server_(io, at, [this](const http::Request& request) { return answer(request); }) {}
+      server_(io, at, crashing_on_bugs(std::bind_front(&WebServer::answer, this))) {}
 
 asio::awaitable<http::Response> WebServer::answer(const http::Request& request) {
   if (request.target == "/health") co_return http::Response();
@@ -76,11 +77,24 @@ asio::awaitable<http::Response> WebServer::handle(const http::Request& request,
                                                   const CallContext& context) {
   try {
     co_return co_await handler_(request, context);
-  } catch (const std::invalid_argument& error) {
+  } catch (const BadRequest& error) {
     co_return error_response(error.what(), 400);
   } catch (const std::exception& error) {
+    crash_if_from_solution(error);
     co_return error_response(error.what(), 503);
   }
+}
+
+http::Server::Handler crashing_on_bugs(http::Server::Handler handler) {
+  return [inner =
+              std::move(handler)](const http::Request& request) -> asio::awaitable<http::Response> {
+    try {
+      co_return co_await inner(request);
+    } catch (const std::exception& error) {
+      crash_if_from_solution(error);
+      throw;
+    }
+  };
 }
 
 http::Response error_response(const std::string& reason, unsigned status) {

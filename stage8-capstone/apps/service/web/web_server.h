@@ -23,8 +23,8 @@ namespace octet::service::app {
 ///     Trace: 0af7651916cd43dd8448eb211c80319c
 class WebServer {
  public:
-  /// If a handler throws, the client receives the message with status 400 for std::invalid_argument
-  /// and 503 otherwise.
+  /// If a handler throws, the client receives the message with status 400 for BadRequest and 503
+  /// otherwise. However, an exception from the student's code ends the process.
   using Handler =
       std::function<asio::awaitable<http::Response>(const http::Request&, const CallContext&)>;
 
@@ -35,6 +35,7 @@ class WebServer {
             std::function<Metrics()> extra_metrics = {});
 
   std::uint16_t port() const { return server_.port(); }
+  http::Server& http() { return server_; }
 
  private:
   asio::awaitable<http::Response> answer(const http::Request& request);
@@ -53,6 +54,10 @@ class WebServer {
   Tracer tracer_;
   http::Server server_;
 };
+
+/// Wraps a handler so that an exception from the student's code ends the process (crashes.h),
+/// rather than becoming a response with status 500.
+http::Server::Handler crashing_on_bugs(http::Server::Handler handler);
 
 http::Response html_response(std::string_view page);
 http::Response json_response(const nlohmann::json& value, unsigned status = 200);

@@ -1,4 +1,5 @@
 # The nodes of part 8k keep nothing on disk, but need stable names. The members are fixed, so do not scale these.
+# tiers.yaml explains preStop.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: gateway}
@@ -23,6 +24,7 @@ spec:
           env: [{name: INDEX, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}]
           envFrom: [{configMapRef: {name: pieces}}, {secretRef: {name: secret}}]
           volumeMounts: [{name: certificates, mountPath: /certificates, readOnly: true}]
+          lifecycle: {preStop: {sleep: {seconds: 5}}}
           readinessProbe: {httpGet: {path: /health, port: 8080}}
       volumes: [{name: certificates, secret: {secretName: certificates}}]
 ---
@@ -51,5 +53,6 @@ spec:
           env: [{name: INDEX, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}]
           envFrom: [{configMapRef: {name: pieces}}, {secretRef: {name: secret}}]
           volumeMounts: [{name: certificates, mountPath: /certificates, readOnly: true}]
+          lifecycle: {preStop: {sleep: {seconds: 5}}}
           readinessProbe: {httpGet: {path: /health, port: 8080}}
       volumes: [{name: certificates, secret: {secretName: certificates}}]

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: pieces}
-data: {OCTET_CLOCK: octet_clock, OCTET_MEMBERSHIP: octet_membership, OCTET_AUDIENCE: octet_audience}
+data: {OCTET_MEMBERSHIP: octet_membership, OCTET_AUDIENCE: octet_audience}
 ---
 # Every server sends its log to both collectors.
 apiVersion: apps/v1

@@ -1,5 +1,8 @@
 # The stateless servers, in the order in which a request passes them. The outer balancers need stable names because
 # they are the seeds of the gossip. They use --next only while the membership lists no frontend.
+#
+# Kubernetes removes a pod from its Service at the same time as it begins to stop the pod. With preStop, a server keeps
+# accepting requests until its clients have noticed. It then gets SIGTERM, and finishes the requests in progress.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: balancer-1}
@@ -20,6 +23,7 @@ spec:
             --next, "frontend:8080"]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
           envFrom: [{configMapRef: {name: pieces}}, {secretRef: {name: secret}}]
+          lifecycle: {preStop: {sleep: {seconds: 5}}}
           readinessProbe: {tcpSocket: {port: 8080}}
           livenessProbe: {tcpSocket: {port: 8080}}
 ---
@@ -44,6 +48,7 @@ spec:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
           envFrom: [{configMapRef: {name: pieces}}, {secretRef: {name: secret}}]
+          lifecycle: {preStop: {sleep: {seconds: 5}}}
           readinessProbe: {httpGet: {path: /health, port: 8080}}
           livenessProbe: {httpGet: {path: /health, port: 8080}}
 ---
@@ -62,6 +67,7 @@ spec:
           command: [octet_service, proxy, --name, $(POD), --listen, "*:8080", --open]
           args: [--next, "gateway:8080"]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          lifecycle: {preStop: {sleep: {seconds: 5}}}
           readinessProbe: {tcpSocket: {port: 8080}}
           livenessProbe: {tcpSocket: {port: 8080}}
 ---
@@ -79,5 +85,6 @@ spec:
           image: octet-service
           command: [octet_service, provider, --name, $(POD), --listen, "*:8080", --open]
           env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          lifecycle: {preStop: {sleep: {seconds: 5}}}
           readinessProbe: {httpGet: {path: /health, port: 8080}}
           livenessProbe: {httpGet: {path: /health, port: 8080}}

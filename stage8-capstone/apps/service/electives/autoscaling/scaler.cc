@@ -3,6 +3,8 @@
 #include <chrono>
 #include <exception>
 
+#include "runtime/process/crash_report.h"
+
 namespace octet::service::app {
 namespace {
 
@@ -41,7 +43,7 @@ std::optional<std::string> Scaler::next_action(const Fleet& fleet, const Scraper
     if (desired < present) return "/remove/" + newest;
   } catch (const std::exception& error) {
     is_on_ = false;
-    problem_ = error.what();
+    problem_ = report_of(error).value_or(error.what());
   }
   return std::nullopt;
 }

@@ -20,6 +20,9 @@ class LogShipper {
 
   void ship(std::string line);
 
+  /// Whether all lines have been acknowledged.
+  bool is_idle() const { return !is_draining_; }
+
   /// Whether the latest attempt wasn't acknowledged.
   bool is_failing() const { return is_failing_; }
 

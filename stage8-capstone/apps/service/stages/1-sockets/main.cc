@@ -7,6 +7,7 @@
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
 #include "runtime/parse.h"
+#include "runtime/process/watchdog.h"
 #include "runtime/support/run_main.h"
 #include "stage8-capstone/apps/service/sidecar/host.h"
 #include "stage8-capstone/apps/service/stages/1-sockets/collector_protocol.h"
@@ -21,7 +22,7 @@ class LogCollector {
       : file_(folder), seal_(collector_seal(secret)) {}
 
   /// Answers each request in order, and hangs up after an invalid one.
-  asio::awaitable<void> serve(std::shared_ptr<sockets::Connection> client) {
+  asio::awaitable<void> serve(std::shared_ptr<sockets::Connection> client) try {
     sockets::FrameDecoder requests(max_collector_request);
     for (;;) {
       const std::optional<std::string> request = co_await next_request(*client, requests);
@@ -33,6 +34,9 @@ class LogCollector {
       client->send(frame);
       co_await client->drain();
     }
+  } catch (const std::exception& error) {
+    crash_if_from_solution(error);
+    throw;
   }
 
  private:
@@ -40,7 +44,6 @@ class LogCollector {
   static asio::awaitable<std::optional<std::string>> next_request(sockets::Connection& client,
                                                                   sockets::FrameDecoder& requests) {
     for (;;) {
-      limit_processor_time(max_handler_time);
       std::optional<std::string> request = requests.next();
       if (request || requests.too_long()) co_return request;
 
@@ -67,6 +70,19 @@ class LogCollector {
   Seal seal_;
 };
 
+void collect(const net::Address& address, const std::string& folder,
+             const std::string& secret) try {
+  asio::io_context io(1);
+  const Watchdog watchdog(io, max_handler_time);
+  LogCollector collector(folder, secret);
+  const sockets::Listener listener(io, net::endpoint_of(address),
+                                   std::bind_front(&LogCollector::serve, &collector));
+  io.run();
+} catch (const std::exception& error) {
+  crash_if_from_solution(error);
+  throw;
+}
+
 }  // namespace
 }  // namespace octet::service::app
 
@@ -88,10 +104,6 @@ int main(int argc, char** argv) {
       throw std::runtime_error("other machines could forge records: set OCTET_SECRET");
     }
 
-    asio::io_context io(1);
-    LogCollector collector(folder, secret);
-    const sockets::Listener listener(io, net::endpoint_of(address),
-                                     std::bind_front(&LogCollector::serve, &collector));
-    io.run();
+    collect(address, folder, secret);
   });
 }

@@ -40,7 +40,7 @@ struct LogRecord {
   std::uint64_t sequence = 0;  // counts the records of a run, from 1
   std::int64_t wall_us = 0;    // the server's wall clock, in microseconds since 1970
   Timestamp timestamp = {};    // zero if the server has no clock
-  bool is_late = false;        // the next message had to leave before the timestamp was known
+  bool is_late = false;        // its timestamp might not exceed those of its causes
   OrderEvent event = OrderEvent::received;
   std::uint64_t order = 0;
 };

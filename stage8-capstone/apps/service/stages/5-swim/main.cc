@@ -6,8 +6,8 @@
 #include <random>
 
 #include "stage5-membership/api/solution.h"
-#include "stage8-capstone/apps/service/gossip/messages.h"
 #include "stage8-capstone/apps/service/sidecar/host.h"
+#include "stage8-capstone/apps/service/stages/5-swim/messages.h"
 
 namespace octet::service::app {
 namespace {
@@ -16,13 +16,16 @@ using namespace std::chrono_literals;
 
 /// A dead member is suspected within about a second, and declared failed three seconds later.
 membership::SwimConfig swim_config(const JoinGroup& join) {
-  return {
-      .seeds = join.seeds, .protocol_period = 500ms, .ping_timeout = 150ms, .suspicion_periods = 6};
+  return {.seeds = join.seeds,
+          .protocol_period = swim_period,
+          .ping_timeout = 150ms,
+          .suspicion_periods = 6};
 }
 
 MemberStatus status_of(membership::Status status) {
   if (status == membership::Status::alive) return MemberStatus::alive;
-  return status == membership::Status::suspect ? MemberStatus::suspect : MemberStatus::failed;
+  if (status == membership::Status::suspect) return MemberStatus::suspect;
+  return status == membership::Status::left ? MemberStatus::left : MemberStatus::failed;
 }
 
 /// The member's world: real timers, the host as its network, and no disk.
@@ -38,8 +41,7 @@ class MemberRunner final : public Environment {
       report_members();
 
       if (wait_for_message()) {
-        const auto message = receive_from_host<SwimMessage>();
-        member_->deliver(message.bytes, message.peer, *this, effects_);
+        std::visit([this](const auto& message) { on(message); }, receive_from_host<ToMember>());
       } else {
         limit_processor_time(max_handler_time);
         member_->fire(timers_.extract(next_timer()).key(), *this, effects_);
@@ -54,6 +56,14 @@ class MemberRunner final : public Environment {
 
  private:
   using Timers = std::map<Bytes, Time>;
+
+  void on(const SwimMessage& message) {
+    member_->deliver(message.bytes, message.peer, *this, effects_);
+  }
+
+  void on(const LeaveGroup&) {
+    member_->input(encode(membership::SwimInput(membership::Leave())), *this, effects_);
+  }
 
   Timers::iterator next_timer() {
     return std::ranges::min_element(timers_, {}, &Timers::value_type::second);

@@ -6,12 +6,17 @@
 #include "runtime/codec/bytes.h"
 #include "runtime/contains.h"
 #include "runtime/storage/crc32c.h"
+#include "stage8-capstone/apps/demo/event_loop.h"
 
 namespace octet::service::app {
 namespace {
 
 /// Above this number, we forget the addresses that the member no longer needs.
 constexpr std::size_t max_contacts = 256;
+
+/// SWIM doesn't acknowledge a departure, and the news might travel only on pings and acks. In our
+/// small group, this is long enough for a member to reach the others directly or through one peer.
+constexpr int leave_periods = 5;
 
 NodeId member_id(const net::Address& gossip) {
   constexpr std::uint32_t id_count = 1'000'000'000;
@@ -45,7 +50,7 @@ std::vector<Contact> Membership::frontends() const {
 }
 
 std::map<std::string, std::string> Membership::statuses() const {
-  constexpr std::array<const char*, 3> names = {"alive", "suspect", "failed"};
+  constexpr std::array<const char*, 4> names = {"alive", "suspect", "failed", "left"};
 
   std::map<std::string, std::string> statuses;
   for (const auto& [id, status] : list_.members) {
@@ -53,6 +58,10 @@ std::map<std::string, std::string> Membership::statuses() const {
     statuses[contacts_.at(id).name] = names.at(static_cast<std::size_t>(status));
   }
   return statuses;
+}
+
+asio::awaitable<void> Membership::leave() {
+  if (member_.send(encode(ToMember(LeaveGroup())))) co_await wait_for(leave_periods * swim_period);
 }
 
 void Membership::on_datagram(const Datagram& datagram) {
@@ -64,7 +73,7 @@ void Membership::on_datagram(const Datagram& datagram) {
   contacts_[sender] = datagram.sender;
   if (frontends() != before) on_change();  // we may have known an ID, but not its address
 
-  member_.send(encode(SwimMessage{.peer = sender, .bytes = datagram.payload}));
+  member_.send(encode(ToMember(SwimMessage{.peer = sender, .bytes = datagram.payload})));
 }
 
 void Membership::on_packet(const std::string& packet) {
@@ -98,7 +107,8 @@ std::vector<Contact> Membership::living_members() const {
   std::vector<Contact> living;
   for (const auto& [id, status] : list_.members) {
     const auto contact = contacts_.find(id);
-    if (status == MemberStatus::failed || contact == contacts_.end()) continue;
+    const bool is_gone = status == MemberStatus::failed || status == MemberStatus::left;
+    if (is_gone || contact == contacts_.end()) continue;
     living.push_back(contact->second);
   }
   return living;

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "stage8-capstone/apps/service/gossip/gossip_socket.h"
-#include "stage8-capstone/apps/service/gossip/messages.h"
 #include "stage8-capstone/apps/service/sidecar/sidecar.h"
+#include "stage8-capstone/apps/service/stages/5-swim/messages.h"
 
 namespace octet::service::app {
 
@@ -27,8 +27,12 @@ class Membership {
   /// while the sidecar is down.
   std::vector<Contact> frontends() const;
 
-  /// Returns "alive", "suspect" or "failed" for each member's name.
+  /// Returns "alive", "suspect", "failed" or "left" for each member's name.
   std::map<std::string, std::string> statuses() const;
+
+  /// Has the member leave the group (5b.9), and returns when the news should have spread. Returns
+  /// at once if there is no member.
+  asio::awaitable<void> leave();
 
   /// Describes the sidecar's latest crash, or returns an empty string.
   const std::string& problem() const { return member_.problem(); }

@@ -17,6 +17,10 @@ namespace {
 constexpr std::uint32_t worker_count = 3;
 constexpr std::uint64_t map_task_count = 12;
 
+/// Tasks run outside the event loop, so we limit the processor time of each whole process. Even
+/// with full logs, one needs only a few seconds.
+constexpr std::chrono::seconds max_process_time(30);
+
 void print_progress(const std::string& text) {
   fmt::print("{}\n", nlohmann::json({{"progress", text}}).dump());
   std::fflush(stdout);
@@ -29,6 +33,19 @@ void close_books(wordcount::Options options) {
   options.on_progress = print_progress;
 
   wordcount::run_job(options);
+}
+
+/// Runs the coordinator if `worker` is 0.
+void run_process(const wordcount::Options& options, std::uint32_t worker) try {
+  limit_processor_time(max_process_time);
+  if (worker == 0) {
+    close_books(options);
+  } else {
+    wordcount::run_worker(options.job, worker, books::job());
+  }
+} catch (const std::exception& error) {
+  crash_if_from_solution(error);
+  throw;
 }
 
 }  // namespace
@@ -44,11 +61,5 @@ int main(int argc, char** argv) {
   CLI::App app("Reconcile the service's sales with the ledger and the store.");
   wordcount::add_options(app, options, worker);
 
-  return run_main(app, argc, argv, [&] {
-    if (worker == 0) {
-      close_books(options);
-    } else {
-      wordcount::run_worker(options.job, worker, books::job());
-    }
-  });
+  return run_main(app, argc, argv, [&] { run_process(options, worker); });
 }

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "stage8-capstone/apps/service/gossip/gossip_socket.h"
-#include "stage8-capstone/apps/service/gossip/messages.h"
 #include "stage8-capstone/apps/service/sidecar/sidecar.h"
+#include "stage8-capstone/apps/service/stages/7-crdts/messages.h"
 
 namespace octet::service::app {
 

@@ -1,12 +1,14 @@
 // Keeps one frontend's replica of the audience: your GCounter (part 7a) counts the views of each
 // section, and your AddWinsMap (part 7b) holds the visitors who are watching it.
+#include <algorithm>
 #include <map>
 #include <random>
 #include <utility>
 
 #include "stage7-crdt-bft/api/solution.h"
-#include "stage8-capstone/apps/service/gossip/messages.h"
 #include "stage8-capstone/apps/service/sidecar/host.h"
+#include "stage8-capstone/apps/service/stages/7-crdts/messages.h"
+#include "stage8-capstone/apps/service/stages/7-crdts/view_counts.h"
 
 namespace octet::service::app {
 namespace {
@@ -24,15 +26,10 @@ constexpr std::size_t max_watchers = 512;
 
 class AudienceReplica {
  public:
-  /// A restarted replica has forgotten its own updates, so it must not reuse its ID (7a.6).
-  explicit AudienceReplica(std::uint32_t sections) {
-    const crdt::ReplicaId id = std::mt19937_64(std::random_device()())();
-    for (std::uint32_t i = 0; i < sections; ++i) views_.push_back(crdt::make_g_counter(id));
-    watchers_ = crdt::make_map(id);
-
-    for (const auto& counter : views_) crdts_.push_back(counter.get());
-    crdts_.push_back(watchers_.get());
-  }
+  AudienceReplica(crdt::ReplicaId id, std::uint32_t sections)
+      : sections_(sections),
+        views_(sections, [id] { return crdt::make_g_counter(id); }),
+        watchers_(crdt::make_map(id)) {}
 
   void on(const SectionViewed& view) {
     ++new_views_[view.section];
@@ -44,12 +41,18 @@ class AudienceReplica {
     expiry_[view.visitor] = now() + watch_time;
   }
 
-  void on(const CrdtState& state) { crdts_.at(state.index)->merge(state.bytes); }
+  void on(const CrdtState& state) {
+    if (state.counter) {
+      views_.merge(*state.counter, state.bytes);
+    } else {
+      watchers_->merge(state.bytes);
+    }
+  }
 
   void on(const ReportAudience&) {
     // Part 7a allows a counter that grows with every increment, so we increment in batches.
     for (const auto& [section, count] : std::exchange(new_views_, {})) {
-      views_.at(section)->increment(count);
+      views_.add(section, count);
     }
     remove_expired_watchers();
 
@@ -67,20 +70,20 @@ class AudienceReplica {
     }
 
     AudienceReport report;
-    for (std::size_t i = 0; i < views_.size(); ++i) {
+    for (std::uint32_t i = 0; i < sections_; ++i) {
       report.sections.push_back(
-          {.views = views_[i]->value(), .watchers = watchers[std::to_string(i)]});
+          {.views = views_.views(i), .watchers = watchers[std::to_string(i)]});
     }
     send_to_host(FromAudience(report));
   }
 
-  /// A full queue drops the last states of a burst, so each round begins with a different one.
+  /// A full queue drops the last states of a burst, so we send them in random order.
   void send_states() {
-    ++round_;
-    for (std::size_t i = 0; i < crdts_.size(); ++i) {
-      const auto index = static_cast<std::uint32_t>((round_ + i) % crdts_.size());
-      send_to_host(FromAudience(CrdtState{.index = index, .bytes = crdts_[index]->state()}));
-    }
+    std::vector<CrdtState> states = views_.next_round();
+    states.push_back({.counter = std::nullopt, .bytes = watchers_->state()});
+
+    std::ranges::shuffle(states, random_);
+    for (const CrdtState& state : states) send_to_host(FromAudience(state));
   }
 
   void remove_expired_watchers() {
@@ -96,10 +99,10 @@ class AudienceReplica {
     expiry_ = std::move(remaining);
   }
 
-  std::vector<std::unique_ptr<crdt::AnyGCounter>> views_;  // by section
-  std::unique_ptr<crdt::AnyMap> watchers_;                 // from a visitor to her section
-  std::vector<crdt::AnyReplica*> crdts_;                   // all of the above
-  std::size_t round_ = 0;
+  std::uint32_t sections_;
+  ViewCounts views_;
+  std::unique_ptr<crdt::AnyMap> watchers_;  // from a visitor to her section
+  std::mt19937 random_{std::random_device()()};
 
   std::map<std::uint32_t, std::uint64_t> new_views_;  // by section, since the latest report
   std::map<std::string, Instant> expiry_;             // when we will remove each visitor
@@ -112,7 +115,9 @@ int main() {
   using namespace octet::service::app;
   begin_piece();
 
-  AudienceReplica replica(receive_from_host<std::uint32_t>());
+  // A restarted replica has forgotten its own updates, so it must not reuse its ID (7a.6).
+  const octet::crdt::ReplicaId id = std::mt19937_64(std::random_device()())();
+  AudienceReplica replica(id, receive_from_host<std::uint32_t>());
   for (;;) {
     std::visit([&](const auto& message) { replica.on(message); }, receive_from_host<ToAudience>());
   }

@@ -88,10 +88,10 @@ asio::awaitable<http::Response> GatewayHost::sell(const http::Request& request,
                                                   box_office::Request input) {
   const std::uint64_t order = std::get<box_office::Buy>(input.operation).order;
   log_.observe(request.headers);
-  co_await log_.record(OrderEvent::forwarded, order);
+  log_.record(OrderEvent::forwarded, order);
 
   const box_office::Result result = co_await call(input);
-  co_await log_.record(event_of(result), order);
+  log_.record(event_of(result), order);
 
   http::Response response = std::visit(ToHttp{input.operation}, result);
   log_.add_timestamp(response.headers);

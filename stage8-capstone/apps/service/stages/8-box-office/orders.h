@@ -26,7 +26,7 @@ inline std::uint32_t hall_seat_of(std::uint64_t order) {
   return static_cast<std::uint32_t>(order % seat_count);
 }
 
-/// Reads "section=0&seat=5&customer=70", or throws std::invalid_argument.
+/// Reads "section=0&seat=5&customer=70", or throws BadRequest.
 inline box_office::Buy parse_order(std::string_view query) {
   const std::uint32_t section = form_number(query, "section", 0, box_office::sections - 1);
   const std::uint32_t seat = form_number(query, "seat", 0, box_office::seats_per_section - 1);

@@ -41,10 +41,17 @@ ServerHost::ServerHost(asio::io_context& io, const NodeOptions& options, Workers
   runner_.on_output = [this](const Bytes& bytes) {
     box_office::ServerOutput output;
     decode(bytes, output);
-    const auto task = [this](const auto& each) { return perform(each); };
-    asio::co_spawn(io_, std::visit(task, output), tcp::rethrow);
+    ++open_outputs_;
+    asio::co_spawn(io_, carry_out(std::move(output)), tcp::rethrow);
   };
   start_node(runner_);
+}
+
+asio::awaitable<void> ServerHost::carry_out(box_office::ServerOutput output) {
+  co_await std::visit([this](const auto& each) { return perform(each); }, output);
+
+  // This runs after the input that deliver() has posted, which might lead to more outputs.
+  asio::post(io_, [this] { --open_outputs_; });
 }
 
 asio::awaitable<void> ServerHost::perform(box_office::Work work) {
@@ -57,7 +64,7 @@ asio::awaitable<void> ServerHost::perform(box_office::Work work) {
 }
 
 asio::awaitable<void> ServerHost::perform(box_office::Charge charge) {
-  co_await log_.record(OrderEvent::charging, charge.order);
+  log_.record(OrderEvent::charging, charge.order);
 
   const http::Request request{.method = "POST",
                               .target = fmt::format("/charges?order={}", charge.order),
@@ -65,7 +72,7 @@ asio::awaitable<void> ServerHost::perform(box_office::Charge charge) {
   const auto response = co_await payments_.ask(request, call_timeout);
   if (!response || response->status != 200) co_return;
 
-  co_await log_.record(OrderEvent::charged, charge.order);
+  log_.record(OrderEvent::charged, charge.order);
   deliver(box_office::Charged{charge.idempotency_key});
 }
 

@@ -24,7 +24,15 @@ class ServerHost {
   /// each Work as one attempt.
   Metrics metrics(const std::string& server) const;
 
+  /// Drops all further messages, which looks to the gateways like a broken link. The node can still
+  /// finish the requests that it has, and respond to them.
+  void stop_receiving() { runner_.stop_receiving(); }
+
+  /// Whether we have carried out all of the node's outputs, and it has seen the results.
+  bool is_idle() const { return open_outputs_ == 0; }
+
  private:
+  asio::awaitable<void> carry_out(box_office::ServerOutput output);
   asio::awaitable<void> perform(box_office::Work work);
   asio::awaitable<void> perform(box_office::Charge charge);
   asio::awaitable<void> perform(kv::Call call);
@@ -37,6 +45,7 @@ class ServerHost {
   std::unique_ptr<Store> store_;
   http::Client payments_;
   UpstreamStats work_;
+  int open_outputs_ = 0;
   int store_calls_ = 0;  // calls to the store that have not completed
   bool is_store_failing_ = false;
 };
