@@ -1,9 +1,12 @@
-# embed_page(FOLDER): generates embedded_page.cc by substituting a web page for @page@ in FOLDER/page.cc.in. The
-# page is FOLDER/page/page.html, with its style sheets and modules inlined.
+# embed_page(FOLDER [OTHERS...]): generates embedded_page.cc by substituting a web page for @page@ in FOLDER/page.cc.in.
+# The page is FOLDER/page/page.html, with its style sheets and modules inlined. It may also use those in OTHERS/page/.
 function(embed_page folder)
   set(inline_page ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/inline-page)
-  find_files(files RECURSE ${folder}/page/*.html ${folder}/page/*.css ${folder}/page/*.js)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${files})
+  foreach(source IN ITEMS ${folder} ${ARGN})
+    get_filename_component(page_folder ${source}/page ABSOLUTE)  # Ninja rejects two spellings of one file
+    find_files(files RECURSE ${page_folder}/*.html ${page_folder}/*.css ${page_folder}/*.js)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${files})
+  endforeach()
 
   execute_process(COMMAND bash ${inline_page} ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/page
                   OUTPUT_VARIABLE page COMMAND_ERROR_IS_FATAL ANY)
