@@ -3,7 +3,7 @@ find_package(prometheus-cpp CONFIG QUIET)
 if(NOT TARGET app_postgres OR NOT prometheus-cpp_FOUND)
   return()
 endif()
-embed_page(dashboard)
+embed_page(dashboard ${CMAKE_SOURCE_DIR}/tools/shared/view)
 
 # stages/CMakeLists.txt declares the files that call an earlier stage directly, since that stage might be missing.
 find_files(sources RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/*.cc)

@@ -15,7 +15,8 @@ namespace octet::service::app {
 namespace {
 
 constexpr Clock::duration reading_interval = std::chrono::seconds(1);
-constexpr std::size_t max_scrapes = 6;  // spans the last five seconds
+constexpr std::size_t window_seconds = 5;
+constexpr std::size_t max_scrapes = window_seconds + 1;
 
 double error_ratio_between(const std::string& earlier, const std::string& later) {
   Gauges before;
@@ -49,7 +50,8 @@ Readings readings_between(const std::string& earlier, const std::string& later) 
           .p99_ms = recent.attempts() > 0 ? recent.percentile(0.99) : 0};
 }
 
-AlertEvaluator::AlertEvaluator(asio::io_context& io, const Fleet& fleet) : io_(io), fleet_(fleet) {
+AlertEvaluator::AlertEvaluator(asio::io_context& io, const Fleet& fleet, const History& history)
+    : io_(io), fleet_(fleet), history_(history) {
   asio::co_spawn(io, watch(), asio::detached);
 }
 
@@ -67,7 +69,11 @@ asio::awaitable<void> AlertEvaluator::watch() {
   for (;;) {
     co_await wait_for(reading_interval);
 
+    // A balancer counts only the requests that it forwards, so a broken one reports no errors.
     Readings readings = co_await scrape_entrance();
+    readings.error_ratio =
+        std::max(readings.error_ratio, history_.crowd_error_ratio(window_seconds));
+
     for (const auto& server : fleet_.servers()) {
       if (!server->is_running()) readings.down.push_back(server->name);
     }

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "stage8-capstone/apps/service/dashboard/history.h"
 #include "stage8-capstone/apps/service/fleet/fleet.h"
 #include "stage8-capstone/apps/service/metrics/alerts.h"
 #include "stage8-capstone/apps/service/metrics/metrics.h"
@@ -20,7 +21,7 @@ Readings readings_between(const std::string& earlier, const std::string& later);
 /// Evaluates the alerts once a second and prints any that fire or resolve.
 class AlertEvaluator {
  public:
-  AlertEvaluator(asio::io_context& io, const Fleet& fleet);
+  AlertEvaluator(asio::io_context& io, const Fleet& fleet, const History& history);
 
   std::vector<std::string> firing() const { return alerts_.firing(); }
 
@@ -34,6 +35,7 @@ class AlertEvaluator {
 
   asio::io_context& io_;
   const Fleet& fleet_;
+  const History& history_;
   std::map<std::string, std::deque<std::string>> scrapes_;  // by outer balancer, one per second
   Alerts alerts_;
 };

@@ -38,6 +38,15 @@ std::optional<asio::ip::address> address_of_visitor(std::uint32_t number,
   return asio::ip::address_v4(first.to_uint() + number);
 }
 
+std::string name_of_visitor(std::size_t number) {
+  return fmt::format("visitor-{}", number);
+}
+
+/// Our stand-in proxy hashes a visitor's name, whereas the proxy of part 8d hashes her address.
+std::string key_of_visitor(std::size_t number, const std::optional<asio::ip::address>& address) {
+  return proxy_part.is_written() && address ? address->to_string() : name_of_visitor(number);
+}
+
 /// Hearing that a seat is taken is useful, too.
 bool is_useful(unsigned status) {
   return status == 200 || status == 409;
@@ -54,7 +63,8 @@ Crowd::Crowd(asio::io_context& io, std::vector<net::Address> entrances) : io_(io
   for (std::uint32_t number = 0; number < visitor_count; ++number) {
     // As with round-robin DNS, successive visitors receive the addresses in different orders.
     std::ranges::rotate(entrances, entrances.begin() + 1);
-    visitors_.push_back({FailoverClient(io, entrances, address_of_visitor(number, entrances[0]))});
+    const std::optional<asio::ip::address> address = address_of_visitor(number, entrances[0]);
+    visitors_.push_back({FailoverClient(io, entrances, address), key_of_visitor(number, address)});
   }
   asio::co_spawn(io, arrive(), asio::detached);
 }
@@ -100,14 +110,17 @@ void Crowd::remember_frontends() {
   }
 }
 
-Crowd::Moves Crowd::moves() const {
-  Moves moves;
+std::vector<Crowd::Placement> Crowd::placements() const {
+  if (!is_present()) return {};
+
+  std::vector<Placement> placements;
   for (const Visitor& visitor : visitors_) {
-    if (!visitor.has_returned || visitor.remembered.empty()) continue;
-    ++moves.returned;
-    if (visitor.frontend != visitor.remembered) ++moves.moved;
+    if (visitor.frontend.empty()) continue;
+    placements.push_back({.key = visitor.key,
+                          .frontend = visitor.frontend,
+                          .before = visitor.has_returned ? visitor.remembered : ""});
   }
-  return moves;
+  return placements;
 }
 
 asio::awaitable<void> Crowd::arrive() {
@@ -150,7 +163,7 @@ asio::awaitable<bool> Crowd::visit() {
 asio::awaitable<unsigned> Crowd::send(http::Request request) {
   const std::size_t number = turn_++ % visitor_count;
   Visitor& visitor = visitors_[number];
-  request.headers.emplace_back("Client", fmt::format("visitor-{}", number));
+  request.headers.emplace_back("Client", name_of_visitor(number));
 
   const Clock::time_point begin = Clock::now();
   const auto response = co_await visitor.browser.ask(request, box_office::user_timeout);
@@ -159,10 +172,8 @@ asio::awaitable<unsigned> Crowd::send(http::Request request) {
 
   // The first server in the header is the frontend, unless the balancer has responded by itself.
   const std::string servers = response ? passed_header(*response) : "";
-  if (!servers.empty()) {
-    visitor.frontend = servers.substr(0, servers.find(','));
-    visitor.has_returned = true;
-  }
+  visitor.frontend = servers.substr(0, servers.find(','));
+  visitor.has_returned = true;
   co_return status;
 }
 

@@ -19,10 +19,11 @@ namespace octet::service::app {
 /// their own requests, they also notice failures that no server lives to report.
 class Crowd {
  public:
-  /// How many of the visitors who have returned since remember_frontends() went to another one.
-  struct Moves {
-    std::size_t returned = 0;
-    std::size_t moved = 0;
+  /// Where the balancers have sent a visitor.
+  struct Placement {
+    std::string key;       // what the balancers know her by
+    std::string frontend;  // which has served her latest request
+    std::string before;    // which served her before remember_frontends(), if she has returned
   };
 
   /// What the service has told the customer of one order, on any of her attempts.
@@ -69,11 +70,14 @@ class Crowd {
 
   /// Notes which frontend has served each visitor most recently.
   void remember_frontends();
-  Moves moves() const;
+
+  /// Omits the visitors whose latest request has reached no frontend.
+  std::vector<Placement> placements() const;
 
  private:
   struct Visitor {
     FailoverClient browser;
+    std::string key;
     std::string frontend = {};    // which has served her latest request
     std::string remembered = {};  // which served her before remember_frontends()
     bool has_returned = false;    // since then

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <asio/co_spawn.hpp>
 #include <chrono>
+#include <cmath>
 #include <csignal>
 #include <nlohmann/json.hpp>
 #include <ranges>
@@ -12,11 +13,13 @@
 #include "runtime/process/crash_report.h"
 #include "runtime/support/missing_code.h"
 #include "runtime/tcp/spawn.h"
+#include "stage3-partitioning/api/placement.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/dashboard/page.h"
 #include "stage8-capstone/apps/service/stages/jobs.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
+#include "stage8-capstone/apps/service/web/customer_cookie.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
@@ -58,6 +61,17 @@ bool has_missing_code(const nlohmann::json& state) {
   });
 }
 
+nlohmann::json placements_of(const Crowd& crowd) {
+  constexpr int hash_bits = 64;
+
+  nlohmann::json all = nlohmann::json::array();
+  for (const auto& [key, frontend, before] : crowd.placements()) {
+    const double position = std::ldexp(static_cast<double>(placement::good_hash(key)), -hash_bits);
+    all.push_back({{"position", position}, {"frontend", frontend}, {"before", before}});
+  }
+  return all;
+}
+
 http::Response svg_response(const std::optional<std::string>& picture) {
   if (!picture) return {.status = 404};
   return {.headers = {{"Content-Type", "image/svg+xml"}}, .body = *picture};
@@ -80,9 +94,12 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
     co_return http::Response{.status = status};
   }
 
+  const std::optional<std::uint32_t> viewer = customer_in_cookie(request);
+  if (viewer) latest_purchase_.add_viewer(*viewer);
+
   const std::string_view path = split_target(request.target).first;
   if (path == "/") co_return html_response(dashboard_page);
-  if (path == "/state") co_return json_response(state());
+  if (path == "/state") co_return json_response(state(viewer));
   if (path == "/books/timeline.svg") co_return svg_response(books_.timeline());
   if (path == "/night/receipt.html" && !night_.receipt().empty()) {
     co_return html_response(night_.receipt());
@@ -92,7 +109,7 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
   co_return http::Response{.status = 404};
 }
 
-nlohmann::json Dashboard::state() const {
+nlohmann::json Dashboard::state(std::optional<std::uint32_t> viewer) const {
   const FleetConfig& config = fleet_.config();
   nlohmann::json state = {{"port", config.listen.port},   {"startsServers", config.starts_servers},
                           {"stages", stages()},           {"alerts", alert_evaluator_.firing()},
@@ -103,16 +120,18 @@ nlohmann::json Dashboard::state() const {
     state["algorithms"].push_back(name);
   state["store"] = groups_ ? groups_->state() : nlohmann::json();
 
-  const Crowd::Moves moves = crowd_.moves();
+  state["hasTracing"] = tracing_part.is_written();
+  state["hasAutoscaler"] = autoscaler_part.is_written();
+
   state["crowd"] = crowd_.size();
   state["isCrowdStarved"] = crowd_.is_starved();
   state["history"] = history_.samples();
-  state["moves"] = {
-      {"since", history_.latest_mark()}, {"returned", moves.returned}, {"moved", moves.moved}};
+  state["placements"] = placements_of(crowd_);
+  state["latestAction"] = history_.latest_mark();
 
   state["hall"] = hall_.state();
   state["night"] = night_.state();
-  state["purchase"] = latest_purchase_.state();
+  state["purchase"] = latest_purchase_.state(viewer);
   state["books"] = books_.state();
   state["hasMissingCode"] = has_missing_code(state);
   return state;
@@ -123,12 +142,14 @@ nlohmann::json Dashboard::state_of(const Server& server) const {
           {"tier", server.tier},
           {"condition", condition_of(server)},
           {"role", views_.role_of(server.name)},
+          {"log", views_.log_of(server.name)},
           {"problem", server.problem()},
           {"balances", server.upstream_tier},
           {"algorithm", server.algorithm},
           {"canSlow", server.control != 0 && !server.is_balancer()},
           {"canIsolate", fleet_.config().has_netns},
           {"isNew", server.is_new},
+          {"isSilent", scraper_.is_silent(server) || views_.is_silent(server.name)},
           {"isIsolated", server.process.is_isolated},
           {"isPartitioned", server.is_partitioned},
           {"isSlow", server.is_slow},

@@ -2,6 +2,7 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -55,7 +56,7 @@ class Dashboard {
     std::string value;    // "two-choices", or empty
   };
 
-  nlohmann::json state() const;
+  nlohmann::json state(std::optional<std::uint32_t> viewer) const;
   nlohmann::json state_of(const Server& server) const;
   nlohmann::json stages() const;
   std::string problem_in(int stage) const;
@@ -70,13 +71,13 @@ class Dashboard {
   Fleet& fleet_;
 
   Scraper scraper_{io_, fleet_};
-  AlertEvaluator alert_evaluator_{io_, fleet_};
   StoreViews views_{io_, fleet_};
   std::optional<Groups> groups_;  // only with the sharded store
   Scaler scaler_;
 
   Crowd crowd_{io_, fleet_.entrances()};
   History history_;
+  AlertEvaluator alert_evaluator_{io_, fleet_, history_};
 
   LatestPurchase latest_purchase_{io_, fleet_};
   Books books_{io_, fleet_, scraper_, crowd_};

@@ -1,6 +1,7 @@
 #include "stage8-capstone/apps/service/dashboard/history.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace octet::service::app {
@@ -36,6 +37,17 @@ void History::sample(const Crowd& crowd, const Fleet& fleet, const Scraper& scra
                       {"mark", std::exchange(is_mark_pending_, false) ? latest_mark_ : ""},
                       {"isFromCrowd", crowd.is_present()}});
   if (samples_.size() > max_samples) samples_.pop_front();
+}
+
+double History::crowd_error_ratio(std::size_t seconds) const {
+  double requests = 0;
+  double successes = 0;
+  for (const nlohmann::json& sample : samples_ | std::views::reverse | std::views::take(seconds)) {
+    if (sample.at("isFromCrowd") == false) continue;
+    requests += sample.at("numbers").value("rate", 0.0);
+    successes += sample.at("numbers").value("goodput", 0.0);
+  }
+  return requests > 0 ? 1 - successes / requests : 0;
 }
 
 }  // namespace octet::service::app

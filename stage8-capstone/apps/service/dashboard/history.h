@@ -20,6 +20,9 @@ class History {
   /// Call this once a second.
   void sample(const Crowd& crowd, const Fleet& fleet, const Scraper& scraper);
 
+  /// The fraction of the crowd's requests that have failed in the last `seconds`, or 0 without any.
+  double crowd_error_ratio(std::size_t seconds) const;
+
   /// Each sample has its "numbers" (Monitor::Stats), a "mark", and whether it "isFromCrowd".
   const std::deque<nlohmann::json>& samples() const { return samples_; }
 

@@ -19,11 +19,6 @@ constexpr std::size_t tail_bytes = 16 << 10;  // several seconds' worth, even in
 constexpr Clock::duration crowd_display_time = std::chrono::seconds(8);
 constexpr Clock::duration person_display_time = std::chrono::seconds(60);
 
-/// The crowd never buys in section 0.
-bool is_by_person(std::uint64_t order) {
-  return section_of(order) == 0;
-}
-
 }  // namespace
 
 LatestPurchase::LatestPurchase(asio::io_context& io, const Fleet& fleet) {
@@ -33,7 +28,7 @@ LatestPurchase::LatestPurchase(asio::io_context& io, const Fleet& fleet) {
   if (!collectors_.empty()) asio::co_spawn(io, watch(), tcp::rethrow);
 }
 
-nlohmann::json LatestPurchase::state() const {
+nlohmann::json LatestPurchase::state(std::optional<std::uint32_t> viewer) const {
   if (order_ == 0) return nullptr;
 
   nlohmann::json records = nlohmann::json::array();
@@ -45,7 +40,12 @@ nlohmann::json LatestPurchase::state() const {
                        {"counter", record.timestamp.counter},
                        {"isLate", record.is_late}});
   }
-  return {{"section", section_of(order_)}, {"seat", seat_of(order_)}, {"records", records}};
+
+  const char* const other_buyer = is_by_person(order_) ? "person" : "crowd";
+  return {{"section", section_of(order_)},
+          {"seat", seat_of(order_)},
+          {"buyer", customer_of(order_) == viewer ? "you" : other_buyer},
+          {"records", records}};
 }
 
 /// Every collector receives all records, so we stay with one until it fails.
@@ -90,6 +90,11 @@ void LatestPurchase::consider(std::uint64_t order) {
   order_ = order;
   chosen_at_ = Clock::now();
   records_.clear();
+}
+
+/// The crowd never buys in section 0.
+bool LatestPurchase::is_by_person(std::uint64_t order) const {
+  return section_of(order) == 0 || customer_of(order) == latest_viewer_;
 }
 
 }  // namespace octet::service::app

@@ -2,9 +2,11 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
+#include <cstdint>
 #include <list>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 
 #include "stage8-capstone/apps/service/fleet/fleet.h"
@@ -19,15 +21,21 @@ class LatestPurchase {
  public:
   LatestPurchase(asio::io_context& io, const Fleet& fleet);
 
-  /// Returns the section, the seat and the unsorted records, or null before the first purchase.
-  nlohmann::json state() const;
+  /// Notes that a customer is looking at the dashboard, which shows that she is a person.
+  void add_viewer(std::uint32_t customer) { latest_viewer_ = customer; }
+
+  /// Returns the section, the seat, the unsorted records and whether the "buyer" is "you" (the
+  /// `viewer`), another "person" or the "crowd". Returns null before the first purchase.
+  nlohmann::json state(std::optional<std::uint32_t> viewer) const;
 
  private:
   asio::awaitable<void> watch();
   void read(const std::string& lines);
   void consider(std::uint64_t order);
+  bool is_by_person(std::uint64_t order) const;
 
   std::list<CollectorClient> collectors_;
+  std::optional<std::uint32_t> latest_viewer_;
   std::uint64_t order_ = 0;  // or 0 for none
   Clock::time_point chosen_at_;
   std::map<std::string, LogRecord> records_;  // by their lines, which removes duplicates

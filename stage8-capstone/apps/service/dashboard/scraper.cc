@@ -105,6 +105,8 @@ asio::awaitable<void> Scraper::scrape(std::shared_ptr<Server> server, Gauges& ga
   const http::Request status_request{.target = "/status"};
   const auto status = json_of(co_await ask(io_, *server, server->control, status_request));
   statuses_[server->name] = status.value_or(nlohmann::json::object());
+  silent_.erase(server->name);
+  if (!status && server->control != 0) silent_.insert(server->name);
 
   in_effect_[server->name] = server->settings;
   const http::Request metrics_request{.target = "/metrics"};

@@ -6,6 +6,7 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "runtime/http/message.h"
@@ -28,6 +29,9 @@ class Scraper {
   Gauges::mapped_type gauges(const Server& server) const;
   nlohmann::json status(const Server& server) const;
 
+  /// Whether the server has a control port, but didn't respond there in the latest round.
+  bool is_silent(const Server& server) const { return silent_.contains(server.name); }
+
   /// Fetches the payment provider's ledger, such as {"35845": 1}, or returns nullopt.
   asio::awaitable<std::optional<nlohmann::json>> fetch_ledger();
 
@@ -42,6 +46,7 @@ class Scraper {
   Gauges gauges_;
   std::map<std::string, nlohmann::json> statuses_;  // by server
   std::map<std::string, std::string> in_effect_;    // each server's settings when we scraped it
+  std::set<std::string> silent_;
 };
 
 }  // namespace octet::service::app

@@ -210,7 +210,7 @@ int run_dashboard(const Options& options) {
   const http::Server server(io, net::endpoint_of({host, options.dashboard.port}), answer);
 
   if (!fleet.was_running()) {
-    print_missing_stages(options.fleet);
+    print_stages(options.fleet);
     print_missing_parts();
     print_addresses(options);
   }

@@ -11,6 +11,7 @@
 #include "stage8-capstone/apps/service/electives/caching/shared_responses.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
+#include "stage8-capstone/apps/service/web/customer_cookie.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
@@ -61,7 +62,8 @@ asio::awaitable<http::Response> Frontend::answer(const http::Request& request,
   std::optional<std::uint32_t> section;
   if (!query.empty()) section = form_number(query, "section", 0, box_office::sections - 1);
 
-  SeatPage page{.section = section.value_or(0), .customer = new_customer()};
+  const std::optional<std::uint32_t> customer = customer_in_cookie(request);
+  SeatPage page{.section = section.value_or(0), .customer = customer ? *customer : new_customer()};
   audience_.add_view(visitor_of(request), page.section);
   page.audience = audience_.of(page.section);
 
@@ -75,6 +77,7 @@ asio::awaitable<http::Response> Frontend::answer(const http::Request& request,
   http::Response response = html_response(to_html(page));
   if (box_office_part.is_written())
     response.status = page.purchase ? page.purchase->status : status;
+  if (!customer) set_customer_cookie(response, page.customer);
   if (!page.visitor.set_cookie.empty()) {
     response.headers.emplace_back("Set-Cookie", page.visitor.set_cookie);
   }

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <map>
 
@@ -61,8 +62,12 @@ std::string_view name_of(Origin origin) {
   return names.at(static_cast<std::size_t>(origin));
 }
 
-void print_missing_stages(const FleetConfig& config) {
-  for (const StageJob& job : stage_jobs(config)) {
+void print_stages(const FleetConfig& config) {
+  const std::vector<StageJob> jobs = stage_jobs(config);
+  const auto is_own = [](const StageJob& job) { return job.origin == Origin::yours; };
+  if (std::ranges::all_of(jobs, is_own)) fmt::print("All eight stages are yours.\n");
+
+  for (const StageJob& job : jobs) {
     if (job.origin != Origin::missing || job.stage == last_stage) continue;
     fmt::print("without stage {} ({}), {}\n", job.stage, job.parts, job.degradation);
   }

@@ -30,7 +30,8 @@ std::vector<StageJob> stage_jobs(const FleetConfig& config);
 
 std::string_view name_of(Origin origin);
 
-/// Prints the earlier stages that the service runs without, and the consequences.
-void print_missing_stages(const FleetConfig& config);
+/// Prints that all stages are the student's or, failing that, which of the earlier ones the service
+/// runs without.
+void print_stages(const FleetConfig& config);
 
 }  // namespace octet::service::app

@@ -4,6 +4,7 @@
 #include <sys/mman.h>
 #include <sys/wait.h>
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <fstream>
@@ -76,6 +77,10 @@ const Part resolver_part{"8h", "frontends do not find the shared caches", [] {
                                               DnsAnswer{.addresses = {"address"}, .ttl = 1s}, {});
                          }};
 
+const Part autoscaler_part{"8h", "you have to add and remove frontends by hand", [] {
+                             make_autoscaler({})->servers({.running = 1, .busy_percent = {0}}, {});
+                           }};
+
 const Part histogram_part{"8i", "servers do not know how long their requests take", [] {
                             const auto histogram = make_histogram();
                             histogram->add(1ms);
@@ -112,10 +117,22 @@ std::string failure_of(const std::function<void()>& probe) {
   return last_line;
 }
 
-/// The parts of this stage.
-const std::array own_parts = {&health_part,  &proxy_part,     &deadline_part, &sessions_part,
-                              &cache_part,   &limiter_part,   &resolver_part, &histogram_part,
-                              &tracing_part, &box_office_part};
+// The parts of this stage.
+const std::array path_parts = {&health_part, &box_office_part};
+const std::array electives = {&proxy_part,      &deadline_part,  &sessions_part,
+                              &cache_part,      &limiter_part,   &resolver_part,
+                              &autoscaler_part, &histogram_part, &tracing_part};
+
+bool is_crash(const std::string& failure) {
+  return !failure.empty() && missing_code_in(failure).empty();
+}
+
+void print_if_missing(const Part& part) {
+  if (part.is_written()) return;
+
+  fmt::print("without part {}, {}\n", part.id, part.degradation);
+  if (is_crash(part.failure())) fmt::print("  because it {}\n", part.failure());
+}
 
 }  // namespace
 
@@ -143,22 +160,21 @@ std::string missing_code(Algorithm algorithm) {
 
 std::vector<std::string> probe_crashes() {
   std::vector<std::string> failures = {clock_part.failure(), missing_code(Algorithm::bounded_hash)};
-  for (const Part* const part : own_parts) failures.push_back(part->failure());
+  for (const Part* const part : path_parts) failures.push_back(part->failure());
+  for (const Part* const part : electives) failures.push_back(part->failure());
 
-  std::erase_if(failures, [](const std::string& failure) {
-    return failure.empty() || !missing_code_in(failure).empty();
-  });
+  std::erase_if(failures, [](const std::string& failure) { return !is_crash(failure); });
   return failures;
 }
 
 void print_missing_parts() {
-  for (const Part* const part : own_parts) {
-    if (part->is_written()) continue;
-    fmt::print("without part {}, {}\n", part->id, part->degradation);
+  for (const Part* const part : path_parts) print_if_missing(*part);
 
-    const bool is_unwritten = !missing_code_in(part->failure()).empty();
-    if (!is_unwritten) fmt::print("  because it {}\n", part->failure());
-  }
+  const auto is_begun = [](const Part* part) {
+    return part->is_written() || is_crash(part->failure());
+  };
+  if (std::ranges::none_of(electives, is_begun)) return;
+  for (const Part* const part : electives) print_if_missing(*part);
 }
 
 }  // namespace octet::service::app

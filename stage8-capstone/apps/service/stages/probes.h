@@ -31,6 +31,7 @@ extern const Part sessions_part;
 extern const Part cache_part;
 extern const Part limiter_part;
 extern const Part resolver_part;
+extern const Part autoscaler_part;
 extern const Part histogram_part;
 extern const Part tracing_part;
 
@@ -41,7 +42,8 @@ std::string missing_code(Algorithm algorithm);
 /// Returns the crash reports of all probes that have failed for a reason other than unwritten code.
 std::vector<std::string> probe_crashes();
 
-/// Prints the unimplemented parts and the consequences of running without each.
+/// Prints the parts that the service runs without, and the consequences. Unwritten electives are
+/// worth mentioning only to a student who has written some other elective.
 void print_missing_parts();
 
 }  // namespace octet::service::app

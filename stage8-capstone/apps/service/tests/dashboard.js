@@ -1,10 +1,13 @@
 // Uses the dashboard as a person would. `./lab test service` adds this script to the page
 // (visit.cc), and keeps a trickle of requests flowing to the service.
 
-import { finish, step, waitUntil } from '../../../../runtime/http/tests/steps.js';
+import { expect, finish, step, waitUntil } from '../../../../runtime/http/tests/steps.js';
 import { find, findAll } from '../dashboard/page/dom.js';
+import { expectAccessible, inFrame } from './frames.js';
 
 const stageCount = 8;
+const phone = { width: 390, height: 740 };
+const laptop = { width: 1366, height: 768 };
 const frontends = ['frontend-1', 'frontend-2', 'frontend-3'];
 
 /** Far more than the four requests that visit.cc can have in flight when a server is killed. */
@@ -37,12 +40,26 @@ function shows(id, phrase) {
  * @param {string} server
  */
 function rateOf(server) {
-  return Number(document.querySelector(`#${server} [data-is=rate]`)?.textContent);
+  return Number.parseInt(document.querySelector(`#${server} .rate`)?.textContent ?? '', 10);
+}
+
+/**
+ * Returns "good", "warn", "bad" or the like for a card or the verdict.
+ * @param {string} id
+ */
+function toneOf(id) {
+  return document.getElementById(id)?.dataset.tone;
 }
 
 /** @param {string} server */
 function isServing(server) {
-  return shows(server, 'healthy') && rateOf(server) > 0;
+  return toneOf(server) === 'good' && rateOf(server) > 0;
+}
+
+/** @param {string} server */
+function select(server) {
+  const card = find(`#${server}`);
+  if (card.getAttribute('aria-expanded') === 'false') card.click();
 }
 
 /**
@@ -50,15 +67,40 @@ function isServing(server) {
  * @param {string} action
  */
 function press(server, action) {
-  find(`#${server} [data-action=${action}]`).click();
+  select(server);
+
+  const button = find(`#controls [data-action=${action}]`);
+  expect(button.checkVisibility(), `${server} doesn't offer to ${action}`);
+  button.click();
 }
 
 /** @param {string} algorithm */
 function chooseAlgorithm(algorithm) {
+  select('balancer-1');
+
   /** @type {HTMLSelectElement} */
-  const menu = find('#balancer-1 select');
+  const menu = find('#controls select');
   menu.value = algorithm;
   menu.dispatchEvent(new Event('change'));
+}
+
+/** Returns the name and term on the Raft card of the leader that a majority confirms, if any. */
+function raftLeader() {
+  const [, name, term] = textOf('consensus').match(/^(\S+) leads term (\d+)/) ?? [];
+  if (!name) return undefined;
+
+  const heading = find(`#raft [aria-label=${name}] .heading`).textContent;
+  expect(heading === `${name}leaderterm ${term}`, `the leader's card says "${heading}"`);
+  return { name, term: Number(term) };
+}
+
+/**
+ * Whether nothing covers the middle of an element, and it lies within its window.
+ * @param {Element} element
+ */
+function isInSight(element) {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return element.contains(element.ownerDocument.elementFromPoint(x + width / 2, y + height / 2));
 }
 
 /** Returns how many of the test's own requests the service has answered. */
@@ -69,6 +111,26 @@ async function countAnswers() {
 
 await step('the page marks every stage as borrowed', async () => {
   await waitUntil(() => findAll('#stages li[data-origin=borrowed]').length === stageCount);
+});
+
+await step('the controls of a server appear only while it is selected', async () => {
+  const isKillOffered = () => findAll('[data-action=kill]').some((each) => each.checkVisibility());
+  expect(!isKillOffered(), 'the page opens with a button that kills a server');
+
+  select('gateway-1');
+  expect(isKillOffered() && shows('selected', 'gateway-1'), 'the controls have not appeared');
+  expect(document.activeElement === find('#controls'), 'the focus has not moved to the controls');
+
+  dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
+  expect(!isKillOffered(), 'Escape has not closed the controls');
+  expect(document.activeElement === find('#gateway-1'), 'the focus has not returned to the card');
+});
+
+await step('servers that nobody has seen working are not green', async () => {
+  for (const server of ['provider-1', 'store-client-1', 'server-1', 'collector-1']) {
+    await waitUntil(() => shows(server, 'running'));
+    expect(toneOf(server) === '', `${server} is shown as ${toneOf(server)}`);
+  }
 });
 
 await step('all frontends serve requests', async () => {
@@ -104,8 +166,9 @@ await step('round robin gives a slow frontend a similar rate to a fast one', asy
   chooseAlgorithm('round-robin');
   press('frontend-1', 'slow');
 
+  // The slow frontend is still selected, so the controls show its latency.
   const medianOfAtLeast100Ms = /p50 (\d{3} ms|[\d.]+ s)/;
-  const isMeasuredSlow = () => medianOfAtLeast100Ms.test(textOf('frontend-1'));
+  const isMeasuredSlow = () => medianOfAtLeast100Ms.test(textOf('controls'));
   const keepsUp = () => rateOf('frontend-1') > minRatioWithRoundRobin * rateOf('frontend-2');
   await waitUntil(() => isMeasuredSlow() && keepsUp());
 });
@@ -130,7 +193,7 @@ await step('an undrained frontend serves requests again', async () => {
 });
 
 await step('a new frontend serves requests', async () => {
-  find('[data-tier=frontends]').click();
+  find('#add-frontend').click();
   await waitUntil(() => isServing('frontend-4'));
 });
 
@@ -154,7 +217,12 @@ await step('a seat that is bought lights up in the hall', async () => {
 
   // The response from another origin is opaque, so we retry until the seat shows that it worked.
   await waitUntil(async () => {
-    await fetch(lastSection.href, { method: 'POST', mode: 'no-cors', body: order });
+    await fetch(lastSection.href, {
+      method: 'POST',
+      mode: 'no-cors',
+      credentials: 'include',
+      body: order,
+    });
     return seats[lastSeat].className === 'sold';
   });
 });
@@ -163,6 +231,17 @@ await step('the sale is listed both by wall clock and by hybrid clock', async ()
   await waitUntil(
     () => shows('by-wall-clock', 'confirmed') && shows('by-hybrid-clock', 'confirmed'),
   );
+});
+
+await step('the page recognizes the buyer, and lights up the path of the purchase', async () => {
+  /** @param {string} tier */
+  const isLit = (tier) => findAll(`#${tier} .on-trail`).length > 0;
+  await waitUntil(() => ['frontends', 'gateways', 'servers', 'providers'].every(isLit));
+  await waitUntil(() => shows('purchase-title', 'your purchase'));
+
+  for (const { id } of findAll('.on-trail:not(#provider-1)')) {
+    expect(shows('by-wall-clock', id), `${id} is lit up, although no record mentions it`);
+  }
 });
 
 await step('closing the books reports one sale', async () => {
@@ -187,8 +266,58 @@ await step('a crowd buys more seats', async () => {
   await waitUntil(() => countSold() > soldBefore && Number(textOf('goodput')) > 0);
 });
 
-await step('the leader of the store is marked', async () => {
-  await waitUntil(() => shows('database', 'leader'));
+await step('the ring shows the visitors of each frontend, including a new one', async () => {
+  /** @param {string} name */
+  const hasVisitors = (name) => findAll(`#ring path[data-frontend=${name}]`).length > 0;
+
+  chooseAlgorithm('bounded-hash');
+  await waitUntil(() => frontends.every(hasVisitors) && !hasVisitors('frontend-4'));
+
+  find('#add-frontend').click();
+  await waitUntil(() => hasVisitors('frontend-4') && shows('moves', 'Since “add frontend-4,”'));
+  await waitUntil(() => shows('shares', 'frontend-4'));
+});
+
+await step("Raft's cards show committed entries, and a new term after a failover", async () => {
+  await waitUntil(() => raftLeader() !== undefined && findAll('#raft .committed').length > 0);
+  const first = raftLeader() ?? { name: '', term: 0 };
+
+  press(first.name, 'kill');
+  await waitUntil(() => {
+    const leader = raftLeader();
+    return leader !== undefined && leader.name !== first.name && leader.term > first.term;
+  });
+  expect(find('#raft .card.down').ariaLabel === first.name, 'the wrong card is marked as down');
+
+  press(first.name, 'start');
+  await waitUntil(() => findAll('#raft .card.down').length === 0);
+});
+
+await step('the page is accessible with light and with dark colors', async () => {
+  for (const scheme of ['light', 'dark']) {
+    await inFrame({ ...laptop, scheme }, async (page) => {
+      find('#frontend-1', page).click();
+      await expectAccessible(page);
+    });
+  }
+});
+
+await step('on a phone, the chart stays in sight beside the controls of any server', async () => {
+  await inFrame({ ...phone, scheme: 'light' }, async (page) => {
+    const { scrollWidth, clientWidth } = page.documentElement;
+    expect(scrollWidth <= clientWidth, 'the page scrolls sideways');
+
+    for (const card of findAll('.server', page)) {
+      card.click();
+      for (const element of [card, find('#rates', page), find('[data-action=kill]', page)]) {
+        expect(
+          isInSight(element),
+          `${element.id || 'kill'} is hidden while ${card.id} is selected`,
+        );
+      }
+    }
+    await expectAccessible(page);
+  });
 });
 
 await step('an application server reports a store that has lost its majority', async () => {
@@ -198,9 +327,18 @@ await step('an application server reports a store that has lost its majority', a
 });
 
 await step('the page shows failing requests and a store without a majority', async () => {
-  const allReportFailures = () => frontends.every((name) => shows(name, 'requests fail'));
+  const allReportFailures = () => frontends.every((name) => shows(name, '% fail'));
   await waitUntil(() => Number(textOf('failed')) > 0 && allReportFailures());
   await waitUntil(() => shows('database-3', 'no majority'));
+});
+
+await step('with a goodput of 0, the verdict is red and nothing is green', async () => {
+  press('gateway-1', 'kill');
+  press('gateway-2', 'kill');
+
+  await waitUntil(() => shows('verdict', 'All of the crowd’s requests fail'));
+  await waitUntil(() => toneOf('outcome') === 'bad' && !document.querySelector('[data-tone=good]'));
+  await waitUntil(() => shows('alerts', 'ClientsSeeErrors'));
 });
 
 await finish();

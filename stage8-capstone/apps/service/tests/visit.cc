@@ -43,8 +43,8 @@ class BrowserTest {
       co_return http::Response();
     }
 
-    const http::Request outgoing{
-        .method = request.method, .target = request.target, .body = request.body};
+    http::Request outgoing = request;
+    std::erase_if(outgoing.headers, [](const auto& header) { return header.first != "Cookie"; });
     const auto response = co_await dashboard_.ask(outgoing, step_timeout);
     if (!response) co_return http::Response{.status = 502};
 

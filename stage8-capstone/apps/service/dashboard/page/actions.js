@@ -12,10 +12,9 @@ export const actionEvents = new EventTarget();
  * @returns {Promise<void>}
  */
 export async function act(...words) {
-  const headers = { Authorization: `Bearer ${sessionStorage.getItem('secret')}` };
-  const response = await fetch(`/${words.join('/')}`, { method: 'POST', headers }).catch(
-    () => null,
-  );
+  const headers = { Authorization: `Bearer ${sessionStorage.getItem('secret') ?? ''}` };
+  const request = fetch(`/${words.join('/')}`, { method: 'POST', headers });
+  const response = await request.catch(() => null);
 
   // The server requires the secret if other machines can reach it.
   if (response?.status === unauthorized) {

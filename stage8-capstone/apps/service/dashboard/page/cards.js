@@ -1,32 +1,16 @@
-// Shows a card for each server. We update the cards in place, since replacing one could swallow a
-// click.
+// Shows a card for each server, which is also the button that selects it. We update the cards in
+// place, since replacing one could swallow a click or lose the keyboard's focus.
 
-import { act } from './actions.js';
 import { conditionOf } from './condition.js';
+import { toggleSelection } from './controls.js';
 import { find, instantiate } from './dom.js';
-import { createFaultButtons, updateFaultButtons } from './faults.js';
-import { formatDuration } from './format.js';
-import { sectionOf } from './tiers.js';
+import { serversOnTrail } from './purchase.js';
+import { containerOf, outerBalancers } from './tiers.js';
 
 /** @import {Server, State} from './state.js' */
 
 /** @type {Map<string, HTMLElement>} by the name of the server */
 const cards = new Map();
-
-/** @param {Server} server */
-function describeLatency({ numbers: { p50, p99 } }) {
-  if (p50 === undefined || p99 === undefined) return '';
-  return `p50 ${formatDuration(p50)} · p99 ${formatDuration(p99)}`;
-}
-
-/** @param {Server} server */
-function describeRequests({ tier, numbers: { rate, inProgress, failures } }) {
-  if (rate === undefined) return '';
-
-  // An application server reports only the work of its cores, not what became of the requests.
-  if (tier === 'servers') return `${inProgress} in progress`;
-  return `${inProgress} in progress, ${failures} failed`;
-}
 
 /**
  * Returns the distinct things that the balancers' membership lists say about a server (part 5b).
@@ -35,9 +19,9 @@ function describeRequests({ tier, numbers: { rate, inProgress, failures } }) {
  */
 function opinionsAbout(name, servers) {
   const opinions = new Set();
-  for (const { balances, status } of servers) {
+  for (const { status } of outerBalancers(servers)) {
     const opinion = status.members?.[name];
-    if (balances && opinion) opinions.add(opinion);
+    if (opinion) opinions.add(opinion);
   }
   return [...opinions].sort();
 }
@@ -60,24 +44,15 @@ function describeGossip({ name, tier, status: { audience } }, servers) {
   return facts.join(' · ');
 }
 
-/**
- * @param {Server} server
- * @param {string[]} algorithms
- */
-function createCard(server, algorithms) {
-  const card = instantiate('card');
+/** @param {Server} server */
+function addCard(server) {
+  const card = instantiate('server');
   card.id = server.name;
-  find('[data-is=name]', card).textContent = server.name;
-  find('.buttons', card).append(...createFaultButtons());
+  find('.name', card).textContent = server.name;
+  card.addEventListener('click', () => toggleSelection(server.name));
 
-  /** @type {HTMLSelectElement} */
-  const menu = find('select', card);
-  if (server.algorithm) {
-    menu.append(...algorithms.map((name) => new Option(name)));
-    menu.addEventListener('change', () => act('algorithm', server.name, menu.value));
-  } else {
-    menu.remove();
-  }
+  containerOf(server)?.append(card);
+  cards.set(server.name, card);
   return card;
 }
 
@@ -87,22 +62,13 @@ function createCard(server, algorithms) {
  * @param {Server[]} servers
  */
 function updateCard(card, server, servers) {
-  const { style, label } = conditionOf(server, servers);
-  card.className = style ? `card ${style}` : 'card';
-  card.title = describeRequests(server);
-  find('[data-is=condition]', card).textContent = label;
+  const { tone = '', label } = conditionOf(server, servers);
+  card.dataset.tone = tone;
+  find('.condition', card).textContent = label;
 
   const { rate } = server.numbers;
-  find('.rate', card).hidden = rate === undefined;
-  find('[data-is=rate]', card).textContent = String(rate ?? '');
-  find('[data-is=waits]', card).textContent = describeLatency(server);
-  find('[data-is=gossip]', card).textContent = describeGossip(server, servers);
-
-  // While the menu has the focus, the user may be choosing from it.
-  const menu = card.querySelector('select');
-  if (menu && menu !== document.activeElement) menu.value = server.algorithm;
-
-  updateFaultButtons(find('.buttons', card), server);
+  find('.rate', card).textContent = rate === undefined ? '' : `${rate}/s`;
+  find('.gossip', card).textContent = describeGossip(server, servers);
 }
 
 /** @param {Server[]} servers */
@@ -116,19 +82,14 @@ function removeObsoleteCards(servers) {
 }
 
 /** @param {State} state */
-export function showCards({ servers, algorithms }) {
+export function showCards(state) {
+  const { servers } = state;
+  const trail = serversOnTrail(state);
   removeObsoleteCards(servers);
 
-  for (const server of servers) {
-    const section = sectionOf(server);
-    if (!section) continue;
-
-    let card = cards.get(server.name);
-    if (!card) {
-      card = createCard(server, algorithms);
-      cards.set(server.name, card);
-      section.append(card);
-    }
+  for (const server of servers.filter(containerOf)) {
+    const card = cards.get(server.name) ?? addCard(server);
     updateCard(card, server, servers);
+    card.classList.toggle('on-trail', trail.includes(server));
   }
 }

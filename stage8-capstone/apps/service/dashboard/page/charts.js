@@ -24,7 +24,7 @@ const minAxisEnd = 10;
 const plotTop = 14;
 const labelY = plotTop - 3;
 const markLabelWidth = 110;
-const axisLabelWidth = 55;
+const axisLabelWidth = 45;
 
 /**
  * Rounds up coarsely, so that the scale rarely changes.
@@ -99,6 +99,7 @@ function drawChart(svg, { history, series, formatValue }) {
   };
 
   svg.replaceChildren(
+    svgElement('path', { class: 'ceiling', d: `M0,${plotTop}H${width}` }),
     ...series.map((each) => drawSeries(each.className, valuesOf(each), scale)),
     svgElement('text', { y: labelY }, formatValue(axisEnd)),
     ...drawMarks(history, scale),
@@ -109,7 +110,7 @@ function drawChart(svg, { history, series, formatValue }) {
 function showCaptions({ numbers, isFromCrowd }) {
   const { rate = 0, goodput = 0, p99 } = numbers;
 
-  find('#vantage').textContent = isFromCrowd ? 'at the crowd:' : 'at the balancers:';
+  find('#vantage').textContent = isFromCrowd ? 'the crowd sends' : 'the balancers forward';
   find('#offered').textContent = String(rate);
   find('#goodput').textContent = String(goodput);
   find('#failed').textContent = String(rate - goodput);
@@ -117,7 +118,9 @@ function showCaptions({ numbers, isFromCrowd }) {
 }
 
 /** @param {State} state */
-export function showCharts({ history }) {
+export function showCharts({ history, isCrowdStarved }) {
+  find('#starved').hidden = !isCrowdStarved;
+
   const latest = history.at(-1);
   if (!latest) return;
   showCaptions(latest);
@@ -129,7 +132,7 @@ export function showCharts({ history }) {
       { className: 'bad', metric: 'rate' },
       { className: 'good', metric: 'goodput' },
     ],
-    formatValue: String,
+    formatValue: (rate) => `${rate}/s`,
   });
 
   drawChart(find('#waits'), {

@@ -1,6 +1,9 @@
-// Sums up how a server is doing, in a few words and a color.
+// Sums up how a server is doing, in a few words and a color. Green requires evidence that the
+// server does its job, since a process can be running and still be useless.
 
 import { formatSize } from './format.js';
+import { problemsOf } from './problems.js';
+import { hasMajority, isConfirmedLeader } from './quorum.js';
 import { isBehindBalancer } from './tiers.js';
 
 /** @import {Server} from './state.js' */
@@ -8,7 +11,7 @@ import { isBehindBalancer } from './tiers.js';
 /**
  * @typedef {object} Condition
  * @property {string} label
- * @property {'bad' | 'warn' | 'idle' | 'leads'} [style] a CSS class, unless all is normal
+ * @property {'good' | 'warn' | 'bad' | 'idle'} [tone] absent if we know nothing for or against it
  */
 
 /** An application server with more queued work than this counts as overloaded. */
@@ -43,19 +46,20 @@ function lagClause({ gauges }) {
 function conditionIfUnreachable(server) {
   const details = routingClause(server) + lagClause(server);
 
-  if (server.condition === 'down') return { style: 'bad', label: `down${details}` };
-  if (server.condition === 'paused') return { style: 'warn', label: `paused${details}` };
-  if (server.isIsolated) return { style: 'bad', label: `isolated${routingClause(server)}` };
+  if (server.condition === 'down') return { tone: 'bad', label: `down${details}` };
+  if (server.condition === 'paused') return { tone: 'warn', label: `paused${details}` };
+  if (server.isIsolated) return { tone: 'bad', label: `isolated${routingClause(server)}` };
   return undefined;
 }
 
 /**
- * Whether most servers of a Raft group are reachable, without which none of them can commit.
- * @param {Server[]} group
+ * @param {Server} server
+ * @returns {Condition | undefined}
  */
-function hasMajority(group) {
-  const reachable = group.filter(({ condition, isIsolated }) => condition === 'up' && !isIsolated);
-  return reachable.length > group.length / 2;
+function conditionIfBroken({ problem, isSilent, isNew }) {
+  if (problem !== '') return { tone: 'bad', label: 'failing' };
+  if (isSilent && !isNew) return { tone: 'warn', label: 'not responding' };
+  return undefined;
 }
 
 /**
@@ -68,8 +72,12 @@ function conditionIfReplicated(server, servers) {
 
   if (role) {
     const group = servers.filter((other) => other.tier === tier);
-    if (!hasMajority(group)) return { style: 'bad', label: 'no majority' };
-    return role === 'leader' ? { style: 'leads', label: role } : { label: role };
+    if (!hasMajority(group)) return { tone: 'bad', label: 'no majority' };
+    if (isConfirmedLeader(server, group)) return { tone: 'good', label: role };
+
+    const isSuperseded = server.log?.role === 'leader';
+    if (isSuperseded) return { tone: 'warn', label: 'leader of a minority' };
+    return role === 'candidate' ? { tone: 'warn', label: role } : { label: role };
   }
 
   if (gauges.octet_primary) return { label: 'primary' };
@@ -83,37 +91,40 @@ function conditionIfReplicated(server, servers) {
  * @returns {Condition | undefined}
  */
 function conditionIfOutOfService({ status, isNew, isIdle, isDrained, numbers }) {
-  if (status.isStandby) return { style: 'idle', label: 'standby' };
-  if (isNew) return { style: 'idle', label: 'starting' };
-  if (isIdle) return { style: 'idle', label: 'drained, can be stopped' };
+  if (status.isStandby) return { tone: 'idle', label: 'standby' };
+  if (isNew) return { tone: 'idle', label: 'starting' };
+  if (isIdle) return { tone: 'idle', label: 'drained, can be stopped' };
   if (!isDrained) return undefined;
 
   const label = numbers.inProgress ? `draining, ${numbers.inProgress} left` : 'draining';
-  return { style: 'idle', label };
+  return { tone: 'idle', label };
 }
 
 /**
  * @param {Server} server
  * @returns {Condition}
  */
-function conditionInService({ gauges, numbers, isSlow }) {
+function conditionInService(server) {
+  const { tier, gauges, numbers, isSlow } = server;
   const { usable, rate = 0, goodput = rate } = numbers;
   const queueLength = gauges.octet_queued_work ?? 0;
 
-  if (queueLength > maxNormalQueueLength) return { style: 'bad', label: 'overloaded' };
-  if (gauges.octet_store_failing) return { style: 'warn', label: 'store unavailable' };
-  if (usable === 0) return { style: 'bad', label: 'ejected by its balancer' };
+  if (queueLength > maxNormalQueueLength) return { tone: 'bad', label: 'overloaded' };
+  if (gauges.octet_store_failing) return { tone: 'warn', label: 'store unavailable' };
+  if (usable === 0) return { tone: 'bad', label: 'ejected as unhealthy' };
 
-  const failurePercent = rate > 0 ? Math.round(100 * (1 - goodput / rate)) : 0;
-  if (failurePercent > 0) {
-    const style = failurePercent < badFailurePercent ? 'warn' : 'bad';
-    return { style, label: `${failurePercent}% of requests fail` };
+  if (goodput < rate) {
+    const failurePercent = Math.ceil((100 * (rate - goodput)) / rate);
+    const tone = failurePercent < badFailurePercent ? 'warn' : 'bad';
+    return { tone, label: `${failurePercent}% fail` };
   }
 
-  if (isSlow) return { style: 'warn', label: 'slow: 200 ms more' };
+  if (isSlow) return { tone: 'warn', label: 'slowed by 200 ms' };
+  if (problemsOf(server).length > 0) return { tone: 'warn', label: 'reports a problem' };
+  if (rate === 0) return { label: 'running' };
 
-  // We call a server healthy only if a balancer vouches for it.
-  return { label: usable === undefined ? 'running' : 'healthy' };
+  // An application server reports only the work of its cores, not what became of the requests.
+  return tier === 'servers' ? { label: 'working' } : { tone: 'good', label: 'serving' };
 }
 
 /**
@@ -125,6 +136,7 @@ function conditionInService({ gauges, numbers, isSlow }) {
 export function conditionOf(server, servers) {
   return (
     conditionIfUnreachable(server) ??
+    conditionIfBroken(server) ??
     conditionIfReplicated(server, servers) ??
     conditionIfOutOfService(server) ??
     conditionInService(server)

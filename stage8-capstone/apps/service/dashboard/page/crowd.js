@@ -1,30 +1,23 @@
-// The buttons that send in a crowd of simulated visitors, and how well the balancers keep each of
-// those visitors on one frontend.
+// The buttons that send in a crowd of simulated visitors.
 
 import { act } from './actions.js';
-import { find, findAll } from './dom.js';
+import { findAll } from './dom.js';
 
-/** @import {Moves, State} from './state.js' */
+/** @import {State} from './state.js' */
 
-/** @param {Moves} moves */
-function describeMoves({ since, returned, moved }) {
-  if (returned === 0) return '';
+export function connectCrowdButtons() {
+  for (const button of findAll('[data-crowd]')) {
+    const { crowd: size = 'none' } = button.dataset;
 
-  const percent = Math.round((100 * moved) / returned);
-  return `Since “${since},” ${percent}% of ${returned} visitors have changed frontends.`;
+    // A second click sends the visitors home.
+    const isPressed = () => button.getAttribute('aria-pressed') === 'true';
+    button.addEventListener('click', () => act('crowd', isPressed() ? 'none' : size));
+  }
 }
 
 /** @param {State} state */
-export function showCrowd({ crowd, moves }) {
+export function showCrowd({ crowd }) {
   for (const button of findAll('[data-crowd]')) {
-    const size = button.dataset.crowd ?? 'none';
-    const isOn = size === crowd;
-    button.classList.toggle('on', isOn);
-    button.setAttribute('aria-pressed', String(isOn));
-
-    // A second click sends the visitors home.
-    button.onclick = () => act('crowd', isOn ? 'none' : size);
+    button.setAttribute('aria-pressed', String(button.dataset.crowd === crowd));
   }
-
-  find('#moves').textContent = describeMoves(moves);
 }

@@ -1,98 +1,100 @@
-// The row of buttons on a server's card, with which the user injects faults and repairs them.
+// The row of buttons with which the user injects a fault into a server, and repairs it again.
 
-import { act } from './actions.js';
 import { element, findAll } from './dom.js';
 import { isBehindBalancer } from './tiers.js';
 
-/** @import {Server} from './state.js' */
+/** @import {Server, State} from './state.js' */
 
 /**
  * @typedef {object} Fault
- * @property {string} inject the action that causes it
- * @property {string} [repair] the action that ends it
- * @property {string} [label] by default, the name of `inject`
- * @property {string} [activeLabel] the label while the fault lasts, if that differs
- * @property {(server: Server) => boolean} isPossible
- * @property {(server: Server) => boolean} isActive
+ * @property {string} action the action that causes it, which also labels the button
+ * @property {string} hint
+ * @property {(server: Server, state: State) => boolean} isPossible
+ * @property {Repair} [repair]
+ *
+ * @typedef {object} Repair
+ * @property {string} action
+ * @property {string} label
+ * @property {(server: Server) => boolean} isDue whether the server has the fault
  */
 
 /** @type {Fault[]} */
 const faults = [
   {
-    inject: 'kill',
-    repair: 'start',
-    activeLabel: 'restart',
-    isPossible: () => true,
-    isActive: (server) => server.condition === 'down',
+    action: 'kill',
+    hint: 'Ends the process without warning.',
+    isPossible: (_, state) => state.startsServers,
+    repair: { action: 'start', label: 'restart', isDue: (server) => server.condition === 'down' },
   },
   {
-    inject: 'pause',
-    repair: 'resume',
-    activeLabel: 'resume',
-    isPossible: (server) => server.condition !== 'down',
-    isActive: (server) => server.condition === 'paused',
+    action: 'pause',
+    hint: 'Freezes the process, which keeps its connections open.',
+    isPossible: (server, state) => state.startsServers && server.condition !== 'down',
+    repair: { action: 'resume', label: 'resume', isDue: (server) => server.condition === 'paused' },
   },
   {
-    inject: 'isolate',
-    repair: 'reconnect',
+    action: 'isolate',
+    hint: 'Drops all packets to and from this host.',
     isPossible: (server) => server.canIsolate,
-    isActive: (server) => server.isIsolated,
+    repair: { action: 'reconnect', label: 'reconnect', isDue: (server) => server.isIsolated },
   },
   {
-    inject: 'slow',
-    repair: 'fast',
+    action: 'slow',
+    hint: 'Adds 200 ms to each request.',
     isPossible: (server) => server.canSlow,
-    isActive: (server) => server.isSlow,
+    repair: { action: 'fast', label: 'speed up', isDue: (server) => server.isSlow },
   },
   {
-    inject: 'drain',
-    repair: 'undrain',
+    action: 'drain',
+    hint: 'Has the balancers stop sending it new requests.',
     isPossible: isBehindBalancer,
-    isActive: (server) => server.isDrained,
+    repair: { action: 'undrain', label: 'undrain', isDue: (server) => server.isDrained },
   },
   {
-    inject: 'partition',
-    repair: 'heal',
+    action: 'partition',
+    hint: 'Drops all gossip between this frontend and the others.',
     isPossible: (server) => server.status.audience !== undefined,
-    isActive: (server) => server.isPartitioned,
+    repair: { action: 'heal', label: 'heal', isDue: (server) => server.isPartitioned },
   },
   {
-    inject: 'remove',
-    label: '×',
-    isPossible: (server) => server.tier === 'frontends',
-    isActive: () => false,
+    action: 'remove',
+    hint: 'Drains this frontend, and then stops it for good.',
+    isPossible: (server, state) => state.startsServers && server.tier === 'frontends',
   },
 ];
 
-export function createFaultButtons() {
-  return faults.map(() => element('button'));
+/** @param {(action: string) => void} onClick */
+export function createFaultButtons(onClick) {
+  return faults.map(() => {
+    const button = element('button');
+    button.addEventListener('click', () => onClick(button.dataset.action ?? ''));
+    return button;
+  });
 }
 
 /**
+ * While the server has the fault, its button repairs it.
  * @param {HTMLElement} button
  * @param {Fault} fault
  * @param {Server} server
  */
-function updateButton(button, fault, server) {
-  const { inject, repair = inject, label = inject, activeLabel = label } = fault;
-  const isActive = fault.isActive(server);
-  const action = isActive ? repair : inject;
+function labelButton(button, { action, hint, repair }, server) {
+  const dueRepair = repair?.isDue(server) ? repair : undefined;
 
-  button.hidden = !fault.isPossible(server);
-  button.textContent = isActive ? activeLabel : label;
-  button.classList.toggle('on', isActive);
-
-  button.title = action;
-  button.dataset.action = action;
-  button.onclick = () => act(action, server.name);
+  button.dataset.action = dueRepair?.action ?? action;
+  button.textContent = dueRepair?.label ?? action;
+  button.title = dueRepair ? '' : hint;
+  button.classList.toggle('repairs', dueRepair !== undefined);
 }
 
 /**
  * @param {HTMLElement} row holds the result of createFaultButtons()
  * @param {Server} server
+ * @param {State} state
  */
-export function updateFaultButtons(row, server) {
+export function updateFaultButtons(row, server, state) {
   for (const [index, button] of findAll('button', row).entries()) {
-    updateButton(button, faults[index], server);
+    button.hidden = !faults[index].isPossible(server, state);
+    labelButton(button, faults[index], server);
   }
 }

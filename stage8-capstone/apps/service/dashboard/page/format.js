@@ -23,3 +23,12 @@ export function formatSize(bytes) {
 export function countOf(count, noun) {
   return count === 1 ? `1 ${noun}` : `${count} ${noun}s`;
 }
+
+/**
+ * Returns, for example, "25%".
+ * @param {number} part
+ * @param {number} whole
+ */
+export function formatShare(part, whole) {
+  return `${Math.round((100 * part) / whole)}%`;
+}

@@ -1,140 +1,130 @@
-// Draws a line from each server to every server in the next tier. Its width shows the request rate,
-// and dots move along it while requests flow.
+// Connects the tiers with lines, and traces the way of a purchase along them.
+//
+// We know each server's rate, but not how it divides among the servers of the next tier. All lines
+// between two tiers therefore meet in a hub, and the width of each shows the rate of its server.
 
 import { find, findAll, svgElement } from './dom.js';
+import { serversOnTrail } from './purchase.js';
 
-/** @import {State} from './state.js' */
+/** @import {Server, State} from './state.js' */
+
+/** @typedef {{x: number, y: number}} Point */
 
 /**
- * @typedef {object} Connection
- * @property {HTMLElement} from
- * @property {HTMLElement} to
- * @property {number} rate requests per second
+ * The space between two columns, with the IDs of the sections on either side.
+ * @typedef {{from: string, to: string[]}} Hop
  */
+
+/** @type {Hop[]} */
+const hops = [
+  { from: 'to-frontends', to: ['frontends'] },
+  { from: 'frontends', to: ['to-gateways'] },
+  { from: 'to-gateways', to: ['gateways'] },
+  { from: 'gateways', to: ['servers'] },
+  { from: 'servers', to: ['store-clients', 'providers'] },
+  { from: 'store-clients', to: ['database'] },
+];
 
 /** A line has its full width at this many requests per second, unless some server gets more. */
 const fullRate = 100;
 const fullWidthPixels = 12;
 
 /**
- * We reuse lines, because a new one would restart the animation of its dots.
- * @type {Map<string, SVGElement>} by the IDs of their two ends
+ * Returns the middle of an element's left and right edges, in the coordinates of the picture.
+ * @param {Element} element
  */
-const lines = new Map();
-
-/**
- * We only know the total rate of each server, so we assume that it gets its requests from the
- * previous tier in proportion to the rates there.
- * @param {(card: HTMLElement) => number} rateOf
- * @returns {Connection[]}
- */
-function estimateConnections(rateOf) {
-  const tiers = findAll('#tiers section');
-  const connections = [];
-
-  for (let index = 1; index < tiers.length; index++) {
-    const senders = findAll('.card', tiers[index - 1]);
-    const totalSent = senders.reduce((sum, sender) => sum + rateOf(sender), 0);
-
-    // The database counts as one receiver, whose rate is unknown.
-    const tier = tiers[index];
-    const receivers = tier.id === 'database' ? [tier] : findAll('.card', tier);
-
-    for (const from of senders) {
-      const share = totalSent > 0 ? rateOf(from) / totalSent : 0;
-      for (const to of receivers) connections.push({ from, to, rate: share * rateOf(to) });
-    }
-  }
-  return connections;
-}
-
-/**
- * Returns the edges and the center of an element, in the coordinates of the picture.
- * @param {HTMLElement} element
- */
-function boundsOf(element) {
+function edgesOf(element) {
   const origin = find('#lines').getBoundingClientRect();
-  const { x, y, width, height } = element.getBoundingClientRect();
-  const left = x - origin.x;
-  const top = y - origin.y;
+  const { left, right, top, height } = element.getBoundingClientRect();
+  const y = top + height / 2 - origin.y;
 
-  return {
-    left,
-    top,
-    right: left + width,
-    bottom: top + height,
-    x: left + width / 2,
-    y: top + height / 2,
-  };
+  return { left: { x: left - origin.x, y }, right: { x: right - origin.x, y } };
+}
+
+/** @param {string} section */
+function containerIn(section) {
+  return find(`#${section} .servers`);
 }
 
 /**
- * Returns the path of an S-shaped curve. It runs to the right, or downward on a narrow page.
- * @param {Connection} connection
+ * @param {Hop} hop
+ * @returns {Point}
  */
-function curveOf(connection) {
-  const from = boundsOf(connection.from);
-  const to = boundsOf(connection.to);
-
-  const areTiersStacked = getComputedStyle(find('#tiers')).flexDirection === 'column';
-  if (areTiersStacked) {
-    const middle = (from.bottom + to.top) / 2;
-    return `M${from.x},${from.bottom}C${from.x},${middle},${to.x},${middle},${to.x},${to.top}`;
-  }
-
-  const middle = (from.right + to.left) / 2;
-  return `M${from.right},${from.y}C${middle},${from.y},${middle},${to.y},${to.left},${to.y}`;
-}
-
-/** @param {Connection} connection */
-function keyOf({ from, to }) {
-  return `${from.id}>${to.id}`;
+function hubOf({ from, to }) {
+  const start = edgesOf(containerIn(from)).right;
+  const nextColumn = Math.max(...to.map((section) => edgesOf(containerIn(section)).left.x));
+  return { x: (start.x + nextColumn) / 2, y: start.y };
 }
 
 /**
- * Returns the line for a connection, which we create on first use.
- * @param {Connection} connection
+ * Returns the path of an S-shaped curve.
+ * @param {Point} from
+ * @param {Point} to
  */
-function lineFor(connection) {
-  const existing = lines.get(keyOf(connection));
-  if (existing) return existing;
-
-  const track = svgElement('path', {});
-  const flow = svgElement('path', { class: 'flows' });
-  const dots = svgElement('path', { class: 'dots' });
-  const line = svgElement('g', {}, track, flow, dots);
-
-  find('#lines').append(line);
-  lines.set(keyOf(connection), line);
-  return line;
+function curve(from, to) {
+  const middle = (from.x + to.x) / 2;
+  return `M${from.x},${from.y}C${middle},${from.y},${middle},${to.y},${to.x},${to.y}`;
 }
 
-/** @param {Connection[]} connections */
-function removeObsoleteLines(connections) {
-  const keys = new Set(connections.map(keyOf));
-  for (const [key, line] of lines) {
-    if (keys.has(key)) continue;
-    line.remove();
-    lines.delete(key);
-  }
+/**
+ * Returns the curves that lead from the senders to a hop's hub, and from there to the receivers.
+ * @param {Hop} hop
+ * @param {(section: string) => Element[]} endsIn chooses the senders or receivers in a section
+ */
+function curvesOf(hop, endsIn) {
+  const senders = endsIn(hop.from);
+  const receivers = hop.to.flatMap(endsIn);
+  if (senders.length === 0 || receivers.length === 0) return [];
+
+  const hub = hubOf(hop);
+  return [
+    ...senders.map((end) => ({ end, path: curve(edgesOf(end).right, hub) })),
+    ...receivers.map((end) => ({ end, path: curve(hub, edgesOf(end).left) })),
+  ];
 }
 
-/** @param {State} state */
-export function drawLines({ servers }) {
+/** @param {Server[]} servers */
+function drawTraffic(servers) {
   const rates = new Map(servers.map(({ name, numbers }) => [name, numbers.rate ?? 0]));
   const pixelsPerRequest = fullWidthPixels / Math.max(fullRate, ...rates.values());
 
-  const connections = estimateConnections((card) => rates.get(card.id) ?? 0);
-  removeObsoleteLines(connections);
+  /** @param {string} section */
+  const cardsIn = (section) => findAll(`#${section} .server`);
 
-  // We measure all cards before changing any line, so that the browser computes one layout.
-  const curves = connections.map(curveOf);
-
-  for (const [index, connection] of connections.entries()) {
-    const line = lineFor(connection);
-    for (const path of line.children) path.setAttribute('d', curves[index]);
-
-    find('.flows', line).style.strokeWidth = String(pixelsPerRequest * connection.rate);
-    find('.dots', line).style.display = connection.rate > 0 ? '' : 'none';
+  const shapes = [];
+  for (const { end, path } of hops.flatMap((hop) => curvesOf(hop, cardsIn))) {
+    const width = pixelsPerRequest * (rates.get(end.id) ?? 0);
+    shapes.push(svgElement('path', { class: 'track', d: path }));
+    shapes.push(svgElement('path', { class: 'flow', d: path, 'stroke-width': width }));
   }
+  find('#traffic').replaceChildren(...shapes);
+}
+
+/**
+ * Balancers and the store keep no records, so we don't know which of them took part. The trail thus
+ * passes between each pair of twins, and ends at the provider, whose response is on record.
+ * @param {Server[]} servers those that are known to have handled the purchase
+ */
+function drawTrail(servers) {
+  const balancerSections = ['to-frontends', 'to-gateways'];
+  const names = servers.map(({ name }) => name);
+
+  /** @param {string} section */
+  const stopsIn = (section) =>
+    balancerSections.includes(section)
+      ? [containerIn(section)]
+      : findAll(`#${section} .server`).filter((card) => names.includes(card.id));
+
+  const paths = hops.flatMap((hop) => curvesOf(hop, stopsIn)).map(({ path }) => path);
+  for (const section of paths.length > 0 ? balancerSections : []) {
+    const { left, right } = edgesOf(containerIn(section));
+    paths.push(curve(left, right));
+  }
+  find('#trail').setAttribute('d', paths.join(''));
+}
+
+/** @param {State} state */
+export function drawLines(state) {
+  drawTraffic(state.servers);
+  drawTrail(serversOnTrail(state));
 }

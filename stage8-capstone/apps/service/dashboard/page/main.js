@@ -4,15 +4,20 @@ import { act, actionEvents } from './actions.js';
 import { showBooks } from './books.js';
 import { showCards } from './cards.js';
 import { showCharts } from './charts.js';
-import { showCrowd } from './crowd.js';
-import { find, findAll } from './dom.js';
+import { connectControls, showControls } from './controls.js';
+import { connectCrowdButtons, showCrowd } from './crowd.js';
+import { find } from './dom.js';
 import { showHall } from './hall.js';
 import { drawLines } from './lines.js';
-import { showAlerts, showError, showProblems } from './problems.js';
+import { showProblems } from './problems.js';
 import { showPurchase } from './purchase.js';
+import { showRaft } from './raft.js';
+import { showRing } from './ring.js';
+import { connectScaling, showScaling } from './scaling.js';
 import { showShards } from './shards.js';
 import { showStages } from './stages.js';
 import { fetchState } from './state.js';
+import { showLostContact, showVerdict } from './verdict.js';
 
 /** @import {State} from './state.js' */
 
@@ -21,28 +26,29 @@ const pollTimeoutMs = 5000;
 
 let isPolling = false;
 
-/** @type {HTMLInputElement} */
-const autoscaleSwitch = find('#scaling');
-
 /** @param {State} state */
 function show(state) {
-  showProblems(state);
-  showAlerts(state);
-  showStages(state);
-  showCrowd(state);
-
+  document.body.classList.toggle('watching', !state.startsServers);
   const shopUrl = `http://${location.hostname}:${state.port}/`;
   find('#shop').setAttribute('href', shopUrl);
+  find('#traces').hidden = !state.hasTracing;
+
+  showStages(state);
+  showCrowd(state);
   showHall(state.hall, shopUrl);
+  showVerdict(state);
+  showProblems(state);
+
+  showRing(state);
+  showRaft(state);
   showPurchase(state);
   showBooks(state);
 
-  autoscaleSwitch.checked = state.isScaling;
-  document.body.classList.toggle('watching', !state.startsServers);
-
   // The order matters: cards go into the groups' boxes, and lines depend on where the cards are.
+  showScaling(state);
   if (state.store) showShards(state.store);
   showCards(state);
+  showControls(state);
   drawLines(state);
   showCharts(state);
 }
@@ -52,33 +58,23 @@ async function refresh() {
   if (isPolling) return;
 
   isPolling = true;
-  const state = await fetchState(pollTimeoutMs).catch(() => null);
+  const state = await fetchState(pollTimeoutMs);
   isPolling = false;
 
+  document.body.classList.toggle('stale', state === null);
   if (state) {
     show(state);
   } else {
-    showError(
-      "The dashboard doesn't respond. If you have killed only the dashboard, " +
-        'the shop is still open.',
-    );
+    showLostContact();
   }
 }
 
-function connectControls() {
-  autoscaleSwitch.addEventListener('change', () => {
-    act('scale', autoscaleSwitch.checked ? 'on' : 'off');
-  });
-
-  for (const button of findAll('[data-tier]')) {
-    const { tier = '' } = button.dataset;
-    button.addEventListener('click', () => act('add', tier));
-  }
-
-  find('#kill-dashboard').addEventListener('click', () => act('kill', 'dashboard'));
-}
-
+connectCrowdButtons();
+connectScaling();
 connectControls();
+find('#add-group').addEventListener('click', () => act('add', 'groups'));
+find('#kill-dashboard').addEventListener('click', () => act('kill', 'dashboard'));
+
 actionEvents.addEventListener('done', refresh);
 addEventListener('resize', refresh);
 setInterval(refresh, pollIntervalMs);

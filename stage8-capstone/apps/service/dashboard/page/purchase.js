@@ -1,10 +1,11 @@
 // Lists the log records of the latest purchase twice, in the order of the servers' wall clocks and
-// in that of their hybrid logical clocks. Only the first can put an effect before its cause.
+// in that of their hybrid logical clocks, and checks whether effects follow their causes.
 
 import { element, find } from './dom.js';
+import { countOf } from './format.js';
 import { hasStage } from './stages.js';
 
-/** @import {LogRecord, State} from './state.js' */
+/** @import {LogRecord, Purchase, State} from './state.js' */
 
 /**
  * The event that has to precede each of the others.
@@ -18,61 +19,119 @@ const causes = {
   answered: 'confirmed',
 };
 
+const titles = { you: 'your purchase', person: 'a purchase', crowd: 'a purchase by the crowd' };
+
 /**
- * Returns an item for each record, and flags those that come before their causes.
+ * Returns the servers that have handled a person's purchase, according to its records. We don't
+ * follow the crowd's purchases, which would make the page flicker.
+ * @param {State} state
+ */
+export function serversOnTrail({ purchase, servers }) {
+  if (!purchase || purchase.buyer === 'crowd') return [];
+
+  const names = purchase.records.map(({ server }) => server);
+  const wasCharged = purchase.records.some(({ event }) => event === 'charged');
+  return servers.filter(({ name, tier }) =>
+    tier === 'providers' ? wasCharged : names.includes(name),
+  );
+}
+
+/**
+ * Returns the records that come before the first record of their cause.
+ * @param {LogRecord[]} records
+ */
+function prematureIn(records) {
+  const events = records.map(({ event }) => event);
+  return records.filter(({ event }, index) => events.indexOf(causes[event]) > index);
+}
+
+/**
+ * @param {string} selector of the table
  * @param {LogRecord[]} records
  * @param {(record: LogRecord) => string} formatTime
  */
-function renderRecords(records, formatTime) {
-  const events = records.map((record) => record.event);
+function fillTable(selector, records, formatTime) {
+  const premature = prematureIn(records);
 
-  return records.map((record, index) => {
-    const footnote = record.isLate ? '*' : '';
-    const text = `${record.event}${footnote} ${formatTime(record)}\n${record.server}`;
-    const item = element('li', {}, text);
-
-    const cause = causes[record.event];
-    if (events.indexOf(cause) > index) {
-      item.className = 'early';
-      item.title = `This appears before its cause, "${cause}."`;
-    }
-    return item;
+  const rows = records.map((record) => {
+    const isPremature = premature.includes(record);
+    const marks = (record.isLate ? '*' : '') + (isPremature ? ' ✗' : '');
+    const texts = [formatTime(record), record.event + marks, record.server];
+    const cells = texts.map((text) => element('td', {}, text));
+    return element('tr', { className: isPremature ? 'premature' : '' }, ...cells);
   });
+
+  find(`${selector} tbody`).replaceChildren(...rows);
+  find(selector).hidden = rows.length === 0;
 }
 
-/** @param {State} state */
-function titleOf({ purchase, stages }) {
-  if (!purchase) {
-    const hasLogs = hasStage(stages, 1);
-    return hasLogs
-      ? 'Buy a seat to see its log records here.'
-      : 'Without stage 1, there are no logs.';
-  }
+/**
+ * @param {string} clock
+ * @param {LogRecord[]} records in the order of that clock
+ */
+function describeCausality(clock, records) {
+  if (records.length === 0) return '';
 
-  const { seat, section, records } = purchase;
-  const title = `the records of seat ${seat} in section ${section}, with their times in ms`;
-  const needsFootnote = records.some((record) => record.isLate);
-  return needsFootnote ? `${title} (* stamped too late to pass on)` : title;
+  const { length } = prematureIn(records);
+  if (length === 0) return `The ${clock} put every effect after its cause.`;
+
+  const noun = length === 1 ? 'its cause' : 'their causes';
+  return `The ${clock} put ${countOf(length, 'effect')} before ${noun} (✗).`;
 }
 
-/** @param {State} state */
-export function showPurchase(state) {
-  find('#purchase-title').textContent = titleOf(state);
-
-  const records = state.purchase?.records ?? [];
-  const startUs = Math.min(...records.map((record) => record.wallUs));
+/** @param {LogRecord[]} records */
+function showRecords(records) {
+  const startUs = Math.min(...records.map(({ wallUs }) => wallUs));
 
   /** @param {number} timeUs */
   const msSinceStart = (timeUs) => Math.round((timeUs - startUs) / 1000);
 
   const byWallClock = records.toSorted((a, b) => a.wallUs - b.wallUs);
-  find('#by-wall-clock').replaceChildren(
-    ...renderRecords(byWallClock, ({ wallUs }) => `${msSinceStart(wallUs)}`),
+  fillTable('#by-wall-clock', byWallClock, ({ wallUs }) => `${msSinceStart(wallUs)}`);
+
+  const stamped = records.filter(({ timeUs }) => timeUs !== 0);
+  const byHybridClock = stamped.toSorted((a, b) => a.timeUs - b.timeUs || a.counter - b.counter);
+  fillTable(
+    '#by-hybrid-clock',
+    byHybridClock,
+    (each) => `${msSinceStart(each.timeUs)}+${each.counter}`,
   );
 
-  const stamped = records.filter((record) => record.timeUs !== 0);
-  const byHybridClock = stamped.toSorted((a, b) => a.timeUs - b.timeUs || a.counter - b.counter);
-  find('#by-hybrid-clock').replaceChildren(
-    ...renderRecords(byHybridClock, ({ timeUs, counter }) => `${msSinceStart(timeUs)}+${counter}`),
-  );
+  const findings = [
+    describeCausality('wall clocks', byWallClock),
+    describeCausality('hybrid clocks', byHybridClock),
+  ];
+  find('#causality').textContent = findings.join(' ');
+}
+
+/** @param {Purchase} purchase */
+function titleOf({ buyer, seat, section }) {
+  return `${titles[buyer]}: seat ${seat} in section ${section}`;
+}
+
+/** @param {State} state */
+function noteFor({ purchase, stages }) {
+  if (!hasStage(stages, 1)) return 'Without stage 1, there are no logs.';
+  if (!purchase) return 'Buy a seat to light up its path, and to see its log records here.';
+
+  const sentences = ['Times are in ms.'];
+  if (purchase.buyer === 'crowd') {
+    sentences.push('Buy a seat to light up its path.');
+  } else {
+    sentences.push('The servers that handled it are lit up above.');
+  }
+  if (purchase.records.some(({ isLate }) => isLate)) {
+    sentences.push('An asterisk means that the server couldn’t vouch for the timestamp.');
+  }
+  return sentences.join(' ');
+}
+
+/** @param {State} state */
+export function showPurchase(state) {
+  const { purchase } = state;
+
+  find('#purchase').classList.toggle('has-trail', serversOnTrail(state).length > 0);
+  find('#purchase-title').textContent = purchase ? titleOf(purchase) : titles.you;
+  showRecords(purchase?.records ?? []);
+  find('#purchase .note').textContent = noteFor(state);
 }

@@ -58,7 +58,7 @@ function addGroupBox({ name, number }) {
   box.dataset.group = String(number);
   box.style.order = String(number);
 
-  find('b', box).textContent = `group ${number}`;
+  find('h2', box).textContent = `group ${number}`;
   find('button', box).addEventListener('click', () => act('remove', name));
 
   find('#groups').append(box);
@@ -86,7 +86,7 @@ function showGroups(groups, memberCount) {
 
   for (const group of groups) {
     const box = document.getElementById(group.name) ?? addGroupBox(group);
-    find('.condition', box).textContent = describeGroup(group);
+    find('.note', box).textContent = describeGroup(group);
 
     const isRemovable = group.phase === 'member' && memberCount > 1;
     find('button', box).toggleAttribute('disabled', !isRemovable);
@@ -98,9 +98,9 @@ export function showShards(store) {
   const { groups, shardCount, maxGroups } = store;
   const memberCount = groups.filter((group) => group.phase === 'member').length;
 
-  document.body.classList.add('sharded');
+  document.body.classList.add('has-shards');
   find('#store').textContent = `${shardCount} shards in ${countOf(memberCount, 'group')}`;
-  find('[data-tier=groups]').toggleAttribute('disabled', groups.length === maxGroups);
+  find('#add-group').toggleAttribute('disabled', groups.length === maxGroups);
 
   showTiles(store);
   showGroups(groups, memberCount);

@@ -1,7 +1,7 @@
 // Lists the eight stages, with the job of each and whose code does it. Badges with the stages'
 // numbers show where on the page that code runs.
 
-import { find, findAll, instantiate } from './dom.js';
+import { announce, find, findAll, instantiate } from './dom.js';
 
 /** @import {Server, Stage, State} from './state.js' */
 
@@ -15,12 +15,15 @@ export function hasStage(stages, number) {
 }
 
 /**
+ * A stage is "failing" if its code has crashed or hung. It is merely "impaired" if a server
+ * complains about it, since the cause may be a fault that the user has injected.
  * @param {Stage} stage
  * @param {Server[]} servers
  */
-function isFailing({ number, origin, problem }, servers) {
-  if (origin === 'missing') return false;
-  return problem !== '' || servers.some(({ status }) => status.problems?.[number]);
+function troubleOf({ number, origin, problem }, servers) {
+  if (origin === 'missing') return '';
+  if (problem !== '') return 'failing';
+  return servers.some(({ status }) => status.problems?.[number]) ? 'impaired' : '';
 }
 
 /** @param {Stage} stage */
@@ -40,10 +43,10 @@ function addItem({ number, topic }) {
  */
 function showStage(stage, servers) {
   const { number, topic, parts, origin } = stage;
-  const hasFailure = isFailing(stage, servers);
+  const trouble = troubleOf(stage, servers);
 
   const item = document.getElementById(`stage-${number}`) ?? addItem(stage);
-  find('.origin', item).textContent = hasFailure ? 'failing' : origin;
+  find('.origin', item).textContent = trouble || origin;
   find('.job', item).textContent = origin === 'missing' ? stage.degradation : stage.job;
 
   const badges = findAll(`[data-stage="${number}"]`);
@@ -52,12 +55,22 @@ function showStage(stage, servers) {
   // The style sheet colors the item and the badges by these attributes.
   for (const marked of [item, ...badges]) {
     marked.dataset.origin = origin;
-    marked.dataset.failing = String(hasFailure);
+    marked.dataset.trouble = trouble;
     marked.title = `Stage ${number}, ${topic} (${parts}): ${origin}`;
   }
 }
 
+/** @param {Stage[]} stages */
+function greetingFor(stages) {
+  const ownCount = stages.filter(({ origin }) => origin === 'yours').length;
+
+  if (ownCount === stages.length) return 'All eight stages are yours';
+  if (ownCount === 0) return 'The service';
+  return `${ownCount} of the eight stages ${ownCount === 1 ? 'is' : 'are'} yours`;
+}
+
 /** @param {State} state */
 export function showStages({ stages, servers }) {
+  announce(find('#greeting'), greetingFor(stages));
   for (const stage of stages) showStage(stage, servers);
 }

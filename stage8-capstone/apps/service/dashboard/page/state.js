@@ -9,11 +9,15 @@
  * @property {Store | null} store null unless the store is sharded
  * @property {Stage[]} stages
  * @property {string[]} alerts those that are firing
+ * @property {boolean} hasTracing whether part 8i is written
+ * @property {boolean} hasAutoscaler whether that of part 8h is written
  * @property {boolean} isScaling
  * @property {string} problem the autoscaler's
  * @property {boolean} hasMissingCode whether any problem comes from a function that isn't written
- * @property {string} crowd its size: "none", "steady" or "spike"
- * @property {Moves} moves
+ * @property {string} crowd its size: "none", "browsing", "steady" or "spike"
+ * @property {boolean} isCrowdStarved whether the machine is too busy to send all of its requests
+ * @property {Placement[]} placements none without a crowd
+ * @property {string} latestAction
  * @property {Sample[]} history one sample for each second of the last minute
  * @property {Hall} hall
  * @property {Purchase | null} purchase the latest
@@ -27,11 +31,13 @@
  * @property {'up' | 'paused' | 'down'} condition
  * @property {string} problem
  * @property {string} role its role in a Raft group, if it belongs to one
+ * @property {LogStatus | null} log null unless it is a responsive server of stage 4's store
  * @property {string} balances the tier that it sends requests to, if it is a balancer
  * @property {string} algorithm empty unless it is a balancer
  * @property {boolean} canIsolate
  * @property {boolean} canSlow
  * @property {boolean} isNew
+ * @property {boolean} isSilent whether it has failed to report its status
  * @property {boolean} isIsolated cut off from the whole network
  * @property {boolean} isPartitioned cut off from gossip only
  * @property {boolean} isSlow
@@ -40,6 +46,12 @@
  * @property {Traffic} numbers
  * @property {Gauges} gauges
  * @property {Status} status
+ *
+ * @typedef {object} LogStatus a consensus::Status (stage4-raft/api/log.h)
+ * @property {'follower' | 'candidate' | 'leader'} role
+ * @property {number} term
+ * @property {number} last_index
+ * @property {number} commit_index
  *
  * @typedef {object} Gauges
  * @property {number} [octet_primary]
@@ -102,11 +114,12 @@
  */
 
 /**
- * How well the balancers keep each visitor on one frontend (crowd.h).
- * @typedef {object} Moves
- * @property {string} since the latest action
- * @property {number} returned the visitors who have come back since then
- * @property {number} moved those of them who reached another frontend
+ * Where the balancers have sent one of the crowd's visitors (crowd.h).
+ * @typedef {object} Placement
+ * @property {number} position the hash of her key, as a fraction of the ring
+ * @property {string} frontend the one that served her latest request
+ * @property {string} before the one that served her before the latest action, or empty if we can't
+ *   compare the two yet
  */
 
 /**
@@ -122,6 +135,7 @@
  * @typedef {object} Purchase
  * @property {number} section
  * @property {number} seat
+ * @property {'you' | 'person' | 'crowd'} buyer "you" is the customer who uses this browser
  * @property {LogRecord[]} records
  *
  * @typedef {object} LogRecord
@@ -130,7 +144,7 @@
  * @property {number} wallUs
  * @property {number} timeUs the physical part of its hybrid timestamp, or 0 if it has none
  * @property {number} counter the logical part
- * @property {boolean} isLate whether it was stamped too late to pass the timestamp on
+ * @property {boolean} isLate whether its server knew that it might be out of causal order
  */
 
 /**
@@ -149,10 +163,14 @@
  */
 
 /**
- * @param {number} timeoutMs how long to wait for the whole response before rejecting
- * @returns {Promise<State>}
+ * @param {number} timeoutMs how long to wait for the whole response
+ * @returns {Promise<State | null>} null if the dashboard's server doesn't provide it in time
  */
 export async function fetchState(timeoutMs) {
-  const response = await fetch('/state', { signal: AbortSignal.timeout(timeoutMs) });
-  return response.json();
+  try {
+    const response = await fetch('/state', { signal: AbortSignal.timeout(timeoutMs) });
+    return response.ok ? await response.json() : null;
+  } catch {
+    return null;
+  }
 }

@@ -35,6 +35,10 @@ constexpr std::string_view page = R"(<!doctype html>
 <main>{}</main>
 )";
 
+constexpr std::string_view no_traces =
+    "<p>No request has left a trace yet. Once you have written part 8i, visit the shop and then "
+    "reload this page.</p>";
+
 struct Row {
   std::string id;
   RequestSummary summary;
@@ -49,6 +53,7 @@ std::string table(std::string_view title, const std::vector<Row>& rows) {
                         xml_escaped(id), xml_escaped(summary.name),
                         summary.failures == 0 ? "" : fmt::format("{} ✕", summary.failures));
   }
+  if (rows.empty()) text = "<tr><td>none";
   return fmt::format("<section><h2>{}</h2><table>{}</table></section>", title, text);
 }
 
@@ -115,8 +120,10 @@ http::Response Collector::list() const {
   std::vector<Row> failed = latest;
   std::erase_if(failed, [](const Row& row) { return row.summary.failures == 0; });
 
-  const std::string tables =
-      table("The slowest", slowest) + table("With a failure", failed) + table("The latest", latest);
+  const std::string tables = latest.empty()
+                                 ? std::string(no_traces)
+                                 : table("The slowest", slowest) + table("With a failure", failed) +
+                                       table("The latest", latest);
   return {.headers = {{"Content-Type", "text/html; charset=utf-8"}},
           .body = fmt::format(fmt::runtime(page), tables)};
 }

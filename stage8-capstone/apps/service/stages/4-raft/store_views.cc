@@ -18,10 +18,20 @@ nlohmann::json StoreViews::of(const std::string& server) const {
   return is_known ? probe->second.view : nlohmann::json();
 }
 
+nlohmann::json StoreViews::log_of(const std::string& server) const {
+  const nlohmann::json view = of(server);
+  return view.contains("log") ? view.at("log") : nlohmann::json();
+}
+
 std::string StoreViews::role_of(const std::string& server) const {
   const nlohmann::json view = of(server);
   if (view.is_null()) return "";
+  if (view.contains("log")) return view.at("log").at("role");
   return is_leader(view) ? "leader" : "follower";
+}
+
+bool StoreViews::is_silent(const std::string& server) const {
+  return probes_.contains(server) && of(server).is_null();
 }
 
 asio::awaitable<void> StoreViews::watch() {
@@ -39,9 +49,14 @@ void StoreViews::poll(const Server& server) {
     probe.connection = std::make_unique<tcp::ControlConnection>(io_, loopback(server.view), [] {});
   }
 
-  if (!probe.connection->is_up() || server.process.is_paused) probe.view = nullptr;
+  // A server that hangs must not go on looking like the leader that it once was.
+  constexpr Clock::duration view_timeout = std::chrono::seconds(2);
+  const bool is_overdue =
+      probe.connection->is_waiting() && Clock::now() - probe.asked_at > view_timeout;
+  if (!probe.connection->is_up() || server.process.is_paused || is_overdue) probe.view = nullptr;
   if (probe.connection->is_waiting()) return;
 
+  probe.asked_at = Clock::now();
   probe.connection->ask("view", [&probe](std::string_view view) {
     probe.view = nlohmann::json::parse(view, nullptr, /*allow_exceptions=*/false);
     if (!probe.view.is_object()) probe.view = nullptr;

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "runtime/clock.h"
 #include "runtime/tcp/control_connection.h"
 #include "stage8-capstone/apps/service/fleet/fleet.h"
 
@@ -20,13 +21,20 @@ class StoreViews {
   /// Returns a kv::View or shards::View, or null if the server is down, paused or on another host.
   nlohmann::json of(const std::string& server) const;
 
-  /// Returns "leader" or "follower", or an empty string if no view is available.
+  /// Returns the consensus::Status in a kv::View, or null if there is no such view.
+  nlohmann::json log_of(const std::string& server) const;
+
+  /// Returns a role such as "leader", or an empty string if no view is available.
   std::string role_of(const std::string& server) const;
+
+  /// Whether we have asked the server for its view, but lack a recent one.
+  bool is_silent(const std::string& server) const;
 
  private:
   struct Probe {
     std::unique_ptr<tcp::ControlConnection> connection;
     nlohmann::json view;
+    Clock::time_point asked_at;
   };
 
   asio::awaitable<void> watch();
