@@ -5,7 +5,6 @@
 #include "runtime/tls/certificates.h"
 #include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
 #include "stage8-capstone/apps/service/fleet/ports.h"
-#include "stage8-capstone/apps/service/stages/crashes.h"
 
 namespace octet::service::app {
 namespace {
@@ -25,7 +24,8 @@ struct Tier {
   std::string name(int number) const { return fmt::format("{}-{}", role, number); }
 };
 
-constexpr int replica_count = 3;  // per Raft group
+constexpr int replica_count = 3;              // per Raft group
+constexpr int max_store_handler_seconds = 6;  // generous, since recovery replays the whole log
 constexpr Tier store_clients{.role = "store-client",
                              .count = 3,
                              .port = ports::store_clients,
@@ -112,7 +112,7 @@ Server replica(const FleetConfig& config, int id) {
 /// We give each store node the addresses of all its peers, including groups that have never run.
 Words store_options(const FleetConfig& config, int id, const std::string& name, int view) {
   Words words = {"--control", std::to_string(view), "--data", config.data / name};
-  words.push_back(fmt::format("--watchdog={}", max_handler_time.count()));
+  words.push_back(fmt::format("--watchdog={}", max_store_handler_seconds));
 
   words.emplace_back("--nodes");
   for (int i = 1; i <= replica_count * (config.is_sharded() ? 1 + int{max_groups} : 1); ++i) {

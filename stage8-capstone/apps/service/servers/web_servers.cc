@@ -86,9 +86,11 @@ OrderLogOptions log_options(const Options& options) {
           .skew_ms = options.clock_skew_ms};
 }
 
-/// Problems are listed by the stage whose code has them.
+/// Problems are listed by the stage whose code has them, except for one that is no stage's fault.
 nlohmann::json status_of(const OrderLog& log) {
-  return {{"problems", {{"1", log.shipping_problem()}, {"2", log.clock_problem()}}}};
+  return {
+      {"problems",
+       {{"1", log.shipping_problem()}, {"2", log.clock_problem()}, {"skew", log.skew_problem()}}}};
 }
 
 /// A frontend's place in the gossip group.

@@ -12,7 +12,7 @@
 namespace octet::service::app {
 
 /// No handler should come close to this much processor time unless it loops forever.
-inline constexpr std::chrono::seconds max_handler_time(4);
+inline constexpr std::chrono::seconds max_handler_time(2);
 
 /// Call this before turning an exception into a response or ignoring it. If her code has thrown it,
 /// that code's state is suspect, and a quiet error would hide the bug.

@@ -46,7 +46,7 @@ TEST(OrderLog, MarksTheRecordsAfterARejectedMessage) {
 
   EXPECT_TRUE(log.record(OrderEvent::forwarded, 1).is_late);
   EXPECT_TRUE(log.record(OrderEvent::forwarded, 2).is_late);
-  EXPECT_NE(log.clock_problem().find("has a clock jumped?"), std::string::npos);
+  EXPECT_NE(log.skew_problem().find("has a clock jumped?"), std::string::npos);
 }
 
 TEST(OrderLog, MarksARecordThatTheClockStampsTooEarly) {

@@ -79,13 +79,15 @@ bool OrderLog::is_shipped() const {
                                std::ranges::any_of(shippers_, &LogShipper::is_idle));
 }
 
+std::string OrderLog::skew_problem() const {
+  if (!has_recent_rejection()) return "";
+  return fmt::format(
+      "records might be out of order, because timestamps arrive more than {} seconds ahead of the "
+      "wall clock; has a clock jumped?",
+      max_clock_skew_us / 1'000'000);
+}
+
 std::string OrderLog::clock_problem() const {
-  if (has_recent_rejection()) {
-    return fmt::format(
-        "records might be out of order, because timestamps arrive more than {} seconds ahead of "
-        "the wall clock; has a clock jumped?",
-        max_clock_skew_us / 1'000'000);
-  }
   if (!has_gone_backward_) return "";
   return "the hybrid clock (2a) has issued a timestamp that doesn't follow an earlier record or "
          "message";

@@ -45,6 +45,7 @@ class OrderLog {
   bool is_shipped() const;
 
   /// Describe what is wrong, or return an empty string.
+  std::string skew_problem() const;
   std::string clock_problem() const;
   std::string shipping_problem() const;
 
