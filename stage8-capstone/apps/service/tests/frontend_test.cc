@@ -80,14 +80,14 @@ class Service {
     while (!caches.empty() && found.current().empty()) io_.run_one();
   }
 
-  /// Requests a page and retains the cookie, as a browser would.
+  /// Requests a page and retains the session's cookie, as a browser would.
   std::string browse(const std::string& target) {
     const http::Response page =
         ask({{.target = target, .headers = {{"Cookie", "a=b; " + cookie}}}}).at(0);
     EXPECT_EQ(page.status, 200u) << page.body;
 
     const auto given = find_header(page.headers, "Set-Cookie");
-    if (given) cookie = given->substr(0, given->find(';'));
+    if (given && given->starts_with("session=")) cookie = given->substr(0, given->find(';'));
     return page.body;
   }
 
@@ -200,6 +200,18 @@ TEST(Frontend, AnUnconfirmedPurchaseOffersTheSameOrderAgain) {
   const std::string page = service.ask({purchase}).at(0).body;
   EXPECT_TRUE(has(page, R"(name="customer" value="70")"));
   EXPECT_TRUE(has(page, R"(value="5">Try again)"));
+}
+
+TEST(Frontend, ABrowserRemainsTheSameCustomer) {
+  Service service;
+  const http::Response first = service.ask({{.target = "/"}}).at(0);
+  const std::string given = find_header(first.headers, "Set-Cookie").value_or("");
+  service.cookie = given.substr(0, given.find(';'));
+
+  const std::string field =
+      fmt::format(R"(name="customer" value="{}")", form_value(service.cookie, "customer"));
+  EXPECT_TRUE(has(first.body, field));
+  EXPECT_TRUE(has(service.browse("/"), field));
 }
 
 TEST(Frontend, FrontendsShareASeatMapUntilAPurchase) {

@@ -142,4 +142,5 @@ export function showRaft({ servers }) {
   showReplicas(group);
   showLeaders();
   find('#consensus').textContent = describeConsensus(group);
+  find('#last-reports').hidden = group.every(({ log }) => log !== null);
 }

@@ -72,11 +72,8 @@ function describeMoves({ placements, latestAction }) {
   if (moved.length === 0) return `Since “${latestAction},” no visitor has moved.`;
 
   const share = formatShare(moved.length, returned.length);
-  const [busiest] = countByFrontend(moved).sort((a, b) => b.count - a.count);
-  return (
-    `Since “${latestAction},” ${share} of the visitors have moved, ` +
-    `${busiest.count} of those ${moved.length} to ${busiest.name}.`
-  );
+  const destinations = countByFrontend(moved).map(({ name, count }) => `${count} to ${name}`);
+  return `Since “${latestAction},” ${share} of the visitors have moved: ${destinations.join(', ')}.`;
 }
 
 /** @param {State} state */
