@@ -183,6 +183,7 @@ Checks check_view(const Request& request) {
   }
   browser.add_test("passing", "drawings.js");
   browser.add_test("passing", "text.js");
+  browser.add_test("passing", "traces.js");
   browser.add_test("passing", "cards.js");
   checks.push_back(browser.compare_picture("failing", "docs/pictures/summary.svg"));
 

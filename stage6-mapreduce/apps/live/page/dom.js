@@ -1,4 +1,5 @@
-// Helpers for finding and creating elements.
+// Helpers for finding and creating elements. Each page has its own, because tools/cmake/inline-page
+// embeds only the modules in the page's folder.
 
 /**
  * Like querySelector(), but for an element that has to exist.

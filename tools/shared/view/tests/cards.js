@@ -96,23 +96,41 @@ check('a lost map output still matters if the end of the job is announced too ea
   assertIncludes(card, 'map 0 lost on W2');
 });
 
-check('a log counts toward a majority even while its server is down', () => {
-  const cited = new Citations({ values: ['a'] });
+const entry = { term: 1, command: 'a' };
+
+/**
+ * Returns the board of three Raft servers after the first has committed an entry, and these events.
+ * @param {...Partial<RunEvent>} ending
+ */
+function raftBoardAfter(...ending) {
+  const cited = new Citations({ values: [entry.command] });
   const nouns = { 1: 'server', 2: 'server', 3: 'server' };
   const display = displayWith({ topic: 'persistence' }, nouns, { cited });
 
-  const log = [{ term: 1, command: 'a' }];
-  const end = endOf(
-    display,
-    [1, 2, 3],
-    [
-      { kind: 'start', node: 1, state: { log, commit_index: 1 } },
-      { kind: 'start', node: 2, state: { log, commit_index: 0 } },
-      { kind: 'crash', node: 2 },
-    ],
-  );
+  /** @type {Partial<RunEvent>} */
+  const commit = { kind: 'start', node: 1, state: { log: [entry], commit_index: 1 } };
+  const end = endOf(display, [1, 2, 3], [commit, ...ending]);
+  return textOf(display.part.topic.cards?.board?.(end));
+}
 
-  assertEqual(textOf(display.part.topic.cards?.board?.(end)), 'a is on | S1 | S2 | committed');
+check('a log counts toward a majority even while its server is down', () => {
+  const board = raftBoardAfter(
+    { kind: 'start', node: 2, state: { log: [entry], commit_index: 0 } },
+    { kind: 'crash', node: 2 },
+  );
+  assertEqual(board, 'a is on | S1 | S2 | committed');
+});
+
+check('the board blames a server that commits an entry that a majority never had', () => {
+  assertIncludes(raftBoardAfter(), 'no majority, yet S1 has committed it');
+});
+
+check('the board blames a server that drops a committed entry, and not the leader', () => {
+  const board = raftBoardAfter(
+    { kind: 'start', node: 2, state: { log: [entry], commit_index: 1 } },
+    { kind: 'deliver', node: 2, state: { log: [], commit_index: 1 } },
+  );
+  assertIncludes(board, 'committed, but gone from S2');
 });
 
 check('a client shows the call that has ended last, however many have begun since', () => {

@@ -1,37 +1,14 @@
-// Tests how the page words, names and simplifies things.
+// Tests how the page words and names things.
 
-/** @import {TraceHead} from '../page/run/trace.js' */
-import { Simplifier } from '../page/run/simplify.js';
-import { readTrace } from '../page/run/trace.js';
 import { withTags } from '../page/text/prose.js';
 import { detailedSummary, fullText, shortSummary } from '../page/text/summaries.js';
 import { plainWords } from '../page/topics/vocabulary.js';
 import { displayWith } from './support/displays.js';
-import { assertEqual, assertThrows, check, finishReport, started } from './support/report.js';
+import { assertEqual, check, finishReport, started } from './support/report.js';
 
 await started();
 const display = displayWith({ topic: 'election' }, { 2: 'server', 4: 'server' });
 const { names } = display;
-const largeId = 2 ** 32 - 1;
-
-/** @param {...object} lines */
-function jsonLines(...lines) {
-  return lines.map((line) => JSON.stringify(line)).join('\n');
-}
-
-/**
- * Simplifies a run of one event that has these commands.
- * @param {Partial<TraceHead>} verdict
- * @param {string[]} commands
- */
-function simplify(verdict, commands) {
-  const head = { nodes: [1, largeId, 4], violation: 'an entry is lost', ...verdict };
-  const event = { node: largeId, content: { leader: '0xffffffff', term: largeId, commands } };
-  const trace = readTrace(jsonLines(head, event, { events: 1 }));
-
-  new Simplifier(trace).apply(trace, { outages: [], roles: [], timers: [] });
-  return { head: trace.head, event: trace.events[0] };
-}
 
 check('short labels tell similar messages apart', () => {
   const [one, other] = [2, 3].map((commit) => {
@@ -50,37 +27,6 @@ check('a random id is exact in the full text, and absent from a summary', () => 
   const payload = { name: 'Write', content: '{"actor":4565693514163747263,"leader_commit":3}' };
   assertEqual(fullText(payload), 'Write {actor: 4565693514163747263, leader_commit: 3}');
   assertEqual(detailedSummary(payload, names), 'Write: leader_commit 3');
-});
-
-check('a failed run gets simple ids and values', () => {
-  const violation = 'server 0xffffffff has "c 1 xx"';
-  const { head, event } = simplify({ violation }, ['c 1 xx', 'c 2 x']);
-
-  assertEqual(head.nodes, [1, 5, 4]);
-  assertEqual(head.violation, 'server 5 has "c 1"');
-  assertEqual(event.node, 5);
-  assertEqual(event.content, { leader: 5, term: largeId, commands: ['c 1', 'c 2'] });
-});
-
-const whenPaddingMatters = [
-  { reason: 'two differ only in its length', verdict: {}, commands: ['c 1 xx', 'c 1 x'] },
-  { reason: 'another one lacks only that', verdict: {}, commands: ['c 1 xx', 'c 1'] },
-  { reason: 'the failure is about costs', verdict: { kind: 'cost' }, commands: ['c 1 xx', 'c 2'] },
-];
-
-for (const { reason, verdict, commands } of whenPaddingMatters) {
-  check(`values keep their padding if ${reason}`, () => {
-    assertEqual(simplify(verdict, commands).event.content.commands, commands);
-  });
-}
-
-check('a trace without its final count is rejected', () => {
-  assertThrows(() => readTrace(jsonLines({ nodes: [1] }, { kind: 'start', node: 1 })));
-});
-
-check('a trace with fewer events than its final count is rejected', () => {
-  const text = jsonLines({ nodes: [1] }, { kind: 'start', node: 1 }, { events: 2 });
-  assertThrows(() => readTrace(text));
 });
 
 check('only ids become tags', () => {

@@ -8,13 +8,19 @@ import { jsonBlock } from '../json/block.js';
 import { formatJson } from '../json/format.js';
 import { parseJson } from '../json/parse.js';
 import { handlerOf, numberOf, payloadOf } from '../run/events.js';
-import { actorOf, bareSentence } from '../text/sentences.js';
+import { clipped } from '../text/format.js';
+import { actorOf, detailedSentence } from '../text/sentences.js';
 import { byId, element, setChildren } from '../util/dom.js';
 import { fold, linkButton } from '../util/widgets.js';
 import { clockFacts, factsAbout, factsTable } from './event_facts.js';
 import { legend } from './legend.js';
 
 /** @typedef {(event: RunEvent) => void} Choose selects another event */
+
+const maxSentenceLength = 240;
+
+/** The drawings of more nodes would push the event's details far out of view. */
+const maxDrawnNodes = 12;
 
 /**
  * Describes the pane's chosen event, or explains the diagram if there is none.
@@ -58,6 +64,7 @@ function introduction(pane) {
  */
 function describeEvent(pane, event, choose) {
   const { run, display } = pane;
+  const sentence = clipped(detailedSentence(event, display.names), maxSentenceLength);
   const details = [
     ...relations(pane, event, choose),
     ...printedText(event),
@@ -67,19 +74,22 @@ function describeEvent(pane, event, choose) {
 
   return [
     element('h2', {}, `${numberOf(event)} ${actorOf(event, display.names)}`),
-    element('p', { class: 'sentence' }, bareSentence(event, display.names)),
+    element('p', { class: 'sentence' }, sentence),
     ...drawnStates(pane, event),
     ...(run.isTour ? [fold('Details of this event', ...details)] : details),
   ];
 }
 
 /**
- * Draws the declared fields of all nodes after the event, outlining what it has changed.
+ * Draws the declared fields after the event, outlining what it has changed. In a large system, we
+ * draw only those of the event's own node.
  * @param {Pane} pane
  * @param {RunEvent} event
  */
 function drawnStates({ run, display, filter }, event) {
-  const nodes = run.head.nodes.filter((id) => filter.showsLane({ id, isClient: false }));
+  const shown = run.head.nodes.filter((id) => filter.showsLane({ id, isClient: false }));
+  const nodes = shown.length <= maxDrawnNodes ? shown : shown.filter((id) => id === event.node);
+
   const subjects = nodes.map((id) => {
     const { now, before, since } = run.stateAt(id, event.index);
     const name = display.names.full(id) + (run.isDown(id, event.index) ? ' (down)' : '');

@@ -6,6 +6,7 @@
 /** @import {Stop} from './stops.js' */
 import { handlerOf } from '../run/events.js';
 import { hasMissedDeadline, witnessKind } from '../run/failure.js';
+import { sendIfOvertaken } from '../run/messages.js';
 import { clipped, countOf, durationText } from '../text/format.js';
 import { withTags } from '../text/prose.js';
 import { taggedSentence } from '../text/sentences.js';
@@ -45,6 +46,13 @@ function captionOfEvent(run, focus, display) {
   if (handler) {
     sentences.push(`The cause is event ${handler.index + 1}: ${describe(handler, display)}.`);
   }
+
+  const staleSend = kind ? sendIfOvertaken(run, handler ?? focus) : undefined;
+  if (staleSend) {
+    const time = durationText(staleSend.at);
+    sentences.push(`That message was sent at ${time}, and newer ones have overtaken it.`);
+  }
+
   if (focus === run.failure && hasMissedDeadline(run)) {
     sentences.push(describeWait(run, focus, display));
   }

@@ -1,10 +1,15 @@
 // What a failed run's witnesses stand for.
 
 /** @import {RunEvent} from './events.js' */
+/** @import {Operation} from './operations.js' */
 /** @import {Run} from './run.js' */
 /** @import {TraceHead} from './trace.js' */
+import { present } from '../util/lists.js';
 
-/** @typedef {'Violation' | 'Last change' | 'Evidence' | 'Injected fault'} WitnessKind */
+/**
+ * @typedef {'Violation' | 'Example' | 'Last change' | 'Unanswered call'} FailureKind
+ * @typedef {FailureKind | 'Evidence' | 'Injected fault'} WitnessKind
+ */
 
 /**
  * Says why an event is a witness, or returns null if it isn't one or the run has passed.
@@ -14,14 +19,26 @@
  */
 export function witnessKind(run, event) {
   if (!run.head.violation || !event || !run.witnesses.includes(event)) return null;
-  if (event === run.failure) {
-    // If the test has marked nothing, we don't know that this event is the wrong one.
-    const isMarkedByTest = run.head.witnesses.length > 0;
-    return isMarkedByTest && !hasMissedDeadline(run) ? 'Violation' : 'Last change';
-  }
+  if (event === run.failure) return kindOfFailure(run, event);
 
   // The model checker also marks the faults that it has injected.
   return run.head.world === 'search' ? 'Injected fault' : 'Evidence';
+}
+
+/**
+ * @param {Run} run
+ * @param {RunEvent} failure
+ * @returns {FailureKind}
+ */
+function kindOfFailure(run, failure) {
+  const { head, events, operations } = run;
+  if (failure === unansweredInput(head, events, operations)) return 'Unanswered call';
+
+  // If the test has marked nothing, we don't know that this event is the wrong one.
+  if (head.witnesses.length === 0 || hasMissedDeadline(run)) return 'Last change';
+
+  // A limit on costs usually applies to a total, to which the marked event merely contributes.
+  return head.kind === 'cost' ? 'Example' : 'Violation';
 }
 
 /**
@@ -35,18 +52,50 @@ export function hasMissedDeadline({ head, failure }) {
 }
 
 /**
- * A missed deadline has no witness. Its verdict describes the final states of the nodes that it
- * names, so we look for the last event that has changed one of those. A restart always counts.
+ * A missed deadline has no witness, so we look for the event after which the nodes that the verdict
+ * names got stuck. Returns undefined for any other run, or if there is no such event.
+ * @param {TraceHead} head
+ * @param {RunEvent[]} events
+ * @param {Operation[]} operations
+ */
+export function startOfStall(head, events, operations) {
+  if (!lacksWitnessOfStall(head)) return undefined;
+
+  const candidates = [lastChange(head, events), unansweredInput(head, events, operations)];
+  return present(candidates)
+    .sort((one, other) => one.index - other.index)
+    .at(-1);
+}
+
+/** @param {TraceHead} head */
+function lacksWitnessOfStall({ kind, witnesses }) {
+  return kind === 'progress' && witnesses.length === 0;
+}
+
+/**
+ * Returns the input with which a named node has received its oldest call that has no result.
+ * @param {TraceHead} head
+ * @param {RunEvent[]} events
+ * @param {Operation[]} operations
+ */
+function unansweredInput(head, events, operations) {
+  if (!lacksWitnessOfStall(head)) return undefined;
+
+  const accused = head.violation_nodes;
+  const open = operations.find(({ call, result }) => !result && accused.includes(call.peer));
+  return open && events.find(({ kind, cause }) => kind === 'input' && cause === open.call);
+}
+
+/**
+ * Returns the last event that has changed the view of a named node. A restart always counts.
  * @param {TraceHead} head
  * @param {RunEvent[]} events
  */
-export function lastChangeOfAccused({ kind, witnesses, violation_nodes: accused }, events) {
-  if (kind !== 'progress' || witnesses.length > 0) return undefined;
-
+function lastChange({ violation_nodes: accused }, events) {
   /** @type {Map<number, string>} */
   const views = new Map();
   /** @type {RunEvent | undefined} */
-  let lastChange;
+  let latest;
 
   for (const event of events) {
     if (event.state === undefined || !accused.includes(event.node)) continue;
@@ -54,8 +103,8 @@ export function lastChangeOfAccused({ kind, witnesses, violation_nodes: accused 
     const view = JSON.stringify(event.state);
     const previous = views.get(event.node);
     const isChange = view !== previous || event.kind === 'start';
-    if (previous !== undefined && isChange) lastChange = event;
+    if (previous !== undefined && isChange) latest = event;
     views.set(event.node, view);
   }
-  return lastChange;
+  return latest;
 }

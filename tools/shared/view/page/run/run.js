@@ -7,7 +7,7 @@
 import { present, unique } from '../util/lists.js';
 import { EventLog } from './event_log.js';
 import { exactState, isClientEvent } from './events.js';
-import { lastChangeOfAccused } from './failure.js';
+import { startOfStall } from './failure.js';
 import { joinMessages } from './messages.js';
 import { readOperations } from './operations.js';
 import { joinWrites } from './writes.js';
@@ -31,9 +31,12 @@ export class Run {
     /** In a tour, the captions belong to the witnesses. Other runs have no captions. */
     this.captions = data.marks.tour;
 
+    this.operations = readOperations(data.exports.history?.text ?? '', events, data.marks);
+    this.operationOf = operationsByEvent(this.operations);
+
     /** @param {number} number counts from 1 */
     const eventWithNumber = (number) => events[number - 1];
-    const decisive = lastChangeOfAccused(head, events) ?? eventWithNumber(data.decisive);
+    const decisive = startOfStall(head, events, this.operations) ?? eventWithNumber(data.decisive);
 
     /** The events that show a violation, or that a tour's captions are about. */
     this.witnesses = unique(present([...head.witnesses.map(eventWithNumber), decisive]));
@@ -53,9 +56,6 @@ export class Run {
 
     this.messageOf = joinMessages(events);
     this.messages = unique([...this.messageOf.values()]);
-
-    this.operations = readOperations(data.exports.history?.text ?? '', events, data.marks);
-    this.operationOf = operationsByEvent(this.operations);
 
     this.log = new EventLog(head.nodes, joinWrites(events));
     for (const event of events) this.log.append(event);

@@ -43,8 +43,10 @@ export function joinWrites(events) {
 }
 
 /**
+ * The oldest writes in flight may survive a crash. A trace has their number only at the start of
+ * the crash's text, as in "1 of 2 writes in flight survive" (runtime/sim/world_faults.cc).
  * @param {Write[]} writes
- * @param {RunEvent} crash its text begins with the number of writes that survive, if any do
+ * @param {RunEvent} crash
  */
 function settleAtCrash(writes, crash) {
   const survivorCount = Number.parseInt(crash.text, 10) || 0;

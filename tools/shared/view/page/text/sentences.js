@@ -72,6 +72,15 @@ export function shortSentence(event, names) {
 }
 
 /**
+ * Includes every field that means something to a reader, but only the length of a long list.
+ * @param {RunEvent} event
+ * @param {Names} names
+ */
+export function detailedSentence(event, names) {
+  return sentenceWith(event, names, parenthesizedSummary(payloadOf(event), names));
+}
+
+/**
  * Includes all fields, exactly as they were recorded.
  * @param {RunEvent} event
  * @param {Names} names

@@ -41,6 +41,14 @@ export class Moment {
     return this.#log.stateReports(this.id, this.last).at(-1)?.state;
   }
 
+  /**
+   * All views that the node has had so far, with the oldest first.
+   * @returns {any[]}
+   */
+  get views() {
+    return this.#log.stateReports(this.id, this.last).map(({ state }) => state);
+  }
+
   get isDown() {
     return this.#log.isDown(this.id, this.last);
   }

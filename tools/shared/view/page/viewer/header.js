@@ -35,7 +35,7 @@ export function showHeader(panes, simplifications, goTo) {
   setChildren(
     byId('head'),
     roleLegend(panes),
-    element('h1', {}, title, ' ', subtitle),
+    element('h1', {}, ...breakable(title), ' ', subtitle),
     isAlone && verdict(pane, goTo),
     element('div', { id: 'circumstances' }, ...circumstances(run, simplifications)),
   );
@@ -44,6 +44,14 @@ export function showHeader(panes, simplifications, goTo) {
   for (const each of panes) {
     setChildren(each.caption, nameAmong(each.run, panes), verdict(each, goTo));
   }
+}
+
+/**
+ * Lets a long name such as "Replication.AStaleRequestTruncatesNothing" wrap after its dot.
+ * @param {string} title
+ */
+function breakable(title) {
+  return title.split(/(?<=\.)/).flatMap((piece) => [piece, element('wbr')]);
 }
 
 /** @param {Pane[]} panes */

@@ -50,6 +50,10 @@ export class RunPage {
     const fitsScene = nodeCount > 0 && nodeCount <= maxNodesInScene && run.events.length > 0;
     if (fitsScene && !this.comparison) this.#addPlayer(run, display);
 
+    // Without a scene, it is up to the panel to say what has happened at the failure.
+    const isTooLargeForScene = nodeCount > maxNodesInScene;
+    if (isTooLargeForScene && run.head.violation && !this.comparison) this.goToFailure();
+
     onNewColorScheme(() => {
       for (const pane of this.panes) pane.requestPaint();
       this.#updatePanel();

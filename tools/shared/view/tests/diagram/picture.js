@@ -4,7 +4,7 @@
 import { isLinkChange, numberOf } from '../../page/run/events.js';
 import { copyCount } from '../../page/run/messages.js';
 import { ascending, range } from '../../page/util/lists.js';
-import { assert, assertEqual, check, inform } from '../support/report.js';
+import { assert, assertEqual, assertIncludes, check, inform } from '../support/report.js';
 import { assertNothingHasRun, click, find, textsOf } from '../support/user.js';
 import { assertInView } from './pointer.js';
 
@@ -22,9 +22,7 @@ export function checkOpening({ activePane: pane, comparison }) {
   const { head, failure, internalEvents } = pane.run;
 
   check('no markup from the trace has been executed', assertNothingHasRun);
-  check('the title is shown as it is', () =>
-    assertEqual(find('h1').firstChild?.textContent, head.title),
-  );
+  check('the title is shown as it is', () => assertIncludes(find('h1').textContent, head.title));
 
   if (head.violation && !comparison) {
     check('it opens at the failure', () => assertInView(pane, failure));

@@ -5,8 +5,9 @@
 /** @import {Request} from '../requests.js' */
 /** @import {Progress, Topic} from '../topic.js' */
 import { quoted } from '../../text/format.js';
+import { keyText } from '../operations.js';
 import { between } from '../progress.js';
-import { eventsOf, keyText, recentRequests, responseChip, unsuccessfulChip } from '../requests.js';
+import { eventsOf, recentRequests, responseChip, unsuccessfulChip } from '../requests.js';
 import { chip, row } from '../rows.js';
 import { quorumsTour } from './quorums_tour.js';
 import { copiesIn, requestsOf, siblingWords, valueRows, valueWords } from './replicas.js';

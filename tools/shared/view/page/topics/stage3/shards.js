@@ -7,15 +7,13 @@
 /** @import {HeldSlot} from './slots.js' */
 import { quoted } from '../../text/format.js';
 import { present } from '../../util/lists.js';
+import { alternativeOf, operationWords, resultWords } from '../operations.js';
 import { bestOf, between } from '../progress.js';
 import {
-  alternativeOf,
   eventsOf,
-  operationWords,
   recentRequests,
   requestsAt,
   responseChip,
-  resultWords,
   unsuccessfulChip,
 } from '../requests.js';
 import { chip, listRow, row } from '../rows.js';

@@ -2,7 +2,7 @@
 
 /** @import {Moment} from '../moment.js' */
 /** @import {TourSettings} from '../topic.js' */
-import { operationWords, resultWords } from '../requests.js';
+import { operationWords, resultWords } from '../operations.js';
 import { chip, row } from '../rows.js';
 import { heldSlots, largeSlotChip, mapChips } from './slots.js';
 

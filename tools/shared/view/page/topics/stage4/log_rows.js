@@ -1,6 +1,7 @@
 // The rows about replicated logs, which the topics of 4b and 4c share.
 
 /** @import {Moment} from '../moment.js' */
+import { listOf } from '../../text/format.js';
 import { present } from '../../util/lists.js';
 import { chip, row, tally } from '../rows.js';
 
@@ -92,25 +93,49 @@ export function replicationRows(at, obstacleOf = () => 'not committed') {
  */
 function entryRow(at, entry, obstacle) {
   const servers = at.ofEachNode();
-  const holders = servers.filter((server) => hasEntry(server, entry));
-  const committer = holders.find(({ view }) => view.commit_index >= entry.index);
-  const hasMajority = holders.length > servers.length / 2;
-
-  let status = chip(hasMajority ? obstacle : 'no majority', 'vacant');
-  if (committer && hasMajority) status = chip('committed', 'good');
-  if (committer && !hasMajority) {
-    status = chip(`no majority, yet ${at.tag(committer.id)} has committed it`, 'bad');
-  }
+  const holders = servers.filter(({ view }) => hasEntry(view, entry));
 
   const tags = holders.map(({ id }) => at.tag(id));
+  const status = statusChip(at, entry, holders, obstacle);
   return row(`${at.boxLabel(entry.command)} is on`, ...tally(tags, servers.length), status);
+}
+
+/**
+ * Says whether an entry is committed. If it is, but on too few servers, either the commit was
+ * premature or some server has lost the entry since.
+ * @param {Moment} at
+ * @param {Entry} entry
+ * @param {Moment[]} holders
+ * @param {string} obstacle
+ */
+function statusChip(at, entry, holders, obstacle) {
+  const majority = Math.floor(at.nodes.length / 2) + 1;
+  const hasMajority = holders.length >= majority;
+
+  const committer = holders.find(({ view }) => view.commit_index >= entry.index);
+  if (!committer) return chip(hasMajority ? obstacle : 'no majority', 'vacant');
+  if (hasMajority) return chip('committed', 'good');
+
+  const losers = at.ofEachNode().filter((server) => hasLostEntry(server, entry));
+  if (holders.length + losers.length < majority) {
+    return chip(`no majority, yet ${at.tag(committer.id)} has committed it`, 'bad');
+  }
+  return chip(`committed, but gone from ${listOf(losers.map(({ id }) => at.tag(id)))}`, 'bad');
 }
 
 /**
  * @param {Moment} server
  * @param {Entry} entry
  */
-function hasEntry({ view }, { index, term, command }) {
+function hasLostEntry(server, entry) {
+  return !hasEntry(server.view, entry) && server.views.some((view) => hasEntry(view, entry));
+}
+
+/**
+ * @param {any} view
+ * @param {Entry} entry
+ */
+function hasEntry(view, { index, term, command }) {
   const own = view?.log[index - (view.first ?? 1)];
   return own?.term === term && own.command === command;
 }

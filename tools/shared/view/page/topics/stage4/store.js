@@ -4,16 +4,13 @@
 /** @import {Request} from '../requests.js' */
 /** @import {Progress, Topic} from '../topic.js' */
 import { countOf, quoted, readable } from '../../text/format.js';
+import { alternativeOf, keyText, operationWords, resultWords } from '../operations.js';
 import { between } from '../progress.js';
 import {
-  alternativeOf,
   eventsOf,
-  keyText,
-  operationWords,
   recentRequests,
   requestsAt,
   responseChip,
-  resultWords,
   unsuccessfulChip,
 } from '../requests.js';
 import { chip, row } from '../rows.js';

@@ -6,12 +6,11 @@
 /** @import {Rows} from '../rows.js' */
 /** @import {Topic} from '../topic.js' */
 import { countOf, quoted } from '../../text/format.js';
+import { alternativeOf, resultWords } from '../operations.js';
 import {
-  alternativeOf,
   eventsOf,
   requestsAt,
   responseChip,
-  resultWords,
   sortedByActivity,
   unsuccessfulChip,
 } from '../requests.js';

@@ -4,7 +4,7 @@
 /** @import {Moment} from '../moment.js' */
 /** @import {Rows} from '../rows.js' */
 /** @import {TourSettings} from '../topic.js' */
-import { resultWords } from '../requests.js';
+import { resultWords } from '../operations.js';
 import { chip, row } from '../rows.js';
 
 /** The nodes in the tour's run. */
