@@ -80,6 +80,7 @@ Index Cluster::end_of_log(NodeId id) const {
 void Cluster::wait_until_in_log(const std::string& command, NodeId id, Duration within) {
   if (world_.run_until([&] { return has_in_log(id, command); }, within)) return;
   grading::fail(
+      about_replication({id}) +
       describe("{} is missing {}, although it is connected to a leader that has this entry",
                name(id), in_quotes(command)) +
       cite("4b.6").see("§5.3"));

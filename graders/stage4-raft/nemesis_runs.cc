@@ -178,7 +178,10 @@ void expect_the_log_to_spread(World& world, Cluster& cluster, const std::vector<
   if (world.run_until(is_over, cluster.election_bound() + time_for_the_backlog(cluster, leader)))
     return;
 
-  grading::fail(describe("{} leads a connected majority ({}), but has not replicated and committed "
+  std::vector<NodeId> behind = healthy;
+  std::erase_if(behind, has_all);
+  grading::fail(cluster.about_replication(behind) +
+                describe("{} leads a connected majority ({}), but has not replicated and committed "
                          "its log up to index {}",
                          name(leader), names({healthy.begin(), healthy.end()}),
                          number(before.last_index)) +

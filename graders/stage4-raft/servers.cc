@@ -1,6 +1,12 @@
 #include "graders/stage4-raft/servers.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "graders/harness/world/about.h"
 
 namespace octet::raft::grader {
 namespace {
@@ -20,6 +26,13 @@ std::shared_ptr<Traffic> measure_matching(
         traffic->largest = std::max<std::uint64_t>(traffic->largest, sent.bytes.size());
       });
   return measurement;
+}
+
+/// Formats a group such as "servers 4 and 9 are followers in term 3".
+Description describe_role(const std::set<NodeId>& ids, Role role, Term term) {
+  const std::string noun = name_of(role);
+  return describe("{} {} in term {}", names(ids),
+                  ids.size() == 1 ? "is a " + noun : "are " + noun + "s", number(term));
 }
 
 }  // namespace
@@ -56,6 +69,28 @@ std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId
     if (now.role == Role::leader && now.term == latest) leader = id;
   }
   return leader;
+}
+
+Violation with_roles(const Violation& failure, const World& world, const std::vector<NodeId>& among,
+                     const std::function<Status(NodeId)>& status) {
+  std::vector<NodeId> running = among;
+  std::erase_if(running, [&](NodeId id) { return !world.is_up(id); });
+  if (running.empty()) return failure;
+
+  std::map<std::pair<Term, Role>, std::set<NodeId>> groups;
+  for (const NodeId id : running) groups[{status(id).term, status(id).role}].insert(id);
+  Description roles;
+  for (const auto& [standing, ids] : groups) {
+    roles += roles.empty() ? "\n  at the end, " : "; ";
+    roles += describe_role(ids, standing.second, standing.first);
+  }
+
+  const NodeId subject = std::ranges::max(running, {}, [&](NodeId id) {
+    const Status now = status(id);
+    return std::tuple(now.role == Role::leader, now.role == Role::candidate, now.term);
+  });
+  const NodeId farthest_behind = *groups.begin()->second.begin();
+  return grading::about({subject, farthest_behind}) + failure + roles;
 }
 
 bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& servers,

@@ -64,6 +64,11 @@ bool contains(const std::vector<NodeId>& servers, NodeId id);
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
                                     const std::function<Status(NodeId)>& status);
 
+/// Completes the `failure` after latest_leader() has found no leader, by listing the servers' roles
+/// and terms. The report will follow a stale leader, or else a candidate of the latest term.
+Violation with_roles(const Violation& failure, const World& world, const std::vector<NodeId>& among,
+                     const std::function<Status(NodeId)>& status);
+
 /// Returns whether a diskless protocol can tolerate crashing `id` now. The servers that keep their
 /// state must still be a majority, and the record that `id` wrote at startup must be on disk.
 bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& servers,

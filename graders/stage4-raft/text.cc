@@ -24,8 +24,13 @@ Description in_quotes(const std::string& command) {
   return quote(grading::shortened(printable(command), 40));
 }
 
+std::string name_of(Role role) {
+  if (role == Role::leader) return "leader";
+  return role == Role::candidate ? "candidate" : "follower";
+}
+
 void PrintTo(Role role, std::ostream* out) {
-  *out << (role == Role::leader ? "leader" : role == Role::candidate ? "candidate" : "follower");
+  *out << name_of(role);
 }
 
 Description to_string(const Entry& entry) {

@@ -27,6 +27,8 @@ Description names(const std::set<NodeId>& ids);
 /// Quotes a command, truncating it if necessary.
 Description in_quotes(const std::string& command);
 
+std::string name_of(Role role);
+
 /// Allows GoogleTest to print a Role by name.
 void PrintTo(Role role, std::ostream* out);
 

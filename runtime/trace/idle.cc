@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 #include <tuple>
+#include <utility>
 
 #include "runtime/trace/clues.h"
 
@@ -12,6 +13,7 @@ namespace octet::trace {
 namespace {
 
 using Kind = Event::Kind;
+using Steps = std::vector<std::uint64_t>;
 using StepKey = std::tuple<Kind, NodeId, NodeId, std::string_view, std::string_view>;
 
 constexpr std::size_t min_rounds = 3;  // of a cycle
@@ -34,29 +36,80 @@ std::set<std::uint64_t> steps_with_results(const Trace& trace) {
   return steps;
 }
 
-/// Returns the first step that receives a message from this step, or 0.
+/// Returns the node's position among those that the violation mentions. Any others come last.
+std::ptrdiff_t order_of_mention(const Trace& trace, NodeId node) {
+  const std::vector<NodeId>& named = trace.violation.mentions.nodes;
+  return std::ranges::find(named, node) - named.begin();
+}
+
+/// Returns a step that receives a message from this step, or 0. We prefer the nodes that the
+/// violation mentions, and then the earliest step.
 std::uint64_t receiving_step(const Trace& trace, std::uint64_t step) {
   std::set<std::uint64_t> sent;
+  std::vector<std::uint64_t> deliveries;
   for (std::uint64_t number = step + 1; number <= trace.events.size(); ++number) {
     const Event& event = trace.events[number - 1];
     if (event.kind == Kind::send && event.cause == step) sent.insert(event.id);
-    if (event.kind == Kind::deliver && sent.contains(event.id)) return number;
+    if (event.kind == Kind::deliver && sent.contains(event.id)) deliveries.push_back(number);
+  }
+  if (deliveries.empty()) return 0;
+
+  return std::ranges::min(deliveries, {}, [&](std::uint64_t number) {
+    return order_of_mention(trace, trace.events[number - 1].node);
+  });
+}
+
+/// Returns the last event at which a node or a link went down or came back, or 0.
+std::uint64_t last_fault(const Trace& trace) {
+  for (std::uint64_t number = trace.events.size(); number > 0; --number) {
+    const Kind kind = trace.events[number - 1].kind;
+    if (Kind::crash <= kind && kind <= Kind::heal) return number;
   }
   return 0;
 }
 
-/// Returns the timer steps that change their node's state and send a message, by node and timer.
-std::map<std::pair<NodeId, std::string_view>, std::vector<std::uint64_t>> attempts_in(
-    const Trace& trace) {
+Duration end_of(const Trace& trace) {
+  return std::max(trace.end, trace.events.back().at);
+}
+
+/// Returns one round with the steps after `since` that lead to and from one of these repetitions.
+Cycle cycle_through(const Trace& trace, const Steps& repetitions, std::uint64_t since) {
+  // We take the next to last round, since the end of the run may have cut the last one short.
+  Steps steps = {repetitions.end()[-2]};
+  std::set<StepKey> seen = {key_of(trace.events[steps.front() - 1])};
+  const auto extends = [&](std::uint64_t step) {
+    return step > since && steps.size() < max_steps_of_round &&
+           seen.insert(key_of(trace.events[step - 1])).second;
+  };
+
+  for (std::uint64_t step = 0; extends(step = sending_step(trace, steps.front()));)
+    steps.insert(steps.begin(), step);
+  for (std::uint64_t step = 0; extends(step = receiving_step(trace, steps.back()));)
+    steps.push_back(step);
+  return {.steps = steps, .count = repetitions.size(), .first = repetitions.front()};
+}
+
+/// Whether these steps have kept their pace up to the end of the run.
+bool go_on(const Trace& trace, const Steps& steps) {
+  if (steps.size() < min_rounds) return false;
+  const Duration last = trace.events[steps.back() - 1].at;
+  const Duration two_rounds = last - trace.events[steps.end()[-3] - 1].at;
+  return end_of(trace) - last <= 2 * two_rounds;
+}
+
+/// Returns the timer steps since the last fault that change their node's state and send a message,
+/// by node and timer.
+std::map<std::pair<NodeId, std::string_view>, Steps> attempts_in(const Trace& trace) {
+  const std::uint64_t since = last_fault(trace);
   const std::vector<const std::string*> before = states_before(trace);
-  std::map<std::pair<NodeId, std::string_view>, std::vector<std::uint64_t>> attempts;
+  std::map<std::pair<NodeId, std::string_view>, Steps> attempts;
   for (const Event& send : trace.events) {
-    if (send.kind != Kind::send || send.cause == 0) continue;
+    if (send.kind != Kind::send || send.cause <= since) continue;
     const Event& step = trace.events[send.cause - 1];
     const std::string* const old = before[send.cause - 1];
     if (step.kind != Kind::fire || old == nullptr || *old == step.state) continue;
 
-    std::vector<std::uint64_t>& steps = attempts[{step.node, step.name}];
+    Steps& steps = attempts[{step.node, step.name}];
     if (steps.empty() || steps.back() != send.cause) steps.push_back(send.cause);
   }
   return attempts;
@@ -90,52 +143,60 @@ std::vector<bool> repeated_events(const Trace& trace) {
 }
 
 Cycle find_cycle(const Trace& trace, const Stall& stall) {
-  std::map<StepKey, std::vector<std::uint64_t>> alike;
+  std::map<StepKey, Steps> alike;
   for (std::uint64_t number = stall.progress + 1; number <= trace.events.size(); ++number) {
     const Event& event = trace.events[number - 1];
     if (event.kind <= Kind::input && event.node == stall.node)
       alike[key_of(event)].push_back(number);
   }
+  std::erase_if(alike, [](const auto& each) { return each.second.size() < min_rounds; });
+  if (alike.empty()) return {};
 
-  const auto most =
-      std::ranges::max_element(alike, {}, [](const auto& each) { return each.second.size(); });
-  if (most == alike.end() || most->second.size() < min_rounds) return {};
-
-  // We take the next to last round, since the end of the run may have cut the last one short.
-  std::vector<std::uint64_t> steps = {most->second.end()[-2]};
-  std::set<StepKey> seen = {most->first};
-  const auto extends = [&](std::uint64_t step) {
-    return step > stall.progress && steps.size() < max_steps_of_round &&
-           seen.insert(key_of(trace.events[step - 1])).second;
-  };
-  for (std::uint64_t step = 0; extends(step = sending_step(trace, steps.front()));)
-    steps.insert(steps.begin(), step);
-  for (std::uint64_t step = 0; extends(step = receiving_step(trace, steps.back()));)
-    steps.push_back(step);
-  return {steps, most->second.size()};
+  const auto best = std::ranges::min_element(alike, {}, [&](const auto& each) {
+    const NodeId peer = trace.events[each.second.front() - 1].peer;
+    return std::pair(order_of_mention(trace, peer), -std::ssize(each.second));
+  });
+  return cycle_through(trace, best->second, stall.progress);
 }
 
 Cycle find_repeated_attempt(const Trace& trace) {
-  std::vector<std::uint64_t> most;
-  for (auto& [timer, steps] : attempts_in(trace)) {
-    const bool goes_on = trace.events[steps.back() - 1].at >= last_quarter_of(trace);
-    if (goes_on && steps.size() > most.size()) most = std::move(steps);
-  }
-  if (most.size() < min_rounds) return {};
+  auto attempts = attempts_in(trace);
+  std::erase_if(attempts, [&](const auto& each) { return !go_on(trace, each.second); });
+  if (attempts.empty()) return {};
 
-  // We take the next to last round, since the end of the run may have cut the last one short.
-  std::vector<std::uint64_t> steps = {most.end()[-2]};
-  while (steps.size() < max_steps_of_round) {
-    const std::uint64_t next = receiving_step(trace, steps.back());
-    if (next == 0) break;
-    steps.push_back(next);
+  const auto best = std::ranges::min_element(attempts, {}, [&](const auto& each) {
+    return std::pair(order_of_mention(trace, each.first.first), -std::ssize(each.second));
+  });
+  return cycle_through(trace, best->second, /*since=*/0);
+}
+
+Cycle find_storm(const Trace& trace) {
+  // In a healthy run, each timer or input leads to about one message of a type on each link.
+  constexpr std::size_t min_deliveries_per_trigger = 3;
+  constexpr std::size_t min_deliveries = 100;
+
+  const Duration begin = last_quarter_of(trace);
+  std::map<std::tuple<Kind, NodeId, NodeId, std::string_view>, Steps> alike;
+  std::size_t triggers = 0;
+  for (std::uint64_t number = last_fault(trace) + 1; number <= trace.events.size(); ++number) {
+    const Event& event = trace.events[number - 1];
+    if (event.kind > Kind::input || event.at < begin) continue;
+    alike[{event.kind, event.node, event.peer, event.name}].push_back(number);
+    if (event.kind != Kind::deliver) ++triggers;
   }
-  return {steps, most.size()};
+
+  const auto most =
+      std::ranges::max_element(alike, {}, [](const auto& each) { return each.second.size(); });
+  if (most == alike.end() || most->second.size() < min_deliveries) return {};
+
+  const bool is_restless = trace.kind == FailureKind::cost;
+  if (!is_restless && most->second.size() < min_deliveries_per_trigger * triggers) return {};
+  return cycle_through(trace, most->second, /*since=*/0);
 }
 
 Duration last_quarter_of(const Trace& trace) {
   if (trace.events.empty()) return {};
-  const Duration end = std::max(trace.end, trace.events.back().at);
+  const Duration end = end_of(trace);
   return end - (end - trace.events.front().at) / 4;
 }
 

@@ -17,16 +17,23 @@ std::vector<bool> repeated_events(const Trace& trace);
 struct Cycle {
   std::vector<std::uint64_t> steps = {};  // one round, in which each step causes the next
   std::size_t count = 0;
+  std::uint64_t first = 0;  // the earliest of the steps that were counted
 };
 
 /// Returns the exchange that the stuck node has repeated most often since its last progress, or no
-/// steps if nothing repeats.
+/// steps if nothing repeats. An exchange with a node that the violation mentions is preferred.
 Cycle find_cycle(const Trace& trace, const Stall& stall);
 
 /// Returns one round of what a node keeps trying in vain, such as an election, or no steps if there
-/// is no such thing. A round begins with a timer that changes the node's state and sends messages,
-/// and we take the one that fires most often, provided that it still does so near the end.
+/// is no such thing. A round begins with a timer that changes the node's state and sends messages.
+/// It must have kept firing from the last fault to the end, and we prefer the timers of the nodes
+/// that the violation mentions.
 Cycle find_repeated_attempt(const Trace& trace);
+
+/// Returns one round of the most frequent step near the end, if the run has exceeded its events or
+/// if that step is a delivery that far outnumbers all timers and inputs. Otherwise returns no
+/// steps.
+Cycle find_storm(const Trace& trace);
 
 /// Returns the time from which we consider an event to be near the end of the run.
 Duration last_quarter_of(const Trace& trace);

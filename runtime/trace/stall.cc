@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 #include <string_view>
-#include <tuple>
 
 #include "runtime/contains.h"
 #include "runtime/trace/clues.h"
@@ -21,26 +20,29 @@ struct NodeAtEnd {
   bool has_started = false;
   bool has_view = false;
   std::vector<std::uint64_t> progress = {0};  // a 0 sentinel, then handlers that made progress
-  std::set<NodeId> unreachable = {};
-  std::map<std::string, std::uint64_t> timers = {};  // name + JSON -> event that set the timer
-  std::set<std::uint64_t> open_calls = {};           // operation ids, oldest first
+  std::set<std::string> pending_timers = {};  // each is identified by its name and JSON
+  std::map<std::string, Repetition> settings = {};  // of each timer, since it last fired
 };
-using NodesAtEnd = std::map<NodeId, NodeAtEnd>;
 
 void update(NodeAtEnd& node, const Event& event, std::uint64_t number) {
+  const std::string timer = event.name + event.json;
   switch (event.kind) {
     case Kind::start:
-      node = {.has_started = true, .progress = {0, number}, .unreachable = node.unreachable};
+      node = {.has_started = true, .progress = {0, number}};
       break;
     case Kind::emit:
       if (event.cause > node.progress.back()) node.progress.push_back(event.cause);
       break;
     case Kind::set_timer:
-      node.timers[event.name + event.json] = number;
+      node.pending_timers.insert(timer);
+      node.settings[timer] = {.count = node.settings[timer].count + 1, .last = number};
       break;
     case Kind::fire:
+      node.pending_timers.erase(timer);
+      node.settings.erase(timer);
+      break;
     case Kind::cancel_timer:
-      node.timers.erase(event.name + event.json);
+      node.pending_timers.erase(timer);
       break;
     case Kind::crash:
     case Kind::fail:
@@ -48,30 +50,17 @@ void update(NodeAtEnd& node, const Event& event, std::uint64_t number) {
     case Kind::resume:
       node.is_running = event.kind == Kind::resume;
       break;
-    case Kind::cut:
-      node.unreachable.insert(event.peer);
-      break;
-    case Kind::heal:
-      node.unreachable.erase(event.peer);
-      break;
     default:
       break;
   }
 }
 
-NodesAtEnd nodes_at_end(const Trace& trace) {
+NodeAtEnd node_at_end(const Trace& trace, NodeId id) {
   const std::vector<const std::string*> before = states_before(trace);
-  NodesAtEnd nodes;
-  for (const NodeId id : trace.nodes) nodes.try_emplace(id);
+  NodeAtEnd node;
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
     const Event& event = trace.events[number - 1];
-    if (event.kind == Kind::call) nodes[event.peer].open_calls.insert(event.id);
-    if (event.kind == Kind::result) {
-      for (auto& [id, node] : nodes) node.open_calls.erase(event.id);
-    }
-
-    if (event.is_client_event() || !nodes.contains(event.node)) continue;
-    NodeAtEnd& node = nodes[event.node];
+    if (event.is_client_event() || event.node != id) continue;
     update(node, event, number);
     if (event.state.empty()) continue;
 
@@ -79,35 +68,22 @@ NodesAtEnd nodes_at_end(const Trace& trace) {
     if (before[number - 1] != nullptr && *before[number - 1] != event.state)
       node.progress.push_back(number);
   }
-  return nodes;
+  return node;
 }
 
-NodeId stuck_node(const Trace& trace, const NodesAtEnd& running) {
-  const std::vector<NodeId>& named = trace.violation.mentions.nodes;
-  if (named.size() < trace.nodes.size()) {
-    for (const NodeId id : named) {
-      if (running.contains(id)) return id;
-    }
+/// Returns the nodes that the violation mentions, followed by those with open calls, oldest first.
+std::vector<NodeId> awaited_nodes(const Trace& trace) {
+  std::map<std::uint64_t, NodeId> open_calls;
+  for (const Event& event : trace.events) {
+    if (event.kind == Kind::call) open_calls[event.id] = event.peer;
+    if (event.kind == Kind::result) open_calls.erase(event.id);
   }
 
-  // Rank partitioned nodes lower, since they aren't expected to make progress, and also nodes with
-  // an empty view, whose progress we might not see.
-  struct Rank {  // the lowest is the most likely to be stuck
-    std::size_t cut_links;
-    std::uint64_t oldest_open_call;
-    bool lacks_view;
-    std::uint64_t last_progress;
-
-    auto operator<=>(const Rank&) const = default;
-  };
-  const auto rank = [](const NodesAtEnd::value_type& each) {
-    const NodeAtEnd& node = each.second;
-    return Rank{.cut_links = node.unreachable.size(),
-                .oldest_open_call = node.open_calls.empty() ? UINT64_MAX : *node.open_calls.begin(),
-                .lacks_view = !node.has_view,
-                .last_progress = node.progress.back()};
-  };
-  return std::ranges::min_element(running, {}, rank)->first;
+  std::vector<NodeId> nodes = trace.violation.mentions.nodes;
+  for (const auto& [call, node] : open_calls) {
+    if (!contains(nodes, node)) nodes.push_back(node);
+  }
+  return nodes;
 }
 
 std::vector<Repetition> repetitions(const Trace& trace, const Stall& stall,
@@ -126,43 +102,37 @@ std::vector<Repetition> repetitions(const Trace& trace, const Stall& stall,
   return all;
 }
 
-/// A node that has neither a view nor outputs can't show progress. If it has been sending messages
-/// and nothing points to it, we have no reason to call it stuck.
-bool might_be_working(const Trace& trace, const NodeAtEnd& node, const Stall& stall) {
-  const bool is_suspect =
-      contains(trace.violation.mentions.nodes, stall.node) || !node.open_calls.empty();
-  const bool has_only_started =
-      stall.progress > 0 && trace.events[stall.progress - 1].kind == Kind::start;
-  return !is_suspect && !node.has_view && has_only_started && !stall.sent.empty();
-}
-
 }  // namespace
 
 std::optional<Stall> find_stall(const Trace& trace) {
-  NodesAtEnd running = nodes_at_end(trace);
-  std::erase_if(running, [](const auto& each) { return !each.second.is_running; });
-  if (running.empty()) return std::nullopt;
+  for (const NodeId id : awaited_nodes(trace)) {
+    if (std::optional<Stall> stall = stall_of(trace, id)) return stall;
+  }
+  return std::nullopt;
+}
 
-  Stall stall{.node = stuck_node(trace, running)};
-  const NodeAtEnd& node = running.at(stall.node);
+std::optional<Stall> stall_of(const Trace& trace, NodeId id) {
+  const NodeAtEnd node = node_at_end(trace, id);
+  if (!node.is_running || !contains(trace.nodes, id)) return std::nullopt;
 
+  Stall stall{.node = id, .has_view = node.has_view};
   const auto is_timer = [&](std::uint64_t number) {
     return number > 0 && trace.events[number - 1].kind == Kind::fire;
   };
   stall.progress = node.progress.back();
-  if (node.has_started && node.timers.empty() && is_timer(stall.progress)) {
+  if (node.has_started && node.pending_timers.empty() && is_timer(stall.progress)) {
     stall.last_timer = stall.progress;
     stall.progress = *std::find_if_not(node.progress.rbegin(), node.progress.rend(), is_timer);
   }
 
   stall.received = repetitions(trace, stall, {Kind::deliver, Kind::input, Kind::undecodable});
   stall.sent = repetitions(trace, stall, {Kind::send});
-  if (might_be_working(trace, node, stall)) return std::nullopt;
-
   stall.lost = lasting_losses(trace, stall.node, stall.progress);
+
   if (node.has_started) {
     stall.timers.emplace();
-    for (const auto& [timer, number] : node.timers) stall.timers->push_back(number);
+    for (const std::string& timer : node.pending_timers)
+      stall.timers->push_back(node.settings.at(timer));
   }
   return stall;
 }

@@ -20,21 +20,26 @@ struct Repetition {
 
 struct Stall {
   NodeId node;
+  bool has_view = false;                  // without one, only its outputs can show progress
   std::uint64_t progress = 0;             // last handler that made progress, or 0
   std::vector<Repetition> received = {};  // messages and inputs since then, most frequent first
   std::vector<Repetition> sent = {};      // likewise for outgoing messages
   /// Send events of unrepaired losses from or to the node (see lasting_losses()).
   std::vector<std::uint64_t> lost = {};
-  /// Events that set the pending timers, or nullopt if the trace starts too late to tell.
-  std::optional<std::vector<std::uint64_t>> timers = {};
+  /// For each pending timer, the events that have set it since it last fired. This is nullopt if
+  /// the trace starts too late to tell.
+  std::optional<std::vector<Repetition>> timers = {};
   /// If the node's final changes came from timers and none is pending, we treat that as giving up
   /// rather than progress and store the last such event here. Otherwise 0.
   std::uint64_t last_timer = 0;
 };
 
-/// Examines the first running node that the violation mentions. If it mentions no running node or
-/// all nodes, we prefer the fewest cut links, then the oldest open call, then a node with a view,
-/// and then the longest time without progress. Returns nullopt if no node is running at the end.
+/// Examines the node that the check was waiting for, which is the first running node that the
+/// violation mentions, or else the one with the oldest open call. Returns nullopt if there is no
+/// such node, since a guess would often pick a healthy one.
 std::optional<Stall> find_stall(const Trace& trace);
+
+/// Examines this node, unless it is down or paused at the end.
+std::optional<Stall> stall_of(const Trace& trace, NodeId id);
 
 }  // namespace octet::trace

@@ -9,10 +9,10 @@
 
 #include "graders/harness/text.h"
 #include "graders/harness/world/links.h"
+#include "graders/harness/world/stall_story.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/clues.h"
 #include "runtime/trace/digests.h"
-#include "runtime/trace/idle.h"
 #include "runtime/trace/stall.h"
 #include "runtime/trace/summary.h"
 #include "runtime/trace/text.h"
@@ -72,15 +72,25 @@ std::map<std::uint64_t, std::vector<std::string>> shown_prints(
   return shown;
 }
 
-std::string timers_text(const trace::Trace& trace, const std::vector<std::uint64_t>& timers) {
+std::string timers_text(const trace::Trace& trace, const std::vector<trace::Repetition>& timers) {
   if (timers.empty()) return "it has no timer, so only a message or an input can make it act";
   std::vector<std::string> names;
-  for (const std::uint64_t number : timers) {
-    const trace::Event& timer = trace.events[number - 1];
-    names.push_back(
-        fmt::format("{}{} (set in event {}, {})", timer.name, timer.json, timer.cause, timer.text));
+  for (const auto& [count, last] : timers) {
+    const trace::Event& timer = trace.events[last - 1];
+    const std::string postponed = fmt::format("; set {} times without firing", count);
+    names.push_back(fmt::format("{}{} (set in event {}, {}{})", timer.name, timer.json, timer.cause,
+                                timer.text, count > 1 ? postponed : ""));
   }
   return shortened(fmt::format("its timers: {}", fmt::join(names, "; ")), max_remark);
+}
+
+std::string remark_line(const std::string& text) {
+  return "        " + text;
+}
+
+std::string event_line(const trace::Trace& trace, std::uint64_t number,
+                       const std::string& remark = "") {
+  return to_string({.number = number, .remark = remark}, trace.events[number - 1]);
 }
 
 /// Builds the lines that describe a stalled node, one section at a time.
@@ -128,22 +138,15 @@ class StallReport {
     }
   }
 
-  void add_repeated_attempt() {
-    const trace::Cycle attempt = trace::find_repeated_attempt(trace_);
-    if (attempt.steps.empty()) return;
-    say(fmt::format("one of {} similar rounds in this run:", attempt.count));
-    for (const std::uint64_t step : attempt.steps) show(step);
-  }
-
   const std::vector<std::string>& lines() const { return lines_; }
 
  private:
   static constexpr std::size_t max_of_a_kind = 2;
 
-  void say(const std::string& text) { lines_.push_back("        " + text); }
+  void say(const std::string& text) { lines_.push_back(remark_line(text)); }
 
   void show(std::uint64_t number, const std::string& remark = "") {
-    lines_.push_back(to_string({.number = number, .remark = remark}, trace_.events[number - 1]));
+    lines_.push_back(event_line(trace_, number, remark));
   }
 
   void show_repeated(const std::vector<trace::Repetition>& all) {
@@ -157,6 +160,18 @@ class StallReport {
   const trace::Stall& stall_;
   std::vector<std::string> lines_;
 };
+
+std::vector<std::string> stuck_node_of(const trace::Trace& trace) {
+  const std::optional<trace::Stall> stall = trace::find_stall(trace);
+  if (!stall) return {};
+
+  StallReport report(trace, *stall);
+  report.add_last_progress();
+  report.add_traffic_since();
+  report.add_lost_messages();
+  report.add_timers();
+  return report.lines();
+}
 
 }  // namespace
 
@@ -182,17 +197,20 @@ std::vector<std::string> counterexample_of(const trace::Trace& trace) {
   return steps;
 }
 
-std::vector<std::string> stuck_node_of(const trace::Trace& trace) {
-  const std::optional<trace::Stall> stall = trace::find_stall(trace);
-  if (!stall) return {};
+std::vector<std::string> missed_deadline_of(const trace::Trace& trace) {
+  std::vector<std::string> lines = stuck_node_of(trace);
+  const auto add_section = [&](const std::string& heading, const std::vector<Lead>& leads) {
+    if (!leads.empty()) lines.push_back(remark_line(heading));
+    for (const Lead& lead : leads) lines.push_back(event_line(trace, lead.event));
+  };
 
-  StallReport report(trace, *stall);
-  report.add_last_progress();
-  report.add_traffic_since();
-  report.add_lost_messages();
-  report.add_timers();
-  report.add_repeated_attempt();
-  return report.lines();
+  std::vector<Lead> history = history_of_value(trace);
+  std::ranges::sort(history, {}, &Lead::event);
+  add_section("the last events about what the test was waiting for:", history);
+
+  const Routine routine = restless_routine_of(trace);
+  add_section(routine.sentence, routine.round);
+  return lines;
 }
 
 }  // namespace octet::grading

@@ -12,7 +12,7 @@ namespace octet::grading {
 std::vector<std::string> counterexample_of(const trace::Trace& trace);
 
 /// For a liveness failure, describes what the stuck node has done since it last made progress
-/// (runtime/trace/stall.h).
-std::vector<std::string> stuck_node_of(const trace::Trace& trace);
+/// (runtime/trace/stall.h), and what keeps happening up to the end.
+std::vector<std::string> missed_deadline_of(const trace::Trace& trace);
 
 }  // namespace octet::grading

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "runtime/trace/clues.h"
+#include "runtime/trace/idle.h"
 
 namespace octet::grading {
 namespace {
@@ -116,6 +117,55 @@ std::vector<Lead> leads_for_deadline(const trace::Trace& trace) {
     leads.push_back({fired.last, fired.count > 1 ? remark : ""});
   }
   return leads;
+}
+
+std::vector<Lead> history_of_value(const trace::Trace& trace) {
+  constexpr std::size_t max_types = 3;
+
+  const std::vector<std::string>& values = trace.violation.mentions.values;
+  const auto value = std::ranges::find_if(values, [](const std::string& each) {
+    return each.starts_with("{\"") && each.ends_with('}');
+  });
+  if (value == values.end()) return {};
+
+  // Without the braces, we also find the fields in a message that lists them among its own.
+  const std::string fields = value->substr(1, value->size() - 2);
+  std::vector<Lead> leads;
+  std::set<std::string_view> types;
+  for (std::uint64_t number = trace.events.size(); number > 0; --number) {
+    const trace::Event& event = trace.events[number - 1];
+    const bool is_shown = event.kind <= EventKind::input || event.kind == EventKind::emit;
+    if (!is_shown || !has_field(event.json, fields) || !types.insert(event.name).second) continue;
+
+    leads.push_back({number});
+    if (types.size() == max_types) break;
+  }
+
+  if (leads.empty()) return {};
+  if (const std::uint64_t sender = trace::sending_step(trace, leads.front().event); sender > 0)
+    leads.push_back({sender});
+  return leads;
+}
+
+std::vector<Lead> history_of_timer(const trace::Trace& trace, std::uint64_t step) {
+  const trace::Event& fired = trace.events[step - 1];
+  if (fired.kind != EventKind::fire) return {};
+
+  std::uint64_t last_message = 0;
+  for (std::uint64_t number = step - 1; number > 0; --number) {
+    const trace::Event& event = trace.events[number - 1];
+    if (event.node != fired.node) continue;
+    if (event.kind == EventKind::deliver && last_message == 0) last_message = number;
+
+    const bool sets_it =
+        event.kind == EventKind::set_timer && event.name == fired.name && event.json == fired.json;
+    if (!sets_it || event.cause == 0) continue;
+
+    std::vector<Lead> leads = {{event.cause, " (sets " + fired.name + ")"}};
+    if (last_message > 0) leads.push_back({last_message, " (leaves " + fired.name + " as it is)"});
+    return leads;
+  }
+  return {};
 }
 
 std::vector<Lead> abandoned_request(const trace::Trace& trace, std::uint64_t culprit) {

@@ -19,6 +19,14 @@ struct Lead {
 /// out, and the last expiry of a timer that is normally reset or canceled in time.
 std::vector<Lead> leads_for_deadline(const trace::Trace& trace);
 
+/// Returns the last step of each type that contains a struct which the violation is about
+/// (about.h), along with the step that sent the last such message.
+std::vector<Lead> history_of_value(const trace::Trace& trace);
+
+/// For a step in which a timer fires, returns the step that set it and the node's last message
+/// before it. Together they show whether a message was missing, or the timer wasn't reset.
+std::vector<Lead> history_of_timer(const trace::Trace& trace, std::uint64_t step);
+
 /// Returns the last timeout before `culprit` that produced an output, which is how a node gives up
 /// on a request. Its cleanup is rarely exercised, and often leaves a wrong state behind.
 std::vector<Lead> abandoned_request(const trace::Trace& trace, std::uint64_t culprit);

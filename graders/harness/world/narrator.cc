@@ -61,8 +61,8 @@ std::string Narrator::narrate(std::uint64_t number, const Emphasis& emphasis) co
       action_of(event) + (original_of(number) > 0 ? " again" : "") + emphasis.remark;
   std::string text = event.kind == EventKind::lose ? action : with_fields(action, event, emphasis);
 
-  if (const std::string details = details_of(number, emphasis.is_detailed); !details.empty())
-    text += "\n  " + details;
+  const std::string details = details_of(number, emphasis.is_detailed || emphasis.shows_sends);
+  if (!details.empty()) text += "\n  " + details;
   const std::vector<std::string> printed = lines_printed_in(event);
   if (!printed.empty()) text += (printed.size() > 1 ? "\n  | ... " : "\n  | ") + printed.back();
   return text;
@@ -83,12 +83,12 @@ std::string Narrator::with_fields(const std::string& action, const trace::Event&
 }
 
 /// Describes what a step did. Merely passing a message on or responding isn't worth a row.
-std::string Narrator::details_of(std::uint64_t step, bool is_detailed) const {
+std::string Narrator::details_of(std::uint64_t step, bool shows_sends) const {
   std::string changes = changes_of(step);
   if (changes.empty() && skips_usual_write(step)) changes = "writes nothing";
 
   const bool sends_notably =
-      has_effect(step, EventKind::send) && (is_detailed || has_effect(step, EventKind::emit));
+      has_effect(step, EventKind::send) && (shows_sends || has_effect(step, EventKind::emit));
   if (changes.empty() && !sends_notably && !has_effect(step, EventKind::persist)) return {};
   const std::string effects = effects_of(step);
   return changes + (changes.empty() || effects.empty() ? "" : "; ") + effects;

@@ -26,6 +26,7 @@ class Narrator {
     std::string quoted = {};  // a value that must survive abbreviation
     std::string remark = {};  // follows the event's name
     bool is_detailed = false;
+    bool shows_sends = false;  // even if the step does nothing else
   };
   /// Describes an event and, on further lines, what its handler did.
   std::string narrate(std::uint64_t number, const Emphasis& emphasis) const;
@@ -34,7 +35,7 @@ class Narrator {
   const trace::Event& at(std::uint64_t number) const { return trace_.events[number - 1]; }
   std::string with_fields(const std::string& action, const trace::Event& event,
                           const Emphasis& emphasis) const;
-  std::string details_of(std::uint64_t step, bool is_detailed) const;
+  std::string details_of(std::uint64_t step, bool shows_sends) const;
   std::string effects_of(std::uint64_t step) const;
   bool skips_usual_write(std::uint64_t step) const;
 

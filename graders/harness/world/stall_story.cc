@@ -4,6 +4,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
+#include <optional>
+#include <ranges>
 
 #include "runtime/trace/idle.h"
 #include "runtime/trace/stall.h"
@@ -11,25 +14,94 @@
 namespace octet::grading {
 namespace {
 
+using StepKind = trace::Event::Kind;
+
 std::string in_seconds(Duration time) {
   return fmt::format("{:.3f} s", std::chrono::duration<double>(time).count());
 }
 
-std::vector<Lead> last_events_of(const trace::Stall& stall) {
-  std::vector<Lead> leads;
-  if (stall.progress > 0) leads.push_back({stall.progress, " (its last progress)"});
-  if (!stall.lost.empty()) leads.push_back({stall.lost.front(), " (lost, and never sent again)"});
-  if (stall.last_timer > 0) leads.push_back({stall.last_timer, " (its last timer)"});
+std::string node_name(NodeId node) {
+  return "node " + mention(node);
+}
+
+Duration end_of_run(const trace::Trace& trace) {
+  return trace.events.empty() ? trace.end : std::max(trace.end, trace.events.back().at);
+}
+
+std::vector<Lead> round_of(const trace::Cycle& cycle) {
+  std::vector<Lead> round;
+  for (const std::uint64_t step : cycle.steps) round.push_back({step});
+  return round;
+}
+
+/// Returns the stuck node's last timer or message of a type that has occurred only once or twice
+/// since its last progress, or 0. Unlike a heartbeat, such an event should have made a difference.
+std::uint64_t ignored_step(const trace::Trace& trace, const trace::Stall& stall) {
+  constexpr std::size_t max_occurrences = 2;
+  if (!stall.has_view) return 0;
+
+  std::map<std::string_view, trace::Repetition> types;
+  for (std::uint64_t number = stall.progress + 1; number <= trace.events.size(); ++number) {
+    const trace::Event& event = trace.events[number - 1];
+    if (event.node != stall.node || event.kind > StepKind::input) continue;
+    types[event.name] = {.count = types[event.name].count + 1, .last = number};
+  }
+
+  std::uint64_t last = 0;
+  for (const auto& [name, type] : types) {
+    const bool is_long_ago = trace.events[type.last - 1].at < trace::last_quarter_of(trace);
+    if (type.count <= max_occurrences && is_long_ago) last = std::max(last, type.last);
+  }
+  return last;
+}
+
+/// Returns the step in which a peer got its last message from the stuck node, if that peer has sent
+/// nothing back although it had plenty of time, or 0. The fault then often lies with the peer.
+std::uint64_t unanswered_step(const trace::Trace& trace, const trace::Stall& stall) {
+  std::map<NodeId, std::uint64_t> unanswered;
+  std::uint64_t last_input = 0;
+  for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
+    const trace::Event& event = trace.events[number - 1];
+    if (event.kind == StepKind::input && event.node == stall.node) last_input = number;
+    if (event.kind == StepKind::deliver && event.peer == stall.node)
+      unanswered[event.node] = number;
+
+    const bool is_answer = event.kind == StepKind::send && event.peer == stall.node;
+    const bool is_excused = event.kind == StepKind::crash || event.kind == StepKind::pause;
+    if (is_answer || is_excused) unanswered.erase(event.node);
+  }
+
+  // Without an input, the node isn't waiting for anything, and its last message needs no answer.
+  if (last_input == 0) return 0;
+  const Duration halfway = (trace.events[last_input - 1].at + end_of_run(trace)) / 2;
+
+  std::uint64_t last = 0;
+  for (const auto& [peer, step] : unanswered) {
+    if (step > last_input && trace.events[step - 1].at < halfway) last = std::max(last, step);
+  }
+  return last;
+}
+
+std::vector<Lead> last_events_of(const trace::Trace& trace, const trace::Stall& stall) {
+  std::vector<Lead> leads = {
+      {stall.progress, stall.has_view ? " (its last progress)" : ""},
+      {ignored_step(trace, stall), " (its view stays the same)"},
+      {unanswered_step(trace, stall), " (sends " + mention(stall.node) + " nothing afterward)"},
+      {stall.lost.empty() ? 0 : stall.lost.front(), " (lost, and never sent again)"},
+      {stall.last_timer, " (its last timer)"}};
+
+  std::erase_if(leads, [](const Lead& lead) { return lead.event == 0; });
   return leads;
 }
 
 /// Describes a node whose state has stopped changing, although it may well be healthy.
 std::string describe_standstill(const trace::Trace& trace, const trace::Stall& stall) {
-  const std::string node = "node " + mention(stall.node);
+  const std::string node = node_name(stall.node);
+  const char* const stands_still = stall.has_view ? "shows no progress" : "outputs nothing";
   const std::uint64_t last_change = std::max(stall.progress, stall.last_timer);
   if (last_change == 0) {  // the trace begins late, so the node's silence means little
     const Duration begin = trace.events.empty() ? Duration() : trace.events.front().at;
-    return fmt::format("{} shows no progress after {}, where this trace begins", node,
+    return fmt::format("{} {} after {}, where this trace begins", node, stands_still,
                        in_seconds(begin));
   }
 
@@ -42,36 +114,96 @@ std::string describe_standstill(const trace::Trace& trace, const trace::Stall& s
   const Duration last = trace.events[last_change - 1].at;
   const bool is_recent = last > trace::last_quarter_of(trace);
   facts.insert(facts.begin(),
-               is_recent
-                   ? fmt::format("time runs out at {}; after {}, {} keeps its state",
-                                 in_seconds(std::max(trace.end, last)), in_seconds(last), node)
-                   : fmt::format("{} shows no progress after {}", node, in_seconds(last)));
+               is_recent ? fmt::format("time runs out at {}; after {}, {} {}",
+                                       in_seconds(end_of_run(trace)), in_seconds(last), node,
+                                       stall.has_view ? "keeps its state" : stands_still)
+                         : fmt::format("{} {} after {}", node, stands_still, in_seconds(last)));
   return fmt::to_string(fmt::join(facts, ", "));
+}
+
+Routine standstill_of(const trace::Trace& trace, const trace::Stall& stall) {
+  const trace::Cycle cycle = trace::find_cycle(trace, stall);
+  Routine routine{.sentence = describe_standstill(trace, stall), .round = round_of(cycle)};
+  if (cycle.count > 0)
+    routine.sentence += fmt::format("; this kind of cycle occurs {} times:", cycle.count);
+  return routine;
+}
+
+Routine describe_storm(const trace::Trace& trace, const trace::Cycle& storm) {
+  const trace::Event& first = trace.events[storm.first - 1];
+  const std::string what =
+      first.kind == StepKind::deliver
+          ? fmt::format("{} gets {} {} messages from {}", node_name(first.node), storm.count,
+                        first.name, node_name(first.peer))
+          : fmt::format("{} handles {} {} times", node_name(first.node), first.name, storm.count);
+  return {.sentence = fmt::format("in the last {}, {}; one of these rounds:",
+                                  in_seconds(end_of_run(trace) - first.at), what),
+          .round = round_of(storm)};
+}
+
+Routine describe_attempt(const trace::Trace& trace, const trace::Cycle& attempt) {
+  const trace::Event& timer = trace.events[attempt.first - 1];
+  Routine routine{
+      .sentence = fmt::format("{}'s {} fires {} times, up to the end; one of these rounds:",
+                              node_name(timer.node), timer.name, attempt.count),
+      .round = history_of_timer(trace, attempt.steps.front())};
+
+  // A timer that simply sets itself again would show the previous round as well.
+  std::erase_if(routine.round, [&](const Lead& lead) {
+    return trace.events[lead.event - 1].kind == StepKind::fire;
+  });
+  for (const std::uint64_t step : attempt.steps) routine.round.push_back({step});
+  return routine;
+}
+
+void add_timers(const trace::Trace& trace, const trace::Stall& stall, StallStory& story) {
+  constexpr std::size_t max_timers = 3;
+  if (!stall.timers) return;
+
+  // A timer that is always postponed explains more than one that fires regularly.
+  std::vector<trace::Repetition> timers = *stall.timers;
+  std::ranges::stable_sort(timers, std::greater(), &trace::Repetition::count);
+  for (const auto& [count, last] : timers | std::views::take(max_timers)) {
+    const std::string postponed = fmt::format(", set {} times without firing", count);
+    story.timers.push_back({last, fmt::format(" ({}; still pending{})", trace.events[last - 1].text,
+                                              count > 1 ? postponed : "")});
+  }
 }
 
 }  // namespace
 
-std::optional<StallStory> stall_story_of(const trace::Trace& trace) {
-  const std::optional<trace::Stall> stall = trace::find_stall(trace);
-  if (!stall) return std::nullopt;
+Routine restless_routine_of(const trace::Trace& trace) {
+  if (const trace::Cycle storm = trace::find_storm(trace); storm.count > 0)
+    return describe_storm(trace, storm);
 
-  StallStory story{.leads = last_events_of(*stall), .sentence = describe_standstill(trace, *stall)};
-  if (const trace::Cycle cycle = trace::find_cycle(trace, *stall); cycle.count > 0) {
-    story.sentence += fmt::format("; this kind of cycle occurs {} times:", cycle.count);
-    story.round = cycle.steps;
-    return story;
+  const trace::Cycle attempt = trace::find_repeated_attempt(trace);
+  if (attempt.count == 0) return {};
+
+  // Another node's attempts matter only if they affect the one that we are waiting for.
+  const std::optional<trace::Stall> stall = trace::find_stall(trace);
+  if (stall && stall->progress < attempt.steps.front()) return {};
+  return describe_attempt(trace, attempt);
+}
+
+StallStory stall_story_of(const trace::Trace& trace) {
+  constexpr std::size_t max_mentioned = 3;
+
+  StallStory story{.routine = restless_routine_of(trace)};
+  const std::optional<trace::Stall> stall = trace::find_stall(trace);
+  if (!stall) return story;
+
+  if (story.routine.sentence.empty()) {
+    story.leads = last_events_of(trace, *stall);
+    story.routine = standstill_of(trace, *stall);
+    add_timers(trace, *stall, story);
   }
 
-  const bool is_changing =
-      stall->progress > 0 && trace.events[stall->progress - 1].at > trace::last_quarter_of(trace);
-  const trace::Cycle attempt = is_changing ? trace::find_repeated_attempt(trace) : trace::Cycle();
-  if (attempt.steps.empty()) return story;
-
-  const trace::Event& timer = trace.events[attempt.steps.front() - 1];
-  return StallStory{
-      .sentence = fmt::format("node {}'s {} fires {} times, up to the end; one of these rounds:",
-                              std::string(mention(timer.node)), timer.name, attempt.count),
-      .round = attempt.steps};
+  for (const NodeId id : trace.violation.mentions.nodes | std::views::take(max_mentioned)) {
+    const std::optional<trace::Stall> other = trace::stall_of(trace, id);
+    if (id == stall->node || !other || !other->timers) continue;
+    if (other->timers->empty()) story.without_timers.push_back(id);
+  }
+  return story;
 }
 
 }  // namespace octet::grading

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,15 +9,24 @@
 
 namespace octet::grading {
 
-/// The evidence for a missed deadline. Either a node is stuck, perhaps in a cycle that changes
-/// nothing, or it keeps starting over, or it was simply still at work.
-struct StallStory {
-  std::vector<Lead> leads = {};
-  std::string sentence = {};              // states only what the trace shows
-  std::vector<std::uint64_t> round = {};  // the steps of one repetition, which follow the sentence
+/// What keeps happening up to the end of a run.
+struct Routine {
+  std::string sentence = {};     // states only what the trace shows; empty if there is nothing
+  std::vector<Lead> round = {};  // the steps of one repetition, which follow the sentence
 };
 
-/// Returns nothing if no node is running at the end.
-std::optional<StallStory> stall_story_of(const trace::Trace& trace);
+/// The evidence for a missed deadline. Either a node is stuck, perhaps in a cycle that changes
+/// nothing, or it keeps starting over, or it is flooded, or it was simply still at work.
+struct StallStory {
+  std::vector<Lead> leads = {};
+  Routine routine = {};
+  std::vector<Lead> timers = {};            // pending at the nodes that the violation mentions
+  std::vector<NodeId> without_timers = {};  // those of them, except the stuck node, that have none
+};
+
+StallStory stall_story_of(const trace::Trace& trace);
+
+/// Describes a message storm, or else an attempt that keeps failing, if the run ends with either.
+Routine restless_routine_of(const trace::Trace& trace);
 
 }  // namespace octet::grading

@@ -71,8 +71,8 @@ class Story {
 
     std::map<std::uint64_t, std::string> remarks;
     for (const Lead& lead : leads(is_timeout)) {
-      // A shrunk run has few steps, and those that we have already chosen matter more.
-      nominate(lead.event, is_shrunk() ? fault : origin);
+      // The few steps of a shrunk run matter more, and so does the story of a stall.
+      nominate(lead.event, is_shrunk() || is_timeout ? fault : origin);
       remarks[lead.event] = lead.remark;
     }
     if (!trace_.witnesses.empty()) remarks[witness_] = " (the violation)";
@@ -98,14 +98,19 @@ class Story {
   }
 
   void add_stall(const StallStory& stall) {
+    for (const Lead& timer : stall.timers) add_lead(timer.event, timer, origin);
     for (const Lead& lead : stall.leads) {
-      const std::uint64_t number = lead.event;
-      if (at(number).kind == EventKind::start && !is_restart(number)) continue;
-      add_essential(number, number, lead.remark);
+      const bool is_first_start =
+          at(lead.event).kind == EventKind::start && !is_restart(lead.event);
+      if (!is_first_start) add_lead(lead.event, lead, origin);
     }
+    for (const Lead& lead : history_of_value(trace_)) add_lead(lead.event, lead, decisive);
 
-    lines_.emplace(at_end, StoryLine{decisive, "", stall.sentence});
-    for (const std::uint64_t step : stall.round) add_essential(at_end, step, "");
+    if (!stall.routine.sentence.empty())
+      lines_.emplace(at_end, StoryLine{decisive, "", stall.routine.sentence});
+    for (const Lead& step : stall.routine.round) add_lead(at_end, step, origin);
+    for (const NodeId node : stall.without_timers)
+      lines_.emplace(at_end, StoryLine{fault, "", "node " + mention(node) + " has no timer"});
   }
 
   /// Adds the final states of the nodes involved in the violation or the last handler.
@@ -152,10 +157,11 @@ class Story {
   const trace::Event& at(std::uint64_t number) const { return trace_.events[number - 1]; }
 
   /// Shows an event at `position`, replacing any other line about it.
-  void add_essential(std::uint64_t position, std::uint64_t number, const std::string& remark) {
-    lines_.erase(number);
-    lines_.emplace(position, StoryLine{decisive + 1, when(at(number).at),
-                                       narrator_.narrate(number, {.remark = remark})});
+  void add_lead(std::uint64_t position, const Lead& lead, Reason reason) {
+    const std::string text =
+        narrator_.narrate(lead.event, {.remark = lead.remark, .shows_sends = true});
+    lines_.erase(lead.event);
+    lines_.emplace(position, StoryLine{reason, when(at(lead.event).at), text});
   }
 
   /// A handler that throws or crashes leaves no state in the trace, so a node's last known state
@@ -211,7 +217,10 @@ class Story {
     if (culprit_ == 0) return {};
     if (trace_.kind == FailureKind::crash && !is_shrunk())
       return messages_before_crash(trace_, culprit_);
-    return is_shrunk() ? abandoned_request(trace_, culprit_) : history_of_subject(trace_, witness_);
+    if (is_shrunk()) return abandoned_request(trace_, culprit_);
+
+    const bool is_on_timer = !trace_.witnesses.empty() && at(witness_).kind == EventKind::fire;
+    return is_on_timer ? history_of_timer(trace_, witness_) : history_of_subject(trace_, witness_);
   }
 
   /// Makes the event a candidate, keeping the best of its reasons.
@@ -392,7 +401,7 @@ class Story {
 std::vector<StoryLine> story_of(const trace::Trace& trace, const sim::Plan& plan, bool is_timeout) {
   Story story(trace, is_timeout);
   story.add_summary(is_timeout);
-  if (const auto stall = is_timeout ? stall_story_of(trace) : std::nullopt) story.add_stall(*stall);
+  if (is_timeout) story.add_stall(stall_story_of(trace));
   story.add_message_faults(plan);
   story.add_states();
   return story.lines();

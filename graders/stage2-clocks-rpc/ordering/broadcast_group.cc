@@ -147,7 +147,7 @@ void BroadcastGroup::expect_all_delivered() {
       world_.fail("every text is delivered",
                   describe("process {} must have delivered {} from process {} by now, but has not",
                            member, quote(text.text), text.from) +
-                      rule(cite("2d.4"), cite("2e.3")));
+                      rule(cite("2d.4"), cite("2e.3")).as_timeout());
       return;
     }
   }

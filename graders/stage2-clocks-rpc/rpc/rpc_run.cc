@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
@@ -82,9 +83,11 @@ void RpcRun::await_calls(Duration within) {
   if (world_.run_until([this] { return calls_.open().empty(); }, within)) return;
   if (!world_.failure().empty()) return;
   const CallRecord& call = calls_[calls_.open().front()];
-  world_.fail("every call ends", fmt::format("{} must have ended, but it has no output after {} ms",
-                                             name_of(call), in_ms(world_.now() - call.at)) +
-                                     cite("2c.8"));
+  world_.fail("every call ends",
+              grading::about({call.node}) +
+                  fmt::format("{} must have ended, but it has no output after {} ms", name_of(call),
+                              in_ms(world_.now() - call.at)) +
+                  cite("2c.8"));
 }
 
 std::size_t RpcRun::returned() const {

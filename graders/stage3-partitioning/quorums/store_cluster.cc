@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/harness/text.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
@@ -210,7 +211,8 @@ const Output& StoreCluster::wait(std::size_t request) {
   const Duration left =
       std::max(call_record(request).at + request_bound() - world_.now(), Duration());
   if (!world_.run_until([&] { return call_record(request).end.has_value(); }, left)) {
-    fail(fmt::format("{} must end within its request_timeout of {}, and is still open after {}",
+    fail(grading::about({call_record(request).node}) +
+         fmt::format("{} must end within its request_timeout of {}, and is still open after {}",
                      call_text(call_record(request).what),
                      codec::duration_text(config_.request_timeout),
                      codec::duration_text(request_bound())) +

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
@@ -262,7 +263,8 @@ Result ShardCluster::wait_until_done(std::size_t call) {
     retry_request(called.client);
 
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
-  fail(fmt::format("{} must complete within {} of retries, but {} still has no result",
+  fail(grading::about({owner(called.client, called.operation)}) +
+       fmt::format("{} must complete within {} of retries, but {} still has no result",
                    to_string(called.operation), codec::duration_text(bound()),
                    client_name(called.client)) +
        cite("3b.7"));
@@ -289,7 +291,7 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     if (world_.now() >= end) {
       fail(describe("{} must execute {}, but it keeps responding with NotOwner for {}",
                     name(server), to_string(operation), codec::duration_text(bound())) +
-           cite("3b.7"));
+           cite("3b.7").as_timeout());
     }
     world_.run_for(redirect_delay);
   }

@@ -1,3 +1,4 @@
+#include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
@@ -57,7 +58,11 @@ Description ShardCluster::unserved_slot(const SlotMap& map) const {
       const auto held = view.held.find(Slot{i});
       const bool is_served = held != view.held.end() && held->second.serves;
       if (map.owners[i] != id || is_served) continue;
-      return describe("{} does not serve its slot {}", name(id), i) + whereabouts(Slot{i});
+
+      // The owner can only wait, so the report follows the server that has the slot.
+      const Description holder = whereabouts(Slot{i});
+      return grading::about(holder.mentions.nodes) +
+             describe("{} does not serve its slot {}", name(id), i) + holder;
     }
   }
   return "";

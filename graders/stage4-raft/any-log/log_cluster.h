@@ -81,6 +81,10 @@ class LogCluster {
   bool is_committed(const std::string& command) const { return executed_.contains(command); }
   bool has_executed(NodeId id, const std::string& command) const;
 
+  /// Directs a report to whichever server holds up the ones that are `behind`: a follower whose log
+  /// differs from the leader's, or else a leader that hasn't committed, or else any of them.
+  Description about_replication(const std::vector<NodeId>& behind) const;
+
   /// Runs until all servers `at` have reported the command as Committed.
   void wait_until_committed(const std::string& command, const std::vector<NodeId>& at,
                             Duration within);

@@ -30,15 +30,17 @@ void lose_and_wait(World& world, LogCluster& cluster, Lost lost, std::size_t com
   grading::mark("the leader stays after lost messages");
 
   const bool are_requests_lost = lost == Lost::requests || lost == Lost::requests_to_one;
-  for (const NodeId id : grading::joined({leader}, cluster.others({leader}))) {
-    if (has_it(id)) continue;
-    grading::fail(describe("{} has not reported {} within {} after the loss of {}; the leader must "
-                           "retransmit until "
-                           "it gets an acknowledgment, even without another proposal",
-                           name(id), in_quotes(last), codec::duration_text(within),
-                           are_requests_lost ? "the leader's requests" : "the followers' replies") +
-                  cluster.citations().progress);
-  }
+  std::vector<NodeId> behind = grading::joined({leader}, cluster.others({leader}));
+  std::erase_if(behind, has_it);
+  if (behind.empty()) return;
+
+  grading::fail(
+      cluster.about_replication(behind) +
+      describe("{} has not reported {} within {} after the loss of {}; the leader must "
+               "retransmit until it gets an acknowledgment, even without another proposal",
+               name(behind.front()), in_quotes(last), codec::duration_text(within),
+               are_requests_lost ? "the leader's requests" : "the followers' replies") +
+      cluster.citations().progress);
 }
 
 }  // namespace

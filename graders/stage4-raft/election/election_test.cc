@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage4-raft/cluster.h"
 #include "runtime/codec/json.h"
 
@@ -35,6 +36,7 @@ GRADED_TEST(Election, TheFirstElectionWaits, 1,
     const auto campaigns = [&](NodeId id) { return cluster.view(id).role != Role::follower; };
     const auto has_begun = [&] { return std::ranges::any_of(cluster.servers(), campaigns); };
     ASSERT_TRUE(world.run_until(has_begun, cluster.election_bound()))
+        << grading::about(cluster.servers())
         << "no server has started an election, although there is no leader" << cite("4a.6");
 
     // We insist on only half of the timeout, which leaves room for solutions that count ticks.
@@ -67,10 +69,10 @@ GRADED_TEST(Election, InitialElection, 1,
         const View now = cluster.view(id);
         EXPECT_EQ(now.role, id == leader ? Role::leader : Role::follower)
             << name(id) << " has the wrong role: one server leads, and all others follow it"
-            << cite("4a.7", "4a.2");
+            << grading::about({leader}) << cite("4a.7", "4a.2").as_timeout();
         EXPECT_EQ(number(now.term), number(cluster.view(leader).term))
             << name(id) << " is connected to the leader, but has not adopted the leader's term"
-            << cite("4a.7", "4a.2");
+            << grading::about({leader}) << cite("4a.7", "4a.2").as_timeout();
       }
     });
   }
@@ -87,12 +89,23 @@ GRADED_TEST(Election, TheLeaderStays, 1,
       const NodeId leader = cluster.wait_for_stable_leader();
       const Term term = cluster.view(leader).term;
 
+      // Checking after every event lets the report show the step that began the election.
+      world.always("the term stays the same", [&]() -> Violation {
+        for (const NodeId id : cluster.servers()) {
+          if (cluster.status(id).term <= term) continue;
+          return describe(
+                     "{} changes its term, although it has been connected to the leader, {}, "
+                     "the whole time",
+                     name(id), name(leader)) +
+                 cite("4a.7");
+        }
+        return {};
+      });
+
       world.run_for(120s);
       for (const NodeId id : cluster.servers()) {
         EXPECT_EQ(number(cluster.view(id).term), number(term))
-            << name(id)
-            << " changed its term, although it was connected to the leader the whole time"
-            << cite("4a.7");
+            << name(id) << " is not in the term of its leader" << cite("4a.7");
       }
       EXPECT_EQ(cluster.view(leader).role, Role::leader)
           << name(leader) << " has stepped down, although it reached all servers" << cite("4a.7");
@@ -152,6 +165,7 @@ void expect_an_election(World& world, const Cluster& cluster, Term term) {
     });
   };
   EXPECT_TRUE(world.run_until(has_begun, 3 * cluster.config().election_timeout))
+      << grading::about(cluster.servers())
       << "no server has started an election, although none has heard from a leader for three "
       << "times election_timeout" << cite("4a.6");
 }
@@ -203,11 +217,18 @@ GRADED_TEST(Election, ADeposedLeaderStepsDown, 1,
 
       world.heal();
       const NodeId last = cluster.wait_for_stable_leader();
-      EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{last})
-          << "another server besides " << name(last) << " still leads, although all are connected"
-          << cite("4a.2");
+      const Citation steps_down = cite("4a.2").as(FailureKind::safety).as_timeout();
+      if (const auto stale = grading::without(cluster.leaders(), {last}); !stale.empty()) {
+        const NodeId other = stale.front();
+        grading::fail(describe("{} still leads term {}, although it has been connected to {}, the "
+                               "leader of term {}, for a second",
+                               name(other), number(cluster.view(other).term), name(last),
+                               number(cluster.view(last).term)) +
+                      steps_down);
+      }
       EXPECT_GT(number(cluster.view(old).term), number(term))
-          << name(old) << " has not adopted the later term of its successor" << cite("4a.2");
+          << name(old) << " has not adopted the later term of its successor, " << name(last)
+          << steps_down;
     });
   }
 }

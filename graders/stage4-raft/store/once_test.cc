@@ -15,16 +15,18 @@ void drop_replies(World& world, const KvCluster& cluster) {
 
 /// Runs until all servers that are up hold this value of "x".
 void wait_until_all_hold(World& world, const KvCluster& cluster, const std::string& value) {
-  const auto hold = [&] {
-    return std::ranges::all_of(cluster.servers(), [&](NodeId id) {
-      if (!world.is_up(id)) return true;
-      const View view = cluster.view(id);
-      const auto found = view.values.find("x");
-      return found != view.values.end() && found->second == value;
-    });
+  const auto holds = [&](NodeId id) {
+    if (!world.is_up(id)) return true;
+    const View view = cluster.view(id);
+    const auto found = view.values.find("x");
+    return found != view.values.end() && found->second == value;
   };
-  if (world.run_until(hold, cluster.bound())) return;
-  grading::fail("expected all servers to apply a write; some of them still lack it" + cite("4d.6"));
+  const std::vector<NodeId>& servers = cluster.servers();
+  if (world.run_until([&] { return std::ranges::all_of(servers, holds); }, cluster.bound())) return;
+
+  grading::fail(describe("expected all servers to apply a write; server {} still lacks it",
+                         *std::ranges::find_if_not(servers, holds)) +
+                cite("4d.6"));
 }
 
 /// Makes a call whose reply is dropped, and runs until "x" has this value on all servers. Replies

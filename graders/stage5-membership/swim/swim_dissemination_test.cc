@@ -1,4 +1,5 @@
 
+#include "graders/harness/world/about.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 #include "runtime/describe.h"
 
@@ -17,8 +18,9 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
       const std::uint64_t number = group.own_incarnation(member);
 
       world.isolate(member);
-      const auto violation = [&] {
-        return group.first_change({member, Status::suspect}) ? "" : "nobody does";
+      const auto violation = [&]() -> Violation {
+        if (group.first_change({member, Status::suspect})) return {};
+        return grading::about({group.ids().front()}) + "nobody does";
       };
       group.wait_until(violation, group.periods(2 * size + 2),
                        "some member must suspect " + name(member) + ", because it is isolated" +

@@ -7,6 +7,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
 #include "graders/harness/world/steps.h"
 #include "runtime/codec/json.h"
@@ -117,7 +118,10 @@ void Group::wait_until(const std::function<Violation()>& violation, Duration wit
   Violation what;
   const auto holds = [&] { return (what = violation()).empty(); };
   if (grading::run_in_steps(world_, holds, within, config_.protocol_period / 4)) return;
-  fail(fmt::format("within {} ", codec::duration_text(within)) + expected + ", but " + what);
+
+  // The report should follow the member that is wrong, rather than the one that it is wrong about.
+  fail(grading::about(what.text.mentions.nodes) +
+       fmt::format("within {} ", codec::duration_text(within)) + expected + ", but " + what);
 }
 
 /// Describes what `at` wrongly believes about `about`. If other members know better, we say how

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "graders/harness/node_lists.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 #include "runtime/codec/json.h"
@@ -138,8 +139,9 @@ GRADED_TEST(
 
     const NodeId victim = disconnected.back();
     world.crash(victim);
-    const auto violation = [&] {
-      return group.first_change({victim, Status::suspect}) ? "" : "nobody does";
+    const auto violation = [&]() -> Violation {
+      if (group.first_change({victim, Status::suspect})) return {};
+      return grading::about(disconnected) + "nobody does";
     };
     group.wait_until(violation, group.periods(2 * group.ids().size() + 1),
                      "some member must suspect " + name(victim) + ", because no relay reaches it" +

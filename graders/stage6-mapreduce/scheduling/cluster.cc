@@ -7,6 +7,7 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
@@ -109,6 +110,9 @@ void Cluster::execute(NodeId worker, const Execute& what) {
     world_.fail("workers get tasks that they can execute", problem);
     return;
   }
+
+  if (!longest_pause_ || idle_time(worker) > longest_pause_->time)
+    longest_pause_ = {worker, idle_time(worker), what.task};
 
   const std::uint64_t attempt = ++attempts_;
   ++attempts_at_[what.task];
@@ -357,7 +361,8 @@ void Cluster::expect_failed(const Task& task) {
   if (failed != nullptr && failed->task == task) return;
   if (failures(task) < config_.max_failures && !outcome_)
     fail_late(to_string(task) + " must be retried until it has failed `max_failures` times");
-  fail(describe("the user's function has failed {} in {}, and `max_failures` is {}, but the "
+  fail(grading::about({coordinator}) + grading::about_value(task) +
+       describe("the user's function has failed {} in {}, and `max_failures` is {}, but the "
                 "coordinator doesn't report JobFailed for that task",
                 count_of(failures(task), "time"), to_string(task), config_.max_failures) +
        cite("6b.7"));
@@ -372,7 +377,7 @@ void Cluster::expect_released() {
     if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) continue;
     fail(describe("the job has been over for {}, but {} still waits for work",
                   codec::duration_text(within), to_string(worker)) +
-         cite("6b.8"));
+         grading::about({coordinator}) + cite("6b.8").as_timeout());
   }
 }
 

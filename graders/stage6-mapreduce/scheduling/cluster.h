@@ -134,6 +134,13 @@ class Cluster {
     Citation rule;
   };
 
+  /// A time in which a worker had no task.
+  struct Pause {
+    NodeId worker;
+    Duration time{};
+    std::optional<Task> next = {};  // the task that ended it
+  };
+
   // The environment of a worker.
   NodeId id_of_worker(std::size_t index) const;
   std::set<NodeId> default_holders() const;
@@ -161,6 +168,8 @@ class Cluster {
   std::optional<Obstacle> obstacle_of(const Task& task) const;
   std::optional<Obstacle> obstacle_of_waiting(const Task& task) const;
   Obstacle explain_slow_progress() const;
+  Description missing_input(const Task& task, NodeId worker) const;
+  Description longest_pause() const;
   std::optional<NodeId> long_idle_worker() const;
   Duration idle_time(NodeId worker) const;
   Description unfinished_work() const;
@@ -195,6 +204,7 @@ class Cluster {
   Duration started_at_{};
   Duration busy_time_{};  // total duration of the attempts that have ended
   std::map<NodeId, Duration> idle_since_;
+  std::optional<Pause> longest_pause_;  // of those that have ended
   std::map<Task, std::size_t> attempts_at_;
   std::map<Task, std::string> fetch_failures_;           // the latest one of each reduce task
   std::map<std::uint32_t, std::size_t> failed_fetches_;  // by map task

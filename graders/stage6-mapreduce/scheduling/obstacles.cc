@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
@@ -21,7 +22,9 @@ std::string rounded(Duration time) {
 
 void Cluster::fail_late(const Description& expected) const {
   const auto [what, rule] = find_obstacle();
-  fail(describe("{}, but {}", expected, what) + rule);
+
+  // A worker that has nothing to do is usually healthy, so the report follows the coordinator.
+  fail(grading::about({coordinator}) + describe("{}, but {}", expected, what) + rule);
 }
 
 Description Cluster::unfinished_work() const {
@@ -42,7 +45,8 @@ Cluster::Obstacle Cluster::find_obstacle() const {
   const Phase phase = std::ranges::find_if(tasks, [&](Task task) { return !is_done(task); })->phase;
   for (const Task& task : tasks) {
     if (task.phase != phase || is_done(task)) continue;
-    if (const std::optional<Obstacle> obstacle = obstacle_of(task)) return *obstacle;
+    if (const std::optional<Obstacle> obstacle = obstacle_of(task))
+      return {grading::about_value(task) + obstacle->what, obstacle->rule};
   }
   return explain_slow_progress();
 }
@@ -86,9 +90,28 @@ std::optional<Cluster::Obstacle> Cluster::obstacle_of_waiting(const Task& task) 
 
   if (fetch_failures_.contains(task))
     return Obstacle{nobody + "; " + fetch_failures_.at(task), cite("6b.5")};
-  return Obstacle{describe("{}, although {} hasn't executed anything for {}", nobody,
-                           to_string(*idle), rounded(idle_time(*idle))),
+  return Obstacle{describe("{}, although {} hasn't executed anything for {}{}", nobody,
+                           to_string(*idle), rounded(idle_time(*idle)), missing_input(task, *idle)),
                   world_.faults().empty() ? cite("6b.3") : cite("6b.9", "6b.3")};
+}
+
+/// If the task may have been waiting for a worker that has its input, says which workers those are.
+Description Cluster::missing_input(const Task& task, NodeId worker) const {
+  if (task.phase != Phase::map) return "";
+  const std::set<NodeId>& holders = splits_[task.number];
+  if (holders.empty() || holders.contains(worker)) return "";
+
+  Description text = "\n  the task's input is only on ";
+  for (const NodeId holder : holders) {
+    if (holder != *holders.begin()) text += " and ";
+    text += to_string(holder);
+    if (!octet::contains(workers_, holder)) {
+      text += ", which has never joined";
+    } else if (!world_.is_up(holder)) {
+      text += ", which is down";
+    }
+  }
+  return text;
 }
 
 /// Returns a worker that any coordinator would have given a waiting task by now.
@@ -119,16 +142,35 @@ Cluster::Obstacle Cluster::explain_slow_progress() const {
   if (repeats > 0 && repeats * load_.task_time > workers_up * elapsed - busy) {
     const auto [task, times] =
         *std::ranges::max_element(attempts_at_, {}, [](const auto& each) { return each.second; });
-    return {fmt::format("tasks keep being repeated: there have been {} attempts at {}, "
+    return {
+        grading::about_value(task) +
+            fmt::format("tasks keep being repeated: there have been {} attempts at {}, "
                         "including {} at {}",
                         attempts_, count_of(attempts_at_.size(), "task"), times, to_string(task)),
-            cite("6b.3", "6b.6")};
+        cite("6b.3", "6b.6")};
   }
 
   const double mean_busy = static_cast<double>(busy.count()) / static_cast<double>(elapsed.count());
-  return {fmt::format("workers are often idle: on average, {:.1f} of {} have been executing a task",
-                      mean_busy, workers_up),
-          cite("6b.3")};
+  Description what =
+      fmt::format("workers are often idle: on average, {:.1f} of {} have been executing a task",
+                  mean_busy, workers_up);
+  return {what + longest_pause(), cite("6b.3")};
+}
+
+/// Describes the longest time that a worker has spent without a task, which may not be over yet.
+Description Cluster::longest_pause() const {
+  std::optional<Pause> longest = longest_pause_;
+  for (const NodeId worker : workers_) {
+    if (!world_.is_up(worker) || running(worker) != nullptr) continue;
+    if (!longest || idle_time(worker) > longest->time) longest = {worker, idle_time(worker)};
+  }
+  if (!longest) return "";
+
+  const Description pause = describe("\n  {} has had the longest pause, {}",
+                                     to_string(longest->worker), rounded(longest->time));
+  if (!longest->next) return pause + ", which still lasts";
+  return grading::about_value(*longest->next) + pause + ", before " + to_string(*longest->next) +
+         missing_input(*longest->next, longest->worker);
 }
 
 }  // namespace octet::mapreduce::grader

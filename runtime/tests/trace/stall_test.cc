@@ -36,83 +36,90 @@ Event loses(std::uint64_t id) {
   return {.kind = lose, .node = 1, .peer = 2, .id = id};
 }
 
-Stall stall_of(const Events& events, const Mentions& mentions = {.nodes = {2}}) {
+Stall stall_after(const Events& events, const Mentions& mentions = {.nodes = {2}}) {
   return find_stall(run_with(events, mentions)).value();
 }
 
 TEST(Stall, IsAtTheFirstNamedNodeThatRuns) {
-  EXPECT_EQ(stall_of({}, {.nodes = {3, 2}}).node, NodeId(3));
-  EXPECT_EQ(stall_of({{.kind = crash, .node = 3}}, {.nodes = {3, 2}}).node, NodeId(2));
+  EXPECT_EQ(stall_after({}, {.nodes = {3, 2}}).node, NodeId(3));
+  EXPECT_EQ(stall_after({{.kind = crash, .node = 3}}, {.nodes = {3, 2}}).node, NodeId(2));
   EXPECT_FALSE(find_stall({}).has_value());
 }
 
-TEST(Stall, IsOtherwiseAtAnOpenCallOrAtTheNodeThatIsBehind) {
-  Events events = {gets(2, "A", 1), gets(1, "A", 1), gets(3, "A", 1), gets(2, "A", 1)};
-  EXPECT_EQ(stall_of(events, {}).node, NodeId(2));
-  EXPECT_EQ(stall_of(events, {.nodes = {1, 2, 3}}).node, NodeId(2));
+TEST(Stall, IsAtTheFirstNamedNodeEvenIfAllAreNamed) {
+  EXPECT_EQ(stall_after({gets(3, "A", 1)}, {.nodes = {3, 1, 2}}).node, NodeId(3));
+}
 
-  events.push_back({.kind = call, .node = 7, .peer = 3, .id = 1});
-  EXPECT_EQ(stall_of(events, {}).node, NodeId(3));
+TEST(Stall, IsOtherwiseAtAnOpenCallAndIsNeverGuessed) {
+  Events events = {gets(1, "A", 1), {.kind = call, .node = 7, .peer = 3, .id = 1}};
+  EXPECT_EQ(stall_after(events, {}).node, NodeId(3));
 
   events.push_back({.kind = result, .node = 7, .id = 1});
-  events.push_back({.kind = cut, .node = 2, .peer = 1});
-  EXPECT_EQ(stall_of(events, {}).node, NodeId(1));
+  EXPECT_FALSE(find_stall(run_with(events)).has_value());
 }
 
 TEST(Stall, CountsWhatCameAfterTheLastChangeOrOutput) {
   Events events = {gets(2, "A"), gets(2, "A", 1), gets(2, "B", 1), gets(2, "B", 1),
                    gets(2, "A", 1)};
 
-  const Stall stall = stall_of(events);
+  const Stall stall = stall_after(events);
   EXPECT_EQ(stall.progress, 5U);
   ASSERT_EQ(stall.received.size(), 2U);
   EXPECT_EQ(stall.received[0].count, 2U);
   EXPECT_EQ(stall.received[0].last, 7U);
 
   events.push_back({.kind = emit, .node = 2, .cause = 8});
-  EXPECT_TRUE(stall_of(events).received.empty());
+  EXPECT_TRUE(stall_after(events).received.empty());
 }
 
 TEST(Stall, KnowsThePendingTimers) {
   const Event set = {.kind = set_timer, .node = 2, .name = "Due"};
-  EXPECT_EQ(stall_of({set, set}).timers, Numbers{5});
   for (const Event::Kind end : {fire, cancel_timer, start}) {
-    EXPECT_EQ(stall_of({set, {.kind = end, .node = 2, .name = "Due"}}).timers, Numbers());
+    EXPECT_TRUE(stall_after({set, {.kind = end, .node = 2, .name = "Due"}}).timers.value().empty());
   }
-  EXPECT_FALSE(find_stall({.nodes = {1}}).value().timers.has_value())
+  EXPECT_FALSE(stall_of({.nodes = {1}}, 1).value().timers.has_value())
       << "timers should be unknown without a start event";
+}
+
+TEST(Stall, CountsHowOftenATimerWasSetSinceItFired) {
+  const Event set = {.kind = set_timer, .node = 2, .name = "Due"};
+  const Event fires = {.kind = fire, .node = 2, .name = "Due"};
+
+  const Repetition timer = stall_after({set, fires, set, set}).timers.value().at(0);
+  EXPECT_EQ(timer.count, 2U);
+  EXPECT_EQ(timer.last, 7U);
 }
 
 TEST(Stall, GivingUpIsNoProgress) {
   Events events = {gets(2, "A", 1), {.kind = fire, .node = 2, .state = R"({"count":0})"}};
-  EXPECT_EQ(stall_of(events).progress, 4U);
-  EXPECT_EQ(stall_of(events).last_timer, 5U);
+  EXPECT_EQ(stall_after(events).progress, 4U);
+  EXPECT_EQ(stall_after(events).last_timer, 5U);
 
   events.push_back({.kind = set_timer, .node = 2, .name = "Again"});
-  EXPECT_EQ(stall_of(events).progress, 5U);
-  EXPECT_EQ(stall_of(events).last_timer, 0U);
+  EXPECT_EQ(stall_after(events).progress, 5U);
+  EXPECT_EQ(stall_after(events).last_timer, 0U);
 }
 
 TEST(Stall, HasOnlyLossesThatTheSenderCouldHaveRepaired) {
   const Event put = sends_to_2(1, "Put", "1");
-  EXPECT_EQ(stall_of({put, loses(1)}).lost, Numbers{4});
-  EXPECT_EQ(stall_of({put, loses(1), sends_to_2(2, "Put", "1")}).lost, Numbers());
-  EXPECT_EQ(stall_of({put, loses(1), {.kind = cut, .node = 1, .peer = 2}}).lost, Numbers());
-  EXPECT_EQ(stall_of({put, loses(1)}, {.nodes = {3}}).lost, Numbers());
+  EXPECT_EQ(stall_after({put, loses(1)}).lost, Numbers{4});
+  EXPECT_EQ(stall_after({put, loses(1), sends_to_2(2, "Put", "1")}).lost, Numbers());
+  EXPECT_EQ(stall_after({put, loses(1), {.kind = cut, .node = 1, .peer = 2}}).lost, Numbers());
+  EXPECT_EQ(stall_after({put, loses(1)}, {.nodes = {3}}).lost, Numbers());
 }
 
 TEST(Stall, HasALossInASeriesOnlyIfItsValueIsMissing) {
   const Events events = {sends_to_2(1, "Put", R"("x")"), loses(1), sends_to_2(2, "Put", R"("y")"),
                          loses(2), gets(2, "Put")};
-  EXPECT_EQ(stall_of(events).lost, Numbers());
-  EXPECT_EQ(stall_of(events, {.nodes = {2}, .values = {"y"}}).lost, Numbers{6});
+  EXPECT_EQ(stall_after(events).lost, Numbers());
+  EXPECT_EQ(stall_after(events, {.nodes = {2}, .values = {"y"}}).lost, Numbers{6});
 }
 
 TEST(Stall, HasNoLossesThatItsProgressHasOvertaken) {
   Events events = {sends_to_2(1, "Ask", "1"), loses(1), sends_to_2(2, "Tell", "1"), loses(2)};
-  EXPECT_EQ(stall_of(events).lost, (Numbers{4, 6}));
+  EXPECT_EQ(stall_after(events).lost, (Numbers{4, 6}));
   events.push_back(gets(2, "Other", 1));
-  EXPECT_EQ(stall_of(events).lost, Numbers());
+  EXPECT_EQ(stall_after(events).lost, Numbers());
 }
 
 TEST(Stall, ATimeoutCountsOnlyIfTheTestThenFails) {

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "graders/harness/world/about.h"
+
 namespace octet::grading {
 namespace {
 
@@ -136,6 +138,63 @@ TEST(Story, OfATimeoutShowsAnAttemptThatKeepsFailing) {
                       "node 1's Timeout fires\n  term 7 -> 8; sends Ask to 2\n"
                       "node 2 gets Ask from 1",
                       lines);
+}
+
+/// Appends a delivery that the run's latest step has caused, and returns it.
+trace::Event& reply(trace::Events& events, NodeId from, NodeId to, const char* name) {
+  const std::uint64_t id = events.size();
+  const Duration at = events.back().at + std::chrono::milliseconds(1);
+  events.push_back(
+      {.kind = send, .at = at, .node = from, .peer = to, .id = id, .cause = id, .name = name});
+  return events.emplace_back(trace::Event{
+      .kind = deliver, .at = at, .node = to, .peer = from, .id = id, .name = name, .state = "0"});
+}
+
+TEST(Story, OfATimeoutShowsAMessageStormAwayFromTheStuckNode) {
+  trace::Trace run{.violation = mention(3), .nodes = {1, 2, 3}};
+  run.events.push_back({.kind = start, .node = 1, .state = "0"});
+  for (int i = 0; i < 1'000; ++i) {
+    reply(run.events, 1, 2, "Append");
+    reply(run.events, 2, 1, "Reject");
+  }
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                      "in the last 0.500 s, node 1 gets 251 Reject messages from node 2",
+                      essential_lines(run, /*is_timeout=*/true));
+}
+
+TEST(Story, OfATimeoutShowsATimerThatIsAlwaysPostponed) {
+  trace::Trace run{.violation = mention(1), .nodes = {1}};
+  run.events.push_back({.kind = start, .node = 1, .state = "0"});
+  run.events.resize(10, {.kind = set_timer, .node = 1, .name = "Suspicion", .text = "due in 5s"});
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "set 9 times without firing",
+                      essential_lines(run, /*is_timeout=*/true));
+}
+
+TEST(Story, OfATimeoutShowsThePeerThatNeverAnswers) {
+  trace::Trace run{.violation = mention(1), .nodes = {1, 2}, .end = std::chrono::seconds(9)};
+  run.events.push_back({.kind = input, .node = 1, .name = "Acquire", .state = "0"});
+  reply(run.events, 1, 2, "Request");
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                      "node 2 gets Request from 1 (sends 1 nothing afterward)",
+                      essential_lines(run, /*is_timeout=*/true));
+}
+
+struct Job {
+  int number = 0;
+};
+
+TEST(Story, OfATimeoutFollowsTheValueThatItIsAbout) {
+  trace::Trace run{.violation = about_value(Job{7}), .nodes = {1, 2}};
+  run.events.push_back({.kind = fire, .node = 1, .name = "Tick", .state = "0"});
+  reply(run.events, 1, 2, "Assign").json = R"({"attempt":1,"number":7})";
+  reply(run.events, 2, 1, "Done").json = R"({"attempt":1,"number":70})";
+
+  EXPECT_EQ(essential_lines(run, /*is_timeout=*/true),
+            "node 1's Tick fires\n  sends Assign to 2\n"
+            "node 2 gets Assign from 1: attempt 1, number 7\n  sends Done to 1\n");
 }
 
 TEST(Story, OfACrashShowsARefusalThatChangedNoView) {
