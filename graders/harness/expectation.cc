@@ -29,12 +29,11 @@ void Explanation::add(const Violation& piece) {
 
 void FailedExpectation::operator=(const Explanation& explanation) const {
   const std::string sentence = explanation.text_.GetString();
-  const std::string location = std::string(file) + ":" + std::to_string(line);
 
   Violation violation = explanation.pieces_;
   const std::string message = comparison + (sentence.empty() ? "" : "\n" + sentence);
-  violation.text = {plain_message(message) + location_marker + location, violation.text.mentions};
-  violation.location = location;
+  violation.text = {plain_message(message), violation.text.mentions};
+  violation.location = std::string(file) + ":" + std::to_string(line);
 
   if (expectation_listener) {
     expectation_listener(std::move(violation));

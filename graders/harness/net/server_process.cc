@@ -25,6 +25,7 @@
 #include "graders/harness/sandbox/diagnostics/prints.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "graders/harness/sandbox/process_limit.h"
+#include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "runtime/check.h"
 
@@ -193,6 +194,8 @@ std::optional<std::string> ServerProcess::ended() {
   }
 
   if (!status_) return std::nullopt;
+  if (WIFSIGNALED(*status_) && WTERMSIG(*status_) == SIGKILL && report() != nullptr)
+    report()->was_server_killed = true;
   return describe_exit(*status_, *state_);
 }
 

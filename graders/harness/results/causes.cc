@@ -1,26 +1,12 @@
 #include "graders/harness/results/causes.h"
 
 #include <algorithm>
-#include <cctype>
 #include <iterator>
 #include <map>
 #include <utility>
 
-#include "graders/harness/text.h"
-
 namespace octet::grading {
 namespace {
-
-/// Reduces a message to the letters outside quotation marks.
-std::string wording(std::string_view text) {
-  std::string letters;
-  bool is_quoted = false;
-  for (std::size_t i = 0; i < text.size(); i += text[i] == '\\' ? 2 : 1) {
-    if (text[i] == '"') is_quoted = !is_quoted;
-    if (!is_quoted && std::isalpha(static_cast<unsigned char>(text[i])) != 0) letters += text[i];
-  }
-  return letters;
-}
 
 std::string cause_of(const TestResult& result) {
   const Outcome& outcome = result.outcome;
@@ -28,11 +14,11 @@ std::string cause_of(const TestResult& result) {
   if (!outcome.trace.empty()) return outcome.trace.front();
   if (!outcome.violation.rule().empty()) return outcome.violation.rule();
 
-  if (outcome.messages.empty()) return result.registered.name();
-  const std::string& message = outcome.messages.front();
-  const std::string& property = outcome.violation.property;
-  if (property.empty()) return wording(message.substr(0, message.find(location_marker)));
-  return property + wording(first_lines(message, 1));  // the other lines list faults
+  if (!outcome.missing_code.empty()) return outcome.missing_code;
+
+  const std::string check = outcome.violation.property + outcome.violation.location;
+  if (!check.empty()) return check;
+  return outcome.messages.empty() ? result.registered.name() : outcome.messages.front().text;
 }
 
 /// Sorts the simulated runs of each part by their length. Other failures keep their places.

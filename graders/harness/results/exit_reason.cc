@@ -55,6 +55,10 @@ std::string abort_message(const SandboxResult& result) {
       first_lines(std::string_view(text).substr(begin_of_abort_message(text, result)), max_lines));
 }
 
+FailureMessage sanitizer_message(const SandboxResult& result) {
+  return {std::string(sanitizer_found) + abort_message(result), FailureMessage::Source::sanitizer};
+}
+
 /// Whether the abort message is in the print buffer, as for a failed assertion. The C library's
 /// internal checks write directly to the descriptor instead.
 bool printed_its_abort(const Report& report, const SandboxResult& result) {
@@ -72,7 +76,8 @@ std::string aborted(const Report& report, const SandboxResult& result) {
 
 }  // namespace
 
-std::string abnormal_exit(const Report& report, const SandboxResult& result, const Limits& limits) {
+FailureMessage abnormal_exit(const Report& report, const SandboxResult& result,
+                             const Limits& limits) {
   if (result.hit_handler_limit) {
     return fmt::format("one call of a handler used {} of CPU time: probably an endless loop",
                        seconds_of(limits.handler));
@@ -115,22 +120,24 @@ std::string abnormal_exit(const Report& report, const SandboxResult& result, con
   }
 
   const int status = WEXITSTATUS(result.status);
-  if (is_sanitizer_report(result)) return std::string(sanitizer_found) + abort_message(result);
+  if (is_sanitizer_report(result)) return sanitizer_message(result);
   if (!report.finished || status != finished_exit) {
     return fmt::format("the solution ended the process: exit({})", status);
   }
 
   if (result.leaked_processes > 0) {
-    return count_of(result.leaked_processes, "process was", "processes were") + still_running;
+    return {count_of(result.leaked_processes, "process was", "processes were") +
+                " still running after the test had ended",
+            FailureMessage::Source::leaked_process};
   }
   return {};
 }
 
-std::string sanitizer_finding_in_fork(const SandboxResult& result) {
+std::optional<FailureMessage> sanitizer_finding_in_fork(const SandboxResult& result) {
   const bool has_report =
       begin_of_sanitizer_report(result.standard_error.text()) != std::string::npos;
-  if (!has_report || is_sanitizer_report(result)) return {};
-  return std::string(sanitizer_found) + abort_message(result);
+  if (!has_report || is_sanitizer_report(result)) return std::nullopt;
+  return sanitizer_message(result);
 }
 
 std::string printed_by(const Report& report, const SandboxResult& result) {

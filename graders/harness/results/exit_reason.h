@@ -1,8 +1,10 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
+#include "graders/harness/results/failure_message.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/sandbox.h"
 
@@ -10,13 +12,13 @@
 namespace octet::grading {
 
 inline constexpr std::string_view sanitizer_found = "a sanitizer found: ";
-inline constexpr const char* still_running = " still running after the test had ended";
 
-/// Explains why the way the process exited is a failure, or returns "" for a normal exit.
-std::string abnormal_exit(const Report& report, const SandboxResult& result, const Limits& limits);
+/// Explains why the way the process exited is a failure, or returns no text for a normal exit.
+FailureMessage abnormal_exit(const Report& report, const SandboxResult& result,
+                             const Limits& limits);
 
-/// Returns a sanitizer's report about a child of the test process, such as a server, or "".
-std::string sanitizer_finding_in_fork(const SandboxResult& result);
+/// Returns a sanitizer's report about a child of the test process, such as a server, if any.
+std::optional<FailureMessage> sanitizer_finding_in_fork(const SandboxResult& result);
 
 /// Returns the solution's output, without any last words that abnormal_exit() already quotes.
 std::string printed_by(const Report& report, const SandboxResult& result);

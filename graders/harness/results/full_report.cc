@@ -56,8 +56,8 @@ std::string broken_rule(const Stage& stage, const std::string& rule, const Palet
 
 std::string messages_block(TestResult result, std::size_t max_expectations) {
   std::size_t count = 0;
-  const std::size_t left_out = std::erase_if(result.outcome.messages, [&](const std::string& each) {
-    return each.find(location_marker) != std::string::npos && ++count > max_expectations;
+  const std::size_t left_out = std::erase_if(result.outcome.messages, [&](const auto& each) {
+    return !each.location.empty() && ++count > max_expectations;
   });
   const std::string more = left_out == 0 ? "" : "... and more expectations fail";
   return indented(failure_text(result) + more, "    ");

@@ -113,31 +113,34 @@ std::string jail_incidents(const SandboxResult& result) {
 
 /// Describes the first value in the messages or steps that has this pattern, or returns "".
 std::string find_poison(const Outcome& outcome, std::uint64_t pattern) {
-  for (const std::vector<std::string>* const texts : {&outcome.messages, &outcome.steps}) {
-    for (const std::string& text : *texts) {
-      if (std::string value = poison::find_in(text, pattern); !value.empty()) return value;
-    }
+  for (const FailureMessage& message : outcome.messages) {
+    if (std::string value = poison::find_in(message.text, pattern); !value.empty()) return value;
+  }
+  for (const std::string& step : outcome.steps) {
+    if (std::string value = poison::find_in(step, pattern); !value.empty()) return value;
   }
   return {};
 }
 
 /// Collects the failed expectations, followed by the reason for an abnormal exit.
-std::vector<std::string> failure_messages(const Report& report, const SandboxResult& result,
-                                          const Limits& limits) {
-  std::vector<std::string> messages;
-  report.failures.visit([&](const Report::Message& message) {
-    messages.push_back(clean_message(printable(message.get())));
+std::vector<FailureMessage> failure_messages(const Report& report, const SandboxResult& result,
+                                             const Limits& limits) {
+  std::vector<FailureMessage> messages;
+  report.failures.visit([&](const Report::Failure& failure) {
+    FailureMessage& message = messages.emplace_back(clean_message(printable(failure.text.get())));
+    message.details = printable(failure.details.get());
+    message.location = printable(failure.location.get());
   });
 
-  if (const std::string reason = abnormal_exit(report, result, limits); !reason.empty()) {
+  if (const FailureMessage reason = abnormal_exit(report, result, limits); !reason.text.empty()) {
     messages.push_back(reason);
-    if (!is_too_slow(result, limits)) messages.back() += position_in_run(report);
+    if (!is_too_slow(result, limits)) messages.back().text += position_in_run(report);
   }
 
   // If the process died during shrinking, lead with the original failure.
   if (!report.finished && !report.failure_before_shrinking.empty()) {
-    messages.insert(messages.begin(), report.failure_before_shrinking.get().text);
-    messages.back().insert(0, "then, in a run with fewer faults: ");
+    messages.emplace(messages.begin(), report.failure_before_shrinking.get().text);
+    messages.back() = "then, in a run with fewer faults: " + messages.back().text;
     if (is_too_slow(result, limits)) messages.pop_back();  // shrinking used up the time
   }
   return messages;
@@ -146,7 +149,7 @@ std::vector<std::string> failure_messages(const Report& report, const SandboxRes
 /// Turns an abnormal exit into a violation.
 Violation violation_of_exit(const Report& report, const SandboxResult& result,
                             const Limits& limits) {
-  Violation violation = abnormal_exit(report, result, limits);
+  Violation violation = abnormal_exit(report, result, limits).text;
   if (is_too_slow(result, limits) || result.hit_output_limit) {
     violation.kind = FailureKind::cost;
     return violation;
@@ -183,7 +186,7 @@ std::vector<Violation> violations_of(const Report& report, const SandboxResult& 
 /// Gives a failed outcome its violations, each with its kind.
 void classify(std::vector<Violation> found, const RuleKinds& rules, Outcome& outcome) {
   // Some failures, such as a skipped test, don't come from one of our checks.
-  if (found.empty()) found.emplace_back(outcome.messages.front());
+  if (found.empty()) found.emplace_back(outcome.messages.front().text);
   for (Violation& violation : found) violation.kind = rules.kind_of(violation);
 
   outcome.violation = found.front();
@@ -205,31 +208,31 @@ void look_for_memory_errors(const Report& report, Outcome& outcome) {
   const bool has_crashed = has_memory_crash(report);
   outcome.suspects_memory = !sanitized() && (!freed.empty() || report.runs_differ || has_crashed);
 
-  if (!freed.empty()) outcome.messages.push_back(freed + " comes from freed memory");
+  if (!freed.empty()) outcome.messages.emplace_back(freed + " comes from freed memory");
   if (!unset.empty()) {
-    outcome.messages.push_back(
+    outcome.messages.emplace_back(
         unset + " comes from an uninitialized variable, or from unused space in a container");
   }
 }
 
 /// Puts a summary of the sanitizer's finding first, since the other failures follow from it.
 void lead_with_sanitizer(const SandboxResult& result, Outcome& outcome) {
-  const auto finding = std::ranges::find_if(outcome.messages, [](const std::string& message) {
-    return message.starts_with(sanitizer_found);
-  });
+  using enum FailureMessage::Source;
+  const auto finding = std::ranges::find(outcome.messages, sanitizer, &FailureMessage::source);
   if (finding == outcome.messages.end()) return;
 
   const std::string summary = summarize_sanitizer_report(result.standard_error.text());
   if (summary.empty()) return;
 
-  finding->replace(0, sanitizer_found.size(), sanitizer_details);
-  outcome.messages.insert(outcome.messages.begin(), std::string(sanitizer_found) + summary);
+  finding->details = "\nthe sanitizer's own words: " + finding->text.substr(sanitizer_found.size());
+  finding->text = std::string(sanitizer_found) + summary;
+  std::rotate(outcome.messages.begin(), finding, std::next(finding));
 
   // The sanitizer, rather than the solution, prints this line and leaves addr2line running.
   const std::size_t line = outcome.printed.rfind(std::string(sanitizer_line_width, '='));
   if (line != std::string::npos) outcome.printed.erase(line);
   std::erase_if(outcome.messages,
-                [](const std::string& each) { return each.ends_with(still_running); });
+                [](const FailureMessage& each) { return each.source == leaked_process; });
 }
 
 }  // namespace
@@ -252,7 +255,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   outcome.messages = failure_messages(report, result, limits);
   outcome.audit = printable(report.audit.get());
   if (!outcome.audit.empty()) {
-    outcome.messages.push_back(
+    outcome.messages.emplace_back(
         outcome.audit +
         "\nLook for a global or static variable, a clock, a random number or an address. "
         "Invalid memory has the same effect: an erased element, end() or an uninitialized "
@@ -262,17 +265,15 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   if (!outcome.passed) classify(violations_of(report, result, limits), invocation.rules, outcome);
 
   // The verdict is settled. Everything below only explains it.
-  if (const std::string finding = sanitizer_finding_in_fork(result);
-      !outcome.passed && !finding.empty()) {
-    outcome.messages.push_back(finding);
-  }
+  if (const auto finding = sanitizer_finding_in_fork(result); finding && !outcome.passed)
+    outcome.messages.push_back(*finding);
 
   if (!outcome.passed && !is_too_slow(result, limits)) {
     outcome.trace = trace_of(report, invocation, outcome);
   }
   outcome.missing_code = printable(report.missing_code.get());
   outcome.exhausted = printable(report.exhausted.get());
-  if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits);
+  if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits).text;
   outcome.exhausted += jail_incidents(result);
   if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(outcome.trace);
 
@@ -285,7 +286,6 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
     outcome.story.push_back({line.rank, printable(line.when.get()), printable(line.text.get())});
   });
   outcome.setup = printable(report.setup.get());
-  outcome.retold = printable(report.retold.get());
   outcome.printed = printed_by(report, result);
 
   outcome.can_be_played =
@@ -308,7 +308,7 @@ void name_unlisted_member(const std::map<std::string, std::string>& unlisted, Ou
   const std::vector<std::string>& classes = outcome.violation.text.mentions.values;
   if (outcome.violation.property != serialize_property || classes.empty()) return;
 
-  std::string& message = outcome.messages.front();
+  std::string& message = outcome.messages.front().text;
   const auto own = unlisted.find(classes.front());
   const std::size_t end = std::min(message.find('\n'), message.size());
   if (own != unlisted.end()) {
@@ -319,11 +319,12 @@ void name_unlisted_member(const std::map<std::string, std::string>& unlisted, Ou
   for (const auto& [name, sentence] : unlisted) message.insert(end, "\nperhaps " + sentence);
 }
 
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FailureMessage, text, details, location, source)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StoryLine, rank, when, text)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, steps_left_out,
                                    steps_after_failure, printed, trace_file, events, fingerprint,
                                    hung_function, seconds, cpu_seconds, work, violation, exhausted,
-                                   audit, no_result, suspects_memory, can_be_played, story, retold,
+                                   audit, no_result, suspects_memory, can_be_played, story,
                                    can_shrink, later_violations, missing_code, setup)
 
 std::string encode(const Outcome& outcome) {

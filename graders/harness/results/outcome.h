@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/results/failure_message.h"
 #include "graders/harness/results/story_line.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/sandbox.h"
@@ -20,21 +21,21 @@ inline constexpr const char* audited_property = "a node depends only on its own 
 /// Result of running one test with one seed, with all strings sanitized for printing.
 struct Outcome {
   bool passed = false;
-  bool no_result = false;                  // a machine fault prevented a verdict
-  std::vector<std::string> messages = {};  // reasons for the failure
-  std::vector<std::string> trace = {};     // stack trace of a crash, innermost frame first
-  std::vector<std::string> steps = {};     // the lines of log_step(), without numbers
-  std::size_t steps_left_out = 0;          // lines missing after the first Report::first_steps
-  std::size_t steps_after_failure = 0;     // steps logged after the first failure
-  std::string printed = {};                // output of the solution on stdout and stderr
-  std::string trace_file = {};             // the trace of the failing run, if there is one
-  std::uint64_t events = 0;                // length of that run, or 0
-  std::uint64_t fingerprint = 0;           // equal with every seed if the test is not randomized
-  std::string hung_function = {};          // function that never returned, if any
-  bool can_be_played = false;              // the failure came from the model checker
-  bool can_shrink = false;                 // the failure allows its schedule to be shrunk
-  bool suspects_memory = false;            // the address sanitizer may explain the failure
-  Violation violation = {};                // the first failure, whose kind is known
+  bool no_result = false;                     // a machine fault prevented a verdict
+  std::vector<FailureMessage> messages = {};  // reasons for the failure
+  std::vector<std::string> trace = {};        // stack trace of a crash, innermost frame first
+  std::vector<std::string> steps = {};        // the lines of log_step(), without numbers
+  std::size_t steps_left_out = 0;             // lines missing after the first Report::first_steps
+  std::size_t steps_after_failure = 0;        // steps logged after the first failure
+  std::string printed = {};                   // output of the solution on stdout and stderr
+  std::string trace_file = {};                // the trace of the failing run, if there is one
+  std::uint64_t events = 0;                   // length of that run, or 0
+  std::uint64_t fingerprint = 0;              // equal with every seed if the test is not randomized
+  std::string hung_function = {};             // function that never returned, if any
+  bool can_be_played = false;                 // the failure came from the model checker
+  bool can_shrink = false;                    // the failure allows its schedule to be shrunk
+  bool suspects_memory = false;               // the address sanitizer may explain the failure
+  Violation violation = {};                   // the first failure, whose kind is known
   std::vector<Violation> later_violations = {};  // a test runs on after a failed expectation
   std::string missing_code = {};  // location of the YOUR_CODE_HERE that ended the test, if any
   std::string exhausted = {};     // error message if the memory or output limit was hit
@@ -44,7 +45,6 @@ struct Outcome {
   sim::Work work = {};                // totals over the simulated runs
   std::vector<StoryLine> story = {};  // ranked events of a simulated run
   std::string setup = {};             // the number of simulated nodes, and their unusual settings
-  std::string retold = {};            // portion of the first message that `story` repeats
 
   /// Returns the first violation that is a crash or violates safety, or null if there is none.
   const Violation* harm() const;

@@ -76,7 +76,7 @@ std::string incomplete(const Results& results) {
 
 std::string Results::machine_fault() const {
   for (const TestResult& test : tests) {
-    if (test.outcome.no_result) return test.outcome.messages.front();
+    if (test.outcome.no_result) return test.outcome.messages.front().text;
   }
   return {};
 }
@@ -98,7 +98,7 @@ void withdraw_points_after_audits(std::vector<TestResult>& tests) {
         "this test has passed, but it gives no points, because in other tests of part {} a node "
         "depends on more than its own events",
         result.registered.part->id)};
-    result.outcome.violation = result.outcome.messages.front();
+    result.outcome.violation = result.outcome.messages.front().text;
     result.outcome.violation.kind = FailureKind::crash;
     result.outcome.violation.property = audited_property;
   }
@@ -137,7 +137,7 @@ std::string prints_text(const Results& results) {
 
 std::string failure_text(const TestResult& result) {
   std::string text;
-  for (const std::string& message : result.outcome.messages) text += message + "\n";
+  for (const FailureMessage& message : result.outcome.messages) text += message.in_full() + "\n";
   for (const std::string& frame : result.outcome.trace) text += "  in " + frame + "\n";
   return text;
 }

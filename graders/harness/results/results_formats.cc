@@ -13,13 +13,19 @@
 namespace octet::grading {
 namespace {
 
+std::vector<std::string> messages_in_full(const Outcome& outcome) {
+  std::vector<std::string> texts;
+  for (const FailureMessage& message : outcome.messages) texts.push_back(message.in_full());
+  return texts;
+}
+
 std::string test_case(const Results& results, const TestResult& result) {
   std::string text = fmt::format(R"(    <testcase classname="{}" name="{}" time="{:.3f}")",
                                  xml_escaped(result.registered.test.suite),
                                  xml_escaped(result.registered.test.name), result.outcome.seconds);
   if (result.passed()) return text + "/>\n";
   const std::string message =
-      result.outcome.messages.empty() ? "" : result.outcome.messages.front();
+      result.outcome.messages.empty() ? "" : result.outcome.messages.front().in_full();
   return text + fmt::format(">\n      <{0} message=\"{1}\">{2}</{0}>\n    </testcase>\n",
                             result.outcome.no_result ? "error" : "failure", xml_escaped(message),
                             xml_escaped(full_output(results, result)));
@@ -120,7 +126,7 @@ std::string to_json(const Results& results) {
                              {"seconds", result.outcome.seconds},
                              {"cpu_seconds", result.outcome.cpu_seconds},
                              {"work", nlohmann::json(result.outcome.work)},
-                             {"messages", result.outcome.messages},
+                             {"messages", messages_in_full(result.outcome)},
                              {"violation", nlohmann::json(result.outcome.violation)},
                              {"later_violations", nlohmann::json(result.outcome.later_violations)},
                              {"is_safety_test", result.registered.is_safety_test()},

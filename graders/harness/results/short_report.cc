@@ -11,7 +11,6 @@
 #include <sstream>
 
 #include "graders/harness/results/frames.h"
-#include "graders/harness/sandbox/diagnostics/sanitizer_summary.h"
 #include "graders/harness/text.h"
 #include "runtime/text/utf8.h"
 
@@ -100,26 +99,13 @@ std::string short_comparison(const std::string& message) {
   return is_boolean ? message.substr(0, message.find("\nValue of: ")) : message;
 }
 
-/// Returns where the file and line of an expectation begin, or npos. The marker alone isn't enough,
-/// since a line of the message can begin with the same word.
-std::size_t find_location(const std::string& message) {
-  static const std::regex location(std::string(location_marker) + R"([^\n]{1,1000}:\d+(\n|$))");
-  std::smatch found;
-  if (!std::regex_search(message, found, location)) return message.npos;
-  return static_cast<std::size_t>(found.position());
-}
-
 /// Combines the first failed expectation, any abnormal exit, and the solution's stack frames.
 std::string explanation_of(const Outcome& outcome) {
   std::string text;
   bool has_expectation = false;
-  for (std::string message : outcome.messages) {
-    if (message.starts_with(sanitizer_details)) continue;
-    if (const std::size_t at = message.find(outcome.retold); at != message.npos)
-      message.erase(at, outcome.retold.size());
-    const std::size_t location = find_location(message);
-    if (location != message.npos && std::exchange(has_expectation, true)) continue;
-    text += short_comparison(short_assertion(message.substr(0, location)));
+  for (const FailureMessage& message : outcome.messages) {
+    if (!message.location.empty() && std::exchange(has_expectation, true)) continue;
+    text += short_comparison(short_assertion(message.text));
     if (!text.ends_with('\n')) text += '\n';
   }
 
@@ -159,7 +145,7 @@ std::vector<StoryLine> ranked_steps(const Outcome& outcome) {
   const auto has_digit = [](const std::string& word) {
     return word.find_first_of("0123456789") != word.npos;
   };
-  const std::string failure = outcome.messages.empty() ? "" : outcome.messages.front();
+  const std::string failure = outcome.messages.empty() ? "" : outcome.messages.front().text;
   std::string rarest;
   for (const std::string& word : words_of(failure.substr(0, failure.find_first_of("(\n")))) {
     if (has_digit(word) && counts.contains(word) &&

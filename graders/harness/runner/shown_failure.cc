@@ -32,7 +32,6 @@ void take_explanation(Outcome shrunk, Outcome& outcome) {
   outcome.steps_left_out = shrunk.steps_left_out;
   outcome.story = std::move(shrunk.story);
   outcome.setup = std::move(shrunk.setup);
-  outcome.retold = std::move(shrunk.retold);
   outcome.printed = std::move(shrunk.printed);
   outcome.events = shrunk.events;
 }

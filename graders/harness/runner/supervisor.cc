@@ -23,13 +23,6 @@ struct TestRun {
   const Report* report = nullptr;
   SandboxResult result = {};
   Outcome outcome = {};
-
-  /// Searches the failure messages for a system-defined name, such as "SIGKILL".
-  bool mentions(std::string_view name) const {
-    return std::ranges::any_of(outcome.messages, [&](const std::string& message) {
-      return message.find(name) != std::string::npos;
-    });
-  }
 };
 
 std::vector<std::string> arguments_of(const TestInvocation& invocation, int descriptor) {
@@ -75,15 +68,19 @@ bool has_used_little_memory(const Limits& limits) {
   return peak_bytes < limits.memory / 8;
 }
 
-/// Returns true if the judge received a SIGKILL that neither we nor the solution could have sent.
-bool is_killed_from_outside(const TestRun& run, const TestInvocation& invocation,
-                            const Limits& limits) {
-  const SandboxResult& result = run.result;
+/// Whether the test process or a server has died of SIGKILL. A judge dies in the same way as its
+/// worker.
+bool was_killed(const TestRun& run) {
+  const int status = run.result.status;
+  return (WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL) || run.report->was_server_killed;
+}
+
+/// Returns true if the judge received a SIGKILL that the solution could not have sent.
+bool is_killed_from_outside(const TestRun& run, const TestInvocation& invocation) {
+  const int status = run.result.status;
   const bool is_out_of_reach = is_jailed(invocation) && !contains(invocation.worker, "--or-weaker");
-  const bool is_ours = has_timed_out(result, limits) || result.hit_output_limit ||
-                       result.paused_itself || run.report->has_worker_ended;
-  return WIFSIGNALED(result.status) && WTERMSIG(result.status) == SIGKILL && is_out_of_reach &&
-         !is_ours;
+  return WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL && is_out_of_reach &&
+         !run.report->has_worker_ended;
 }
 
 /// Throws std::runtime_error after a machine fault.
@@ -113,13 +110,14 @@ TestRun run_test_process(const TestInvocation& invocation, const Limits& limits)
   // The solution can't be responsible for this startup failure: a judge contains no student code,
   // and a replay uses a program that has just started successfully.
   if (report->test_process == 0 && (limits.is_sealed || replays)) {
-    throw std::runtime_error("a test process did not start: " + run.outcome.messages.front());
+    throw std::runtime_error("a test process did not start: " + run.outcome.messages.front().text);
   }
 
-  if (!run.mentions("SIGKILL") || !has_used_little_memory(limits)) return run;
+  const bool is_stopped_by_us =
+      has_timed_out(run.result, limits) || run.result.hit_output_limit || run.result.paused_itself;
+  if (!was_killed(run) || is_stopped_by_us || !has_used_little_memory(limits)) return run;
   if (oom_kills() > oom_kills_before) throw std::runtime_error("the machine ran out of memory");
-  if (is_killed_from_outside(run, invocation, limits))
-    throw std::runtime_error("the judge was killed");
+  if (is_killed_from_outside(run, invocation)) throw std::runtime_error("the judge was killed");
   return run;
 }
 
@@ -127,8 +125,8 @@ bool may_be_disturbed(const TestRun& run, const Limits& limits) {
   if (run.outcome.passed) return false;
   const bool has_missed_deadline = (run.report->needs & static_cast<unsigned>(Need::speed)) != 0;
   return run.report->test_process == 0 || run.result.lost_folder || has_missed_deadline ||
-         std::ranges::any_of(run.outcome.messages, suggests_disturbance) ||
-         (run.mentions("bad_alloc") && has_used_little_memory(limits));
+         std::ranges::any_of(run.outcome.messages, suggests_disturbance, &FailureMessage::text) ||
+         (run.report->has_failed_to_allocate && has_used_little_memory(limits));
 }
 
 /// Runs a harmless program in the worker's jail. Throws std::runtime_error if that fails.

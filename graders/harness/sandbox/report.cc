@@ -34,6 +34,14 @@ void record(const Violation& violation) {
   if (report() != nullptr) report()->violations.add().set(violation);
 }
 
+void record_failure(std::string_view text, std::string_view location) {
+  Report::Failure& failure = report()->failures.add();
+  failure.text.set(text);
+  failure.location.set(location);
+  failure.details.set(report()->details.get());
+  report()->details.set("");
+}
+
 void Report::StoredViolation::set(const Violation& violation) {
   text.set(violation.text);
   kind.set(violation.kind ? to_string(*violation.kind) : "");

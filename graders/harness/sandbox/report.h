@@ -18,9 +18,6 @@
 
 namespace octet::grading {
 
-/// Separates a failure message from the file and line of the expectation.
-inline constexpr const char* location_marker = "\nat ";
-
 /// Shared memory through which a test process and any forks report to the supervisor. Unlike a
 /// pipe, it can't be closed or written via a descriptor, and it survives however the process dies.
 /// All fields have a fixed size and can be written from signal handlers.
@@ -88,6 +85,13 @@ struct Report {
     Text<1000> text;
   };
 
+  /// A FailureMessage in a fixed size.
+  struct Failure {
+    Message text;
+    Message details;
+    Line location;
+  };
+
   /// A Violation in a fixed size.
   struct StoredViolation {
     using Word = Text<16>;
@@ -117,15 +121,17 @@ struct Report {
   std::atomic<std::size_t> steps_after_failure;
   HeadTailBuffer<StoryLine, 20, 80> story;  // see results/story_line.h
   Line setup;                               // see world/setup.h
-  Message retold;                           // portion of the first failure that `story` repeats
+  Message details;                          // for the next entry of `failures`
   std::atomic<bool> can_shrink;             // see world/shrunk_run.h
-  HeadTailBuffer<Message, 8, 8> failures;   // everything that GoogleTest has counted as a failure
+  HeadTailBuffer<Failure, 8, 8> failures;   // everything that GoogleTest has counted as a failure
   HeadTailBuffer<StoredViolation, 8, 8> violations;  // those failures that our checks have found
   Line missing_code;                        // location of the YOUR_CODE_HERE that ended the test
   Line exhausted;                           // describes the allocation that failed
   std::atomic<std::uint32_t> audited_node;  // the node that `audit` is about
   HeadTailBuffer<Crash, 4, 1> crashes;
-  std::atomic<bool> has_used_freed_memory;  // as far as our operator new and delete can tell
+  std::atomic<bool> has_used_freed_memory;   // as far as our operator new and delete can tell
+  std::atomic<bool> was_server_killed;       // a server's process has died of SIGKILL
+  std::atomic<bool> has_failed_to_allocate;  // in any process of the test
   Throw last_throw;
   Message uncaught;                          // exception that led to std::terminate
   sim::Progress progress;                    // position in the simulated run
@@ -161,5 +167,8 @@ Report* report();
 
 /// Adds a violation to this process's report, if there is one. This alone doesn't fail the test.
 void record(const Violation& violation);
+
+/// Fails the test that this process is running. It must have a report.
+void record_failure(std::string_view text, std::string_view location = {});
 
 }  // namespace octet::grading

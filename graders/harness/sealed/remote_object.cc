@@ -21,7 +21,7 @@ void RemoteObject::release_now() {
     round_trip(begin_request(static_cast<FunctionNumber>(LoopFunction::release)));
   } catch (const std::exception& error) {
     // The destructor could have invoked a callback that failed the test.
-    grading::report()->failures.add().set(error.what());
+    grading::record_failure(error.what());
   }
 }
 

@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
+#include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/worker/worker_process.h"
 #include "graders/harness/sealed/callbacks.h"
 #include "graders/harness/sealed/protocol.h"
@@ -41,6 +42,7 @@ ExceptionInfo thrown_in(const Reply& reply) {
     case ReplyStatus::decode_error:
       throw DecodeError(thrown.what);
     case ReplyStatus::out_of_memory:
+      if (auto* const report = grading::report()) report->has_failed_to_allocate = true;
       throw std::bad_alloc();
     case ReplyStatus::invalid_argument:
       throw std::invalid_argument(thrown.what);

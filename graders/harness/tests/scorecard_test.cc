@@ -163,10 +163,16 @@ TEST(Scorecard, TheSimplestFailureStandsForItsCause) {
   EXPECT_LE(std::ranges::count(text, '\n'), 60) << text;
 }
 
-TEST(Scorecard, MessagesWithOtherNumbersAndValuesHaveOneCause) {
-  const std::string text = scorecard_of({{.messages = {"node 1 lacks \"a\"\nat one.cc:1"}},
-                                         {.messages = {"node 1 has \"a\""}},
-                                         {.messages = {"node 22 lacks \"b\"\nat two.cc:2"}}});
+TEST(Scorecard, FailuresOfOneCheckHaveOneCauseWhateverTheySay) {
+  const auto failure = [](const char* text, const char* location) {
+    Outcome outcome{.messages = {text}};
+    outcome.violation.location = location;
+    return outcome;
+  };
+
+  const std::string text =
+      scorecard_of({failure("node 1 lacks a", "one.cc:1"), failure("node 1 lacks a", "one.cc:2"),
+                    failure("node 22 returns \"no\"", "one.cc:1")});
   EXPECT_NE(text.find("the same in: A.T3\n\nFAILED A.T2"), std::string::npos) << text;
 }
 

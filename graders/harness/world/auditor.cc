@@ -124,7 +124,7 @@ std::optional<Auditor::Difference> Auditor::repeat_all(
   send(connection_.number(), "!", 1, MSG_NOSIGNAL);
 
   const Outcome replay = grading::decode(read_to_end(connection_));
-  const std::string_view ending = replay.passed ? "" : first_lines(replay.messages.front(), 1);
+  const std::string_view ending = replay.passed ? "" : first_lines(replay.messages.front().text, 1);
   if (replay.no_result) {
     note_machine_fault(ending);
     return std::nullopt;

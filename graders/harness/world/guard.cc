@@ -8,25 +8,19 @@
 #include "graders/harness/world/setup.h"
 
 namespace octet::grading {
-namespace {
-
-/// Violations with this property differ in their locations.
-constexpr const char* checked_property = "the scenario's checks pass";
-
-}  // namespace
 
 std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play) {
   return [play = std::move(play)](sim::World& world) {
     begin_setup();
     const LogRedirect notes([&world](const std::string& line) { world.note(line); });
     const ExpectationRedirect expectations(
-        [&world](const Violation& violation) { world.fail(checked_property, violation); });
+        [&world](const Violation& violation) { world.fail(expectation_property, violation); });
 
     try {
       world.always("nothing has failed", [&] { return world.violation(); });
       play(world);
     } catch (const Failed& failed) {
-      world.fail(checked_property, failed.violation);
+      world.fail(scenario_property, failed.violation);
     } catch (const std::out_of_range&) {
       // Ignore this exception if the run has already failed, since the test might then look up a
       // node or output that doesn't exist.

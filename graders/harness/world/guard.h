@@ -6,6 +6,10 @@
 
 namespace octet::grading {
 
+/// The properties of violations that come from a scenario itself. Their locations tell them apart.
+inline constexpr const char* expectation_property = "the scenario's expectations hold";
+inline constexpr const char* scenario_property = "the scenario runs to its end";
+
 /// Wraps a scenario so that a failure ends only the current run, which lets us rerun the scenario
 /// for shrinking. A failed expectation or a call to fail() becomes a failure of the world, which
 /// stops within one more event. We recognize the same failure in another run by its location and

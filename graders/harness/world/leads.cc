@@ -67,32 +67,17 @@ bool has_field(const std::string& json, const std::string& field) {
   return json.find(field + ',') != json.npos || json.find(field + '}') != json.npos;
 }
 
-/// Returns the numbers in the failure's sentence, which ends where the rules are cited.
-std::set<std::string> numbers_in_failure(const trace::Trace& trace) {
+/// Returns the first numeric field of an output, as in "index":7. The types in api/ begin with the
+/// number that identifies a request, an entry or a transaction.
+std::optional<std::string> subject_of(const trace::Event& witness) {
   constexpr std::size_t max_length = 500;  // std::regex uses stack space for every character
-  static const std::regex number(R"(\b\d+\b)");
+  static const std::regex field(R"("\w+":\d+)");
 
-  const std::size_t end = std::min(trace.violation.find_first_of("(\n"), max_length);
-  const std::string sentence = trace.violation.substr(0, end);
-  std::set<std::string> numbers(
-      std::sregex_token_iterator(sentence.begin(), sentence.end(), number),
-      std::sregex_token_iterator());
-
-  for (const NodeId node : trace.violation.mentions.nodes) numbers.erase(mention(node));
-  return numbers;
-}
-
-/// Returns the first of the witness's fields whose number is also in the failure, as in "index":7.
-std::optional<std::string> subject_of(const trace::Trace& trace, std::uint64_t witness) {
-  constexpr std::size_t max_length = 500;
-  static const std::regex field(R"("\w+":(\d+))");
-
-  const std::set<std::string> numbers = numbers_in_failure(trace);
-  const std::string json = trace.events[witness - 1].json.substr(0, max_length);
-  for (std::sregex_iterator each(json.begin(), json.end(), field), end; each != end; ++each) {
-    if (numbers.contains(each->str(1))) return each->str();
-  }
-  return std::nullopt;
+  const std::string json = witness.json.substr(0, max_length);
+  std::smatch found;
+  if (witness.kind != EventKind::emit || !std::regex_search(json, found, field))
+    return std::nullopt;
+  return found.str();
 }
 
 /// Messages are of the same sort if they have the same type and agree on whether a flag is false.
@@ -116,6 +101,10 @@ std::vector<Lead> leads_for_deadline(const trace::Trace& trace) {
     const std::string remark = fmt::format(" (the last of {})", fired.count);
     leads.push_back({fired.last, fired.count > 1 ? remark : ""});
   }
+
+  // Whatever ended before the stuck node's last progress hasn't kept it from making any.
+  if (const std::optional<trace::Stall> stall = trace::find_stall(trace); stall && stall->has_view)
+    std::erase_if(leads, [&](const Lead& lead) { return lead.event < stall->progress; });
   return leads;
 }
 
@@ -210,10 +199,10 @@ std::vector<Lead> messages_before_crash(const trace::Trace& trace, std::uint64_t
 }
 
 std::vector<Lead> history_of_subject(const trace::Trace& trace, std::uint64_t witness) {
-  const std::optional<std::string> subject = subject_of(trace, witness);
+  const trace::Event& seen = trace.events[witness - 1];
+  const std::optional<std::string> subject = subject_of(seen);
   if (!subject) return {};
 
-  const trace::Event& seen = trace.events[witness - 1];
   const std::vector<const std::string*> before = trace::states_before(trace);
   std::uint64_t output = 0;
   std::uint64_t change = 0;

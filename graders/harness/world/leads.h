@@ -36,7 +36,7 @@ std::vector<Lead> abandoned_request(const trace::Trace& trace, std::uint64_t cul
 /// can't tell which message has corrupted it.
 std::vector<Lead> messages_before_crash(const trace::Trace& trace, std::uint64_t culprit);
 
-/// Follows the number that the failure shares with its `witness`, such as a transaction's. Returns
+/// Follows the number that identifies the output `witness`, such as a transaction's. Returns
 /// the last earlier output about it, and the last step about it that changed another node's state.
 std::vector<Lead> history_of_subject(const trace::Trace& trace, std::uint64_t witness);
 

@@ -47,10 +47,14 @@ std::uint64_t ignored_step(const trace::Trace& trace, const trace::Stall& stall)
     types[event.name] = {.count = types[event.name].count + 1, .last = number};
   }
 
+  // Amid regular traffic, a rare message is most likely just a leftover.
+  const bool is_busy = !stall.received.empty() && stall.received.front().count > max_occurrences;
+
   std::uint64_t last = 0;
   for (const auto& [name, type] : types) {
-    const bool is_long_ago = trace.events[type.last - 1].at < trace::last_quarter_of(trace);
-    if (type.count <= max_occurrences && is_long_ago) last = std::max(last, type.last);
+    const trace::Event& event = trace.events[type.last - 1];
+    if (type.count > max_occurrences || event.at >= trace::last_quarter_of(trace)) continue;
+    if (event.kind == StepKind::fire || !is_busy) last = std::max(last, type.last);
   }
   return last;
 }
@@ -156,17 +160,18 @@ Routine describe_attempt(const trace::Trace& trace, const trace::Cycle& attempt)
   return routine;
 }
 
-void add_timers(const trace::Trace& trace, const trace::Stall& stall, StallStory& story) {
+void add_timers(const trace::Stall& stall, StallStory& story) {
   constexpr std::size_t max_timers = 3;
   if (!stall.timers) return;
 
-  // A timer that is always postponed explains more than one that fires regularly.
   std::vector<trace::Repetition> timers = *stall.timers;
   std::ranges::stable_sort(timers, std::greater(), &trace::Repetition::count);
   for (const auto& [count, last] : timers | std::views::take(max_timers)) {
-    const std::string postponed = fmt::format(", set {} times without firing", count);
-    story.timers.push_back({last, fmt::format(" ({}; still pending{})", trace.events[last - 1].text,
-                                              count > 1 ? postponed : "")});
+    if (count > 1) {
+      story.postponed_timers.push_back({last, fmt::format(" ({} times without firing)", count)});
+    } else {
+      story.other_timers.push_back({last, " (still pending)"});
+    }
   }
 }
 
@@ -195,7 +200,7 @@ StallStory stall_story_of(const trace::Trace& trace) {
   if (story.routine.sentence.empty()) {
     story.leads = last_events_of(trace, *stall);
     story.routine = standstill_of(trace, *stall);
-    add_timers(trace, *stall, story);
+    add_timers(*stall, story);
   }
 
   for (const NodeId id : trace.violation.mentions.nodes | std::views::take(max_mentioned)) {

@@ -20,8 +20,9 @@ struct Routine {
 struct StallStory {
   std::vector<Lead> leads = {};
   Routine routine = {};
-  std::vector<Lead> timers = {};            // pending at the nodes that the violation mentions
-  std::vector<NodeId> without_timers = {};  // those of them, except the stuck node, that have none
+  std::vector<Lead> postponed_timers = {};  // the stuck node keeps setting them before they fire
+  std::vector<Lead> other_timers = {};
+  std::vector<NodeId> without_timers = {};  // other nodes that the violation mentions
 };
 
 StallStory stall_story_of(const trace::Trace& trace);

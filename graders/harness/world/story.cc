@@ -98,7 +98,8 @@ class Story {
   }
 
   void add_stall(const StallStory& stall) {
-    for (const Lead& timer : stall.timers) add_lead(timer.event, timer, origin);
+    for (const Lead& timer : stall.postponed_timers) add_lead(timer.event, timer, fault);
+    for (const Lead& timer : stall.other_timers) add_lead(timer.event, timer, named_state);
     for (const Lead& lead : stall.leads) {
       const bool is_first_start =
           at(lead.event).kind == EventKind::start && !is_restart(lead.event);
@@ -131,7 +132,7 @@ class Story {
     }
 
     if (const std::string table = trace::table_of_logs(states); !table.empty()) {
-      lines_.emplace(at_end, StoryLine{final_state, "", table});
+      lines_.emplace(at_end, StoryLine{trace_.is_timeout ? fault : final_state, "", table});
       return;
     }
 

@@ -4,9 +4,6 @@
 
 namespace octet::grading {
 
-/// Introduces the unabridged text that follows a summary. The short report leaves it out.
-inline constexpr const char* sanitizer_details = "the sanitizer's own words: ";
-
 /// Reduces a report of a memory error or undefined behavior to its kind and the solution's lines:
 ///
 ///     heap-use-after-free

@@ -58,7 +58,10 @@ void* operator new(std::size_t size) {
   octet::grading::note_allocation(size);
 
   void* const memory = std::malloc(size == 0 ? 1 : size);
-  if (memory == nullptr) throw std::bad_alloc();
+  if (memory == nullptr) {
+    if (auto* const report = octet::grading::report()) report->has_failed_to_allocate = true;
+    throw std::bad_alloc();
+  }
   return std::memset(memory, poison::uninitialized & 0xff, std::min(size, small_block));
 }
 

@@ -168,7 +168,7 @@ TEST(Story, OfATimeoutShowsATimerThatIsAlwaysPostponed) {
   run.events.push_back({.kind = start, .node = 1, .state = "0"});
   run.events.resize(10, {.kind = set_timer, .node = 1, .name = "Suspicion", .text = "due in 5s"});
 
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "set 9 times without firing",
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "(9 times without firing)",
                       essential_lines(run, /*is_timeout=*/true));
 }
 
@@ -226,7 +226,7 @@ TEST(Story, OfAShrunkRunShowsARequestThatTimedOut) {
             "node 1 outputs Got (the violation)\n");
 }
 
-TEST(Story, OfALongRunFollowsTheNumberInTheFailure) {
+TEST(Story, OfALongRunFollowsTheNumberOfTheWrongOutput) {
   const std::string ours = R"({"number":7})";
   trace::Trace run{.world = "simulator", .violation = mention(2) + " aborts transaction 7 (5e.1)"};
   trace::Events& events = run.events;
