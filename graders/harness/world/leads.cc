@@ -80,6 +80,17 @@ std::optional<std::string> subject_of(const trace::Event& witness) {
   return found.str();
 }
 
+/// Returns the first step after `step` that sends a message of the same type over the same link as
+/// the `delivered` one, or 0.
+std::uint64_t next_step_sending(const trace::Trace& trace, std::uint64_t step,
+                                const trace::Event& delivered) {
+  const auto next = std::ranges::find_if(trace.events, [&](const trace::Event& event) {
+    return event.kind == EventKind::send && event.cause > step && event.name == delivered.name &&
+           event.node == delivered.peer && event.peer == delivered.node;
+  });
+  return next == trace.events.end() ? 0 : next->cause;
+}
+
 /// Messages are of the same sort if they have the same type and agree on whether a flag is false.
 struct Sort {
   bool is_refusal;
@@ -131,8 +142,13 @@ std::vector<Lead> history_of_value(const trace::Trace& trace) {
   }
 
   if (leads.empty()) return {};
-  if (const std::uint64_t sender = trace::sending_step(trace, leads.front().event); sender > 0)
-    leads.push_back({sender});
+  const trace::Event& last = trace.events[leads.front().event - 1];
+  const std::uint64_t sender = trace::sending_step(trace, leads.front().event);
+  if (sender == 0) return leads;
+
+  leads.push_back({sender});
+  if (const std::uint64_t next = next_step_sending(trace, sender, last); next > 0)
+    leads.push_back({next});
   return leads;
 }
 

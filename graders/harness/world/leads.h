@@ -20,7 +20,8 @@ struct Lead {
 std::vector<Lead> leads_for_deadline(const trace::Trace& trace);
 
 /// Returns the last step of each type that contains a struct which the violation is about
-/// (about.h), along with the step that sent the last such message.
+/// (about.h). If the last of all is a delivery, we add the step that sent the message and the one
+/// that sent the next of its type, which may have superseded it.
 std::vector<Lead> history_of_value(const trace::Trace& trace);
 
 /// For a step in which a timer fires, returns the step that set it and the node's last message

@@ -7,6 +7,8 @@
 #include <map>
 #include <optional>
 #include <ranges>
+#include <set>
+#include <string_view>
 
 #include "runtime/trace/idle.h"
 #include "runtime/trace/stall.h"
@@ -34,6 +36,12 @@ std::vector<Lead> round_of(const trace::Cycle& cycle) {
   return round;
 }
 
+bool is_pending(const trace::Trace& trace, const trace::Stall& stall, const std::string& timer) {
+  return stall.timers && std::ranges::any_of(*stall.timers, [&](const trace::Repetition& each) {
+           return trace.events[each.last - 1].name == timer;
+         });
+}
+
 /// Returns the stuck node's last timer or message of a type that has occurred only once or twice
 /// since its last progress, or 0. Unlike a heartbeat, such an event should have made a difference.
 std::uint64_t ignored_step(const trace::Trace& trace, const trace::Stall& stall) {
@@ -53,8 +61,10 @@ std::uint64_t ignored_step(const trace::Trace& trace, const trace::Stall& stall)
   std::uint64_t last = 0;
   for (const auto& [name, type] : types) {
     const trace::Event& event = trace.events[type.last - 1];
-    if (type.count > max_occurrences || event.at >= trace::last_quarter_of(trace)) continue;
-    if (event.kind == StepKind::fire || !is_busy) last = std::max(last, type.last);
+    const bool is_telling = event.kind == StepKind::fire
+                                ? !is_pending(trace, stall, event.name)
+                                : !is_busy && event.at < trace::last_quarter_of(trace);
+    if (type.count <= max_occurrences && is_telling) last = std::max(last, type.last);
   }
   return last;
 }
@@ -160,13 +170,16 @@ Routine describe_attempt(const trace::Trace& trace, const trace::Cycle& attempt)
   return routine;
 }
 
-void add_timers(const trace::Stall& stall, StallStory& story) {
-  constexpr std::size_t max_timers = 3;
+/// Adds one pending timer of each type, namely the one that has been postponed most often.
+void add_timers(const trace::Trace& trace, const trace::Stall& stall, StallStory& story) {
   if (!stall.timers) return;
 
   std::vector<trace::Repetition> timers = *stall.timers;
   std::ranges::stable_sort(timers, std::greater(), &trace::Repetition::count);
-  for (const auto& [count, last] : timers | std::views::take(max_timers)) {
+
+  std::set<std::string_view> types;
+  for (const auto& [count, last] : timers) {
+    if (!types.insert(trace.events[last - 1].name).second) continue;
     if (count > 1) {
       story.postponed_timers.push_back({last, fmt::format(" ({} times without firing)", count)});
     } else {
@@ -200,7 +213,7 @@ StallStory stall_story_of(const trace::Trace& trace) {
   if (story.routine.sentence.empty()) {
     story.leads = last_events_of(trace, *stall);
     story.routine = standstill_of(trace, *stall);
-    add_timers(*stall, story);
+    add_timers(trace, *stall, story);
   }
 
   for (const NodeId id : trace.violation.mentions.nodes | std::views::take(max_mentioned)) {

@@ -71,8 +71,8 @@ class Story {
 
     std::map<std::uint64_t, std::string> remarks;
     for (const Lead& lead : leads(is_timeout)) {
-      // The few steps of a shrunk run matter more, and so does the story of a stall.
-      nominate(lead.event, is_shrunk() || is_timeout ? fault : origin);
+      // A shrunk run has few steps, and those that we have already chosen matter more.
+      nominate(lead.event, is_shrunk() ? fault : origin);
       remarks[lead.event] = lead.remark;
     }
     if (!trace_.witnesses.empty()) remarks[witness_] = " (the violation)";
@@ -140,9 +140,11 @@ class Story {
       const std::string fields = trace::fields_of(state, content_room);
       const bool is_involved = contains(trace_.violation.mentions.nodes, node);
       const bool is_cut_beyond_use = fields.find("...}, ...}") != fields.npos;
-      if (!fields.empty() && !is_cut_beyond_use)
-        lines_.emplace(at_end, StoryLine{is_involved ? nearby : traffic - 1, "",
-                                         introduce_state(*latest[node]) + fields});
+      if (fields.empty() || is_cut_beyond_use) continue;
+
+      int rank = is_involved ? nearby : traffic - 1;
+      if (is_involved && trace_.is_timeout && node == nodes.front()) rank = named_state;
+      lines_.emplace(at_end, StoryLine{rank, "", introduce_state(*latest[node]) + fields});
     }
   }
 

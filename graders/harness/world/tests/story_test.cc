@@ -51,7 +51,8 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
   for (const NodeId id : run.nodes) events.push_back({.kind = start, .node = id, .state = state});
   for (std::uint64_t id = 1; id <= 50; ++id) {
     events.push_back({.kind = fire, .node = 1, .name = "Retry", .state = state});
-    events.push_back({.kind = send, .node = 1, .peer = 2, .id = id, .cause = events.size()});
+    events.push_back(
+        {.kind = send, .node = 1, .peer = 2, .id = id, .cause = events.size(), .name = "Ask"});
     events.push_back(
         {.kind = deliver, .node = 2, .peer = 1, .id = id, .name = "Ask", .state = state});
   }
@@ -61,7 +62,7 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
   EXPECT_EQ(text,
             "node 2 shows no progress after 0.000 s, sends nothing, and has no timer; this kind of "
             "cycle occurs 50 times:\n"
-            "node 1's Retry fires\n"
+            "node 1's Retry fires\n  sends Ask to 2\n"
             "node 2 gets Ask from 1 again\n"
             "node 1 ends with n 0\n"
             "node 2 ends with n 0\n");
