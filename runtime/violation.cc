@@ -1,6 +1,5 @@
 #include "runtime/violation.h"
 
-#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -42,9 +41,10 @@ const char* to_string(FailureKind kind) {
 }
 
 std::optional<FailureKind> parse_failure_kind(std::string_view name) {
-  const auto* const found = std::ranges::find(failure_kind_names, name);
-  if (found == failure_kind_names.end()) return std::nullopt;
-  return static_cast<FailureKind>(found - failure_kind_names.begin());
+  for (std::size_t index = 0; index < failure_kind_names.size(); ++index) {
+    if (name == failure_kind_names.at(index)) return static_cast<FailureKind>(index);
+  }
+  return std::nullopt;
 }
 
 Citation Citation::see(std::string where) const {

@@ -56,10 +56,10 @@ std::size_t length_of_token(std::string_view code) {
 
   if (is_part_of_word(code[0])) {
     const bool is_number = std::isdigit(static_cast<unsigned char>(code[0]));
-    const auto* const end = std::ranges::find_if_not(code, [&](char c) {
+    const auto continues_word = [&](char c) {
       return is_part_of_word(c) || (is_number && (c == '\'' || c == '.'));  // as in 10'000 or 1.5
-    });
-    return static_cast<std::size_t>(end - code.begin());
+    };
+    return static_cast<std::size_t>(std::ranges::find_if_not(code, continues_word) - code.begin());
   }
   return contains(two_char_operators, code.substr(0, 2)) ? 2 : 1;
 }
