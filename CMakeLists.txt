@@ -11,6 +11,12 @@ list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/tools/cmake)
 include(files)
 include(on_demand)
 include(toolchain)
+
+if(EMSCRIPTEN)  # the preset `browser` builds nothing but the book's sandboxes
+  add_subdirectory(tools/maintainer/sandboxes)
+  return()
+endif()
+
 include(libraries)
 include(packages)
 include(page)

@@ -14,15 +14,18 @@ jobs:
       fail-fast: false
       matrix:
         # A test compares this list with .ci/shards.txt.
-        shard: [lint-graders, lint-stages, lint-rest, commands-1-4, commands-5-8, commands-rest, browser, service, term,
-                programs, checkpoints, plain, stage1, stage2, stage3, stage4, stage5, stage6, stage7, stage8, runtime, tools]
+        shard: [lint-graders, lint-stages, lint-rest, commands-1-4, commands-5-8, commands-rest, browser, sandboxes,
+                service, term, programs, checkpoints, plain, stage1, stage2, stage3, stage4, stage5, stage6, stage7, stage8,
+                runtime, tools]
     runs-on: ubuntu-latest
     container:
-      image: debian:12
+      image: ${{ matrix.shard == 'sandboxes' && 'debian:13' || 'debian:12' }}  # for a recent Emscripten
       options: --privileged --init  # the jail and the hosts need namespaces
     timeout-minutes: 150
     steps:
       - run: apt-get update && apt-get install -y git
+      - if: matrix.shard == 'sandboxes'
+        run: apt-get install -y --no-install-recommends emscripten
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}  # some tests clone the repository
       - run: chown -R root .

@@ -4,7 +4,7 @@ function(embed_page folder)
   set(inline_page ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/inline-page)
   foreach(source IN ITEMS ${folder} ${ARGN})
     get_filename_component(page_folder ${source}/page ABSOLUTE)  # Ninja rejects two spellings of one file
-    find_files(files RECURSE ${page_folder}/*.html ${page_folder}/*.css ${page_folder}/*.js)
+    find_files(files RECURSE ${page_folder}/*.html ${page_folder}/*.css ${page_folder}/*.js ${page_folder}/*.mjs)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${files})
   endforeach()
 

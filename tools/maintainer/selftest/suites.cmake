@@ -13,6 +13,12 @@ add_suite(view view BUILDS lab view_example PROPERTIES COST 400 RUN_SERIAL ON
                 */raft_sandbox.h graders/stage4-raft/replication/model.cc)
 register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READS * LABELS book PROPERTIES COST 200 TIMEOUT 1200)
 
+# The book's sandboxes are compared with the programs of ./lab play.
+find_files(play_programs RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/lessons/*/sandbox.json)
+list(TRANSFORM play_programs REPLACE ".*/(([0-9])[a-z])-.*" "grade_\\2_reference.\\1.play")
+add_lab_test(sandboxes COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/sandboxes/check SHARES ${play_programs} READS *
+             LABELS sandboxes PROPERTIES COST 900 RUN_SERIAL ON TIMEOUT 3600)
+
 # Plain prose can break a release only by quoting a solution, which release_test checks.
 set(stages 1 2 3 4 5 6 7 8)
 list(TRANSFORM stages PREPEND whole-stage-)

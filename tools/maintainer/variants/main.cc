@@ -5,6 +5,9 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <optional>
+#include <span>
+#include <sstream>
 #include <stdexcept>
 #include <vector>
 
@@ -12,8 +15,9 @@
 #include "tools/shared/catalog/catalog.h"
 #include "tools/shared/catalog/mutant_schemata.h"
 
-// write_schemata STAGE OUT CATALOG... merges all variants from the catalogs into a copy of the
-// stage's reference in OUT, leaving unchanged files untouched to avoid recompiling them.
+// write_schemata [--only=NUMBER,...] STAGE OUT CATALOG... merges the variants from the catalogs
+// into a copy of the stage's reference in OUT, leaving unchanged files untouched to avoid
+// recompiling them.
 
 namespace octet::variants {
 namespace {
@@ -64,18 +68,44 @@ int write_schemata(const fs::path& stage, const fs::path& into,
   return failures;
 }
 
+/// Returns the variants whose numbers are in a comma-separated list, which can be empty.
+std::vector<Variant> with_numbers(const std::vector<Variant>& variants,
+                                  const std::string& numbers) {
+  std::vector<Variant> selected;
+  std::istringstream list(numbers);
+  for (std::string number; std::getline(list, number, ',');) {
+    const auto found = std::ranges::find(variants, std::stoi(number), &Variant::number);
+    if (found == variants.end()) throw std::runtime_error("there is no variant " + number);
+    selected.push_back(*found);
+  }
+  return selected;
+}
+
+int run(std::span<const std::string> arguments) {
+  constexpr std::string_view only_option = "--only=";
+  std::optional<std::string> only;
+  if (!arguments.empty() && arguments[0].starts_with(only_option)) {
+    only = arguments[0].substr(only_option.size());
+    arguments = arguments.subspan(1);
+  }
+  if (arguments.size() < 3) {
+    throw std::runtime_error("usage: write_schemata [--only=NUMBER,...] STAGE OUT CATALOG...");
+  }
+
+  std::vector<Variant> variants;
+  for (const std::string& catalog : arguments.subspan(2)) {
+    std::ranges::move(read_catalog(catalog), std::back_inserter(variants));
+  }
+  if (only) variants = with_numbers(variants, *only);
+  return write_schemata(arguments[0], arguments[1], variants) == 0 ? 0 : 1;
+}
+
 }  // namespace
 }  // namespace octet::variants
 
 int main(int argc, char** argv) {
   try {
-    using namespace octet::variants;
-    if (argc < 4) throw std::runtime_error("usage: write_schemata STAGE OUT CATALOG...");
-    std::vector<Variant> variants;
-    for (int i = 3; i < argc; ++i) {
-      std::ranges::move(read_catalog(argv[i]), std::back_inserter(variants));
-    }
-    return write_schemata(argv[1], argv[2], variants) == 0 ? 0 : 1;
+    return octet::variants::run(std::vector<std::string>(argv + 1, argv + argc));
   } catch (const std::exception& problem) {
     fmt::print(stderr, "write_schemata: error: {}\n", problem.what());
     return 2;

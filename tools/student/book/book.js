@@ -69,19 +69,46 @@ function makeTogglesAccessible() {
   }
 }
 
-/** Gives each tour's frame the height that the tour reports. */
+/**
+ * Gives a frame the height that its page reports.
+ * @param {HTMLIFrameElement} frame
+ */
+function fitFrameToPage(frame) {
+  addEventListener('message', ({ source, data }) => {
+    if (source === frame.contentWindow) frame.style.height = `${data.height}px`;
+  });
+
+  // The page may have sent its first report before this script ran.
+  frame.contentWindow?.postMessage('height', '*');
+}
+
 function fitFramesToTours() {
   /** @type {NodeListOf<HTMLIFrameElement>} */
   const frames = document.querySelectorAll('.player');
+  for (const frame of frames) fitFrameToPage(frame);
+}
 
-  for (const frame of frames) {
-    addEventListener('message', ({ source, data }) => {
-      if (source === frame.contentWindow) frame.style.height = `${data.height}px`;
-    });
+/**
+ * Puts a sandbox in place of the paragraph that stands in for it. Its code is large, so we load it
+ * only when it comes into view. With loading="lazy", a browser would begin several screens earlier.
+ */
+function replaceParagraphWithSandbox() {
+  /** @type {HTMLElement | null} */
+  const paragraph = document.querySelector('[data-sandbox]');
+  const supportsCppExceptions = 'Exception' in (globalThis.WebAssembly ?? {});
+  if (!paragraph || !supportsCppExceptions) return;
 
-    // The tour may have sent its first report before this script ran.
-    frame.contentWindow?.postMessage('height', '*');
-  }
+  const { sandbox: address = '', title = '' } = paragraph.dataset;
+  const frame = Object.assign(document.createElement('iframe'), { className: 'sandbox', title });
+  paragraph.replaceWith(frame);
+  fitFrameToPage(frame);
+
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+    observer.disconnect();
+    frame.src = address;
+  });
+  observer.observe(frame);
 }
 
 /** A puzzle is a page of its own, which reads the color scheme from its address (scheme.js). */
@@ -110,6 +137,7 @@ function useLightColorsUntilPrinted() {
 makeSearchAccessible();
 makeTogglesAccessible();
 fitFramesToTours();
+replaceParagraphWithSandbox();
 passColorSchemeToPuzzles();
 addEventListener('load', makeScrollingBoxesFocusable);
 addEventListener('beforeprint', useLightColorsUntilPrinted);

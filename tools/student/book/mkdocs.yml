@@ -1,4 +1,4 @@
-# The script `book` adds the table of contents.
+# The script `book` adds the table of contents and the footer.
 site_name: Octet
 use_directory_urls: false
 theme:

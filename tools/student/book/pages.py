@@ -4,11 +4,14 @@ import html
 import json
 import os
 import re
+import shutil
 import subprocess
 import zlib
 from pathlib import Path
 
+import sandboxes
 from modules import script_for
+from repository import with_clone_command
 
 ROOT = Path(__file__).resolve().parents[3]
 RULE = r"\d[a-z]\.\d+"
@@ -16,7 +19,7 @@ DEFINITION = rf"(?<=^- )\*\*({RULE})\b[^*]*\*\*"
 LINK = r"\[((?:`[^`]*`|[^]`[])*)\]\(([^)#\s]*)(#[^)\s]*)?\)"
 # Since the book might be published, we exclude solutions and any file that quotes or describes ours.
 PRIVATE = {"starter", "reference", "attacks", "mutants.md", "alternatives.md", "survivors.md", "plain.md",
-           "checkpoints.md", "symptoms.txt", "runs.yaml"}
+           "checkpoints.md", "symptoms.txt", "runs.yaml", "sandbox.json"}
 PICTURES = (".svg", ".png", ".gif")
 PHONE_WIDTH = 480  # a picture of up to this many pixels is still legible when it shrinks to fit a phone
 COLUMN_WIDTH = 680  # the narrowest that a page gets on a laptop
@@ -42,7 +45,7 @@ def contents():
     first += find(ROOT, "HANDING-IN.md")
     ground = find(ROOT / "docs/foundations", "models.md time.md safety-liveness.md impossibility.md quorums.md *.md")
     staff = find(ROOT / "docs", "INSTRUCTORS.md GRADING.md RUBRIC.md ASSISTANTS.md ACCESSIBILITY.md SEALED.md")
-    project = find(ROOT, "README.md") + find(ROOT / "docs", "ARCHITECTURE.md BUILD.md STYLE.md LESSONS.md MUTANTS.md CHECKPOINTS.md PACKAGES.md VIEWER.md")
+    project = find(ROOT, "README.md") + find(ROOT / "docs", "ARCHITECTURE.md BUILD.md STYLE.md LESSONS.md MUTANTS.md CHECKPOINTS.md PACKAGES.md VIEWER.md SANDBOXES.md")
     project += find(ROOT, "runtime/README.md graders/README.md graders/*/README.md checker/README.md")
     project += find(ROOT, "bench/README.md tools/README.md")
     project += find(ROOT, "CONTRIBUTING.md SECURITY.md CHANGELOG.md")
@@ -141,8 +144,9 @@ def title_of(puzzle):
 class Book:
     """The source folder for MkDocs. Adding a page also adds every file that it links to."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, has_sandboxes):
         self.folder = folder
+        self.has_sandboxes = has_sandboxes
         self.rules = {
             rule: page
             for page in find(ROOT, "stage*/lessons/**/*.md")
@@ -171,7 +175,8 @@ class Book:
 
     def markdown(self, file):
         if file.suffix == ".md":
-            text = self.with_puzzles(file, self.with_tour(file, self.page(file)) + self.gallery(file))
+            text = self.with_sandbox(file, self.with_tour(file, self.page(file)))
+            text = self.with_puzzles(file, text + self.gallery(file))
             return with_experiment(file, text) + switches(file) + opening_story(file)
         title = f"# {file.relative_to(ROOT)}\n\n"
         if file.is_dir():
@@ -202,7 +207,8 @@ class Book:
 
         # No links are added to code, or to a question, which is itself the button that unfolds its answer.
         verbatim = r"<summary>[\s\S]*?</summary>|^ *```[\s\S]*?^ *```|\n(?:\n    .*)+|`[^`]*`"
-        text = with_classes(re.sub(r"<!--[\s\S]*?-->\n", "", with_folded_advice(page.read_text())))
+        text = with_clone_command(with_folded_advice(page.read_text()))
+        text = with_classes(re.sub(r"<!--[\s\S]*?-->\n", "", text))
         return reindent(re.sub(rf"{DEFINITION}|{LINK}|`([\w/-]+\.h)`|{verbatim}|\b({RULE})\b", replace, text, flags=re.M))
 
     def with_tour(self, page, text):
@@ -217,6 +223,26 @@ class Book:
             title = html.escape(tour.read_text().partition("\n")[0].lstrip("/ "))
             return f'<iframe class="player" title="Animation: {title}" src="{self.viewer(page, part)}?embedded"></iframe>'
         return ""
+
+    def with_sandbox(self, page, text):
+        """Marks the paragraph that book.js replaces with a sandbox. In a book without sandboxes, the paragraph stays, and the
+        part's tour follows it unless the page already has one."""
+        def replace(match):
+            paragraph, part = match[0], match[1]
+            if self.has_sandboxes:
+                lesson = next(ROOT.glob(f"stage*/lessons/{part}-*"))
+                title = html.escape(sandboxes.title_of(lesson))
+                return f'{paragraph}{{data-sandbox="{self.sandbox(page, lesson)}" data-title="{title}"}}\n'
+            return paragraph if "<iframe" in text else f"{paragraph}\n{self.player(page, part)}\n"
+
+        return re.sub(r"^To run this sandbox [^`]*`\./lab play (\w+)`.*\n(.+\n)*", replace, text, flags=re.M)
+
+    def sandbox(self, page, lesson):
+        """Adds the page of a lesson's sandbox and the script that it runs, and returns the page's address."""
+        stage = lesson.parents[1].name
+        address = self.add_viewer(page, Path(stage, f"{lesson.name[:2]}-sandbox.html"), sandboxes.page_of(lesson))
+        shutil.copy(sandboxes.script_of(lesson), self.folder / stage)
+        return address
 
     def gallery(self, page):
         """The guide to puzzles ends with all those that have been released, each below its lesson's title."""
@@ -242,9 +268,13 @@ class Book:
         """Adds the page of a tour or puzzle, and returns its address."""
         copy = Path(next(ROOT.glob(f"stage{name[0]}-*")).name, f"{name}.html")
         subprocess.run([ROOT / "tools/shared/view/tour", name], stdout=subprocess.DEVNULL, check=True)
+        return self.add_viewer(page, copy, (ROOT / f".lab/{name}.html").read_text())
+
+    def add_viewer(self, page, copy, text):
+        """Adds a page of the viewer to a stage's folder, and returns its address."""
         (self.folder / copy.parent).mkdir(exist_ok=True)
         # The copy is as deep in the book as .lab/ is in the tree, so its links to lessons need only another file name.
-        text = (ROOT / f".lab/{name}.html").read_text().replace('/README.md"', '/index.html"')
+        text = text.replace('/README.md"', '/index.html"')
         text = text.replace('rel="icon" href="data:,"', 'rel="icon" href="../icon.svg"')
         script = Path(__file__).with_name("scheme.js").read_text()
         (self.folder / copy).write_text(text.replace("</style>", f"</style><script>{script}</script>", 1))

@@ -3,7 +3,9 @@
 /** @import {PartDeclaration} from './part.js' */
 /** @import {Recording} from './run/recording.js' */
 import { startLiveGame } from './game/live/live_page.js';
+import { serverTransport } from './game/live/server.js';
 import { startPuzzle } from './game/puzzle/puzzle_page.js';
+import { startSandbox } from './game/sandbox/sandbox_page.js';
 import { Part } from './part.js';
 import { unpack } from './run/recording.js';
 import { byId } from './util/dom.js';
@@ -22,14 +24,15 @@ import { RunPage } from './viewer/run_page.js';
  * @param {Recording} recording
  * @param {Part} part
  */
-async function start({ runs, tables = [] }, part) {
+async function start({ runs, tables = [], sandbox }, part) {
   if (runs) {
     const loaded = loadRuns(await Promise.all(runs.map(unpack)), part);
     const isEmbedded = location.search === embeddedQuery;
     return isEmbedded ? embedTour(loaded.runs[0], loaded.display) : new RunPage(loaded);
   }
 
-  if (tables.length === 0) return startLiveGame(part);
+  if (sandbox) return startSandbox(sandbox, part);
+  if (tables.length === 0) return startLiveGame(part, serverTransport);
   return startPuzzle(await Promise.all(tables.map(unpack)), part);
 }
 

@@ -16,7 +16,7 @@ import { topics } from './topics/index.js';
  * What the page's assembler assigns to `window.part`.
  * @typedef {object} PartDeclaration
  * @property {Drawings} drawings
- * @property {string} [id] such as "4a"; given only for a tour or puzzle
+ * @property {string} [id] such as "4a"; given only for a tour, a puzzle or a sandbox of the book
  * @property {string[]} [lessons] the addresses of all lessons; likewise
  */
 

@@ -71,6 +71,7 @@ export class GameToolbar {
       this.#view.fit();
     });
 
+    toggle.className = 'diagram-toggle';
     toggle.ariaPressed = String(!isShowingScene());
     return toggle;
   }

@@ -214,11 +214,18 @@ export class GameView {
     this.#showScene(options);
     if (!isShowingScene()) this.diagram.scrollToEnd();
 
-    // If the screen can't hold both the verdict and its evidence, the evidence wins.
-    if (this.#isOver) {
-      this.remark.scrollIntoView({ block: 'nearest' });
-      scene.box.scrollIntoView({ block: 'nearest' });
-    }
+    if (this.#isOver) this.#scrollToVerdict();
+  }
+
+  /**
+   * If the screen can't hold both the verdict and its evidence, the evidence wins in a puzzle. A
+   * live game ends without warning, so there the player first needs to know why.
+   */
+  #scrollToVerdict() {
+    const evidence = this.stage.scene.box;
+    const isPuzzle = this.display.page === 'puzzle';
+    const byRisingPriority = isPuzzle ? [this.remark, evidence] : [evidence, this.remark];
+    for (const box of byRisingPriority) box.scrollIntoView({ block: 'nearest' });
   }
 
   /** @param {{isAnimated: boolean}} options */

@@ -61,11 +61,19 @@ export function isCorrectProtocolInAddress() {
 }
 
 /**
- * Sets the address to "#moves/NAME/NAME", or to "#correct/NAME/NAME" for the correct protocol.
+ * Returns "#moves/NAME/NAME", or "#correct/NAME/NAME" for a puzzle's correct protocol.
  * @param {string[]} names
  * @param {{isCorrectProtocol?: boolean}} options
  */
-export function storeMovesInAddress(names, { isCorrectProtocol = false } = {}) {
+export function fragmentWithMoves(names, { isCorrectProtocol = false } = {}) {
   const prefix = isCorrectProtocol ? '#correct' : '#moves';
-  history.replaceState(null, '', `${prefix}/${names.join('/')}`);
+  return `${prefix}/${names.join('/')}`;
+}
+
+/**
+ * @param {string[]} names
+ * @param {{isCorrectProtocol?: boolean}} options
+ */
+export function storeMovesInAddress(names, options = {}) {
+  history.replaceState(null, '', fragmentWithMoves(names, options));
 }

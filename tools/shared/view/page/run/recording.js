@@ -1,10 +1,13 @@
 // The data that C++ embeds in a page. Events are numbered from 1 here, as they are in C++.
 
+/** @import {SandboxDeclaration} from '../game/sandbox/sandbox_page.js' */
+
 /**
  * What tools/shared/view/page.cc assigns to `window.recording`. Every string is compressed JSON.
  * @typedef {object} Recording
  * @property {string[]} [runs] the RunData of one run, or of two runs to compare
  * @property {string[]} [tables] the tables of a puzzle (game/table.js), or none in a live game
+ * @property {SandboxDeclaration} [sandbox] only the book sets this
  */
 
 /**

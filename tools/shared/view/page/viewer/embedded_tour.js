@@ -4,6 +4,7 @@
 /** @import {Run} from '../run/run.js' */
 import { Player } from '../player/player.js';
 import { byId, element } from '../util/dom.js';
+import { reportHeightToBook } from './book_frame.js';
 import { setShowingScene } from './mode.js';
 
 /** The query with which the book opens a tour in a frame. */
@@ -30,14 +31,4 @@ export function embedTour(run, display) {
 
   reportHeightToBook();
   return { player };
-}
-
-/** The book sizes our frame. It also asks for the height, in case we have loaded first. */
-function reportHeightToBook() {
-  const report = () => parent.postMessage({ height: document.body.offsetHeight }, '*');
-
-  new ResizeObserver(report).observe(document.body);
-  addEventListener('message', ({ data }) => {
-    if (data === 'height') report();
-  });
 }

@@ -3,7 +3,7 @@
 /** @import {Display} from '../../display.js' */
 /** @import {Commentary} from '../game_view.js' */
 /** @import {LiveTable} from '../table.js' */
-/** @import {Snapshot} from './session.js' */
+/** @import {Snapshot, Transport} from './session.js' */
 import { withTags } from '../../text/prose.js';
 import { element } from '../../util/dom.js';
 import { separated } from '../../util/lists.js';
@@ -17,10 +17,10 @@ const adviceOnControls =
  * Returns what the page says about a game whose clock is stopped.
  * @param {Snapshot} snapshot
  * @param {Display} display
- * @param {{taskList: HTMLElement, play: (name: string) => unknown}} page
+ * @param {{taskList: HTMLElement, transport: Transport, play: (name: string) => unknown}} page
  * @returns {Commentary}
  */
-export function commentOn({ game: { table }, verdict }, { names }, { taskList, play }) {
+export function commentOn({ game: { table }, verdict }, { names }, { taskList, transport, play }) {
   const isOver = verdict !== '';
   const ending = isOver ? element('p', { class: 'verdict bad' }, `✕ ${verdict}`) : null;
 
@@ -29,7 +29,7 @@ export function commentOn({ game: { table }, verdict }, { names }, { taskList, p
       element('p', {}, withTags(table.story, names)),
       taskList,
       element('p', {}, element('b', {}, 'Click a message to drop it.'), adviceOnControls),
-      linksToOtherGames(table),
+      linksToOtherGames(table, transport),
     ],
     tools: isOver ? [] : waitButtons(table, play),
     facts: [],
@@ -49,12 +49,15 @@ function waitButtons({ other_moves: moves = [] }, play) {
   return waits.map(({ name, label }) => button(label, () => play(name)));
 }
 
-/** @param {LiveTable} table */
-function linksToOtherGames({ models, model }) {
+/**
+ * @param {LiveTable} table
+ * @param {Transport} transport
+ */
+function linksToOtherGames({ models, model }, transport) {
   const others = models.filter((name) => name !== model);
   if (others.length === 0) return null;
 
-  const links = others.map((name) => element('a', { href: name }, name));
+  const links = others.map((name) => element('a', { href: transport.addressOfGame(name) }, name));
   return element('p', { class: 'quiet' }, 'Other games: ', ...separated(links, ', '));
 }
 

@@ -6,7 +6,7 @@
 
 /** @import {Part} from '../../part.js' */
 /** @import {Packet, Turn} from '../game.js' */
-/** @import {Snapshot} from './session.js' */
+/** @import {Snapshot, Transport} from './session.js' */
 import { prefersReducedMotion } from '../../util/animation.js';
 import { setShowingScene } from '../../viewer/mode.js';
 import { displayOfGame, GameView } from '../game_view.js';
@@ -38,9 +38,10 @@ const hoverSlowdown = 8;
  * Opens the game after the moves in the address, or after those of a counterexample. If there are
  * none, it starts running by itself.
  * @param {Part} part
+ * @param {Transport} transport
  */
-export async function startLiveGame(part) {
-  const session = new Session();
+export async function startLiveGame(part, transport) {
+  const session = new Session(transport);
   const first = await session.play([]);
   if (!first) throw new Error('the first request was canceled');
 
@@ -59,6 +60,8 @@ export async function startLiveGame(part) {
 
 export class LivePage {
   isRunning = false;
+  /** While this is set, the clock of a running game stands still. */
+  isOutOfSight = false;
   /** The moves that the player wants. They are ahead of the match while a request is pending. */
   #wantedMoves = /** @type {string[]} */ ([]);
   #isPlanning = false;
@@ -97,6 +100,11 @@ export class LivePage {
   /** The game's time in milliseconds. */
   get now() {
     return this.view.stage.now;
+  }
+
+  /** Whether the page is showing a violation. */
+  get isOver() {
+    return this.#isOver;
   }
 
   /**
@@ -138,7 +146,7 @@ export class LivePage {
     if (!(await this.#planAfter(names))) return;
     this.view.stage.showCards({ isOver: false, isRunning: true });
     this.view.stage.animator.loop((elapsedMs) => {
-      this.advance(Math.min(elapsedMs, maxFrameMs) * this.#pace());
+      if (!this.isOutOfSight) this.advance(Math.min(elapsedMs, maxFrameMs) * this.#pace());
     });
   }
 
@@ -164,6 +172,26 @@ export class LivePage {
     const wasRunning = this.isRunning;
     await this.go([]);
     if (wasRunning) await this.run([]);
+  }
+
+  /**
+   * Makes the same moves again after the nodes' code has changed. If one of them has become
+   * impossible, the game stops before it.
+   */
+  async replay() {
+    const { isRunning: wasRunning, now } = this;
+    const names = this.#wantedMoves;
+    await this.go(names);
+
+    const isUnchanged = this.match.turns.length === names.length && !this.#isOver;
+    if (isUnchanged) this.view.stage.now = Math.max(now, this.now);
+
+    // Stopping also removes the impossible moves from the address.
+    if (isUnchanged && wasRunning) {
+      await this.run(names);
+    } else {
+      await this.stop();
+    }
   }
 
   /**
@@ -285,7 +313,7 @@ export class LivePage {
     const { game, turns } = this.traffic.plan;
     if (this.match.game === game && this.match.turns.at(-1) === turns[count - 1]) return false;
 
-    // The game is a new one if the server has been restarted.
+    // The game is a new one if the server has been restarted, or a rule has been switched.
     if (this.match.game !== game) this.match = new Match(game);
     this.match.setTurns(turns.slice(0, count));
     this.view.stage.match = this.match;
@@ -316,7 +344,8 @@ export class LivePage {
 
     this.#setRunning(false);
     this.#showTask();
-    const page = { taskList: this.#tasks.box, play: this.play.bind(this) };
+    const { transport } = this.session;
+    const page = { taskList: this.#tasks.box, transport, play: this.play.bind(this) };
     this.view.show(this.match, commentOn(snapshot, this.view.display, page));
   }
 

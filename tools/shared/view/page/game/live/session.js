@@ -4,7 +4,15 @@
 /** @import {Turn} from '../game.js' */
 /** @import {LiveTable} from '../table.js' */
 import { Game } from '../game.js';
-import { requestTable } from './transport.js';
+
+/**
+ * Hides where the nodes run, which is either in ./lab play or inside this page.
+ * @typedef {object} Transport
+ * @property {(moves: string[], version: string) => Promise<LiveTable>} requestTable runs the nodes
+ *   through these moves. If `version` is that of the previous table, the result is only a supplement
+ *   to it. Rejects with a message for the player.
+ * @property {(name: string) => string} addressOfGame where to find another of the part's games
+ */
 
 /**
  * The state of the game after one response. Later responses don't change it.
@@ -24,6 +32,11 @@ export class Session {
   idle = Promise.resolve();
   #requestCount = 0;
 
+  /** @param {Transport} transport */
+  constructor(transport) {
+    this.transport = transport;
+  }
+
   /**
    * Plays the named moves. Requests go out one at a time, and only the newest one matters.
    * @param {string[]} names
@@ -38,7 +51,7 @@ export class Session {
       if (isObsolete()) return null;
 
       const knownVersion = this.latest?.game.table.version ?? '';
-      const table = await requestTable(names, knownVersion);
+      const table = await this.transport.requestTable(names, knownVersion);
       this.latest = this.#merge(table, names);
       return isObsolete() ? null : this.latest;
     });

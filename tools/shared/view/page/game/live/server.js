@@ -1,18 +1,17 @@
-// The only module that knows where a live game's nodes run. That is the server of ./lab play
-// (tools/student/play/main.cc).
+// Reaches the nodes of a live game through the server of ./lab play (tools/student/play/main.cc).
 
-/** @import {LiveTable} from '../table.js' */
+/** @import {Transport} from './session.js' */
 
 const internalServerError = 500;
 
+/** @type {Transport} */
+export const serverTransport = { requestTable, addressOfGame: (name) => name };
+
 /**
- * Runs the nodes through these moves, and returns the resulting table. If `version` is that of the
- * previous table, the result is only a supplement to it.
  * @param {string[]} moves
  * @param {string} version
- * @returns {Promise<LiveTable>} rejects with a message for the player
  */
-export async function requestTable(moves, version) {
+async function requestTable(moves, version) {
   const request = { method: 'POST', body: moves.join(' ') };
   const response = await fetch(`${location.pathname}?${version}`, request).catch(() => {
     throw new Error('./lab play is not running. Restart it; this page keeps your moves.');
