@@ -5,23 +5,54 @@ on: [push, workflow_dispatch]
 
 permissions:
   contents: read
-  pages: write
-  id-token: write
 
 jobs:
   book:
     if: github.event.repository.has_pages && github.ref_name == github.event.repository.default_branch
     concurrency: book
     runs-on: ubuntu-latest
-    container: debian:12
-    timeout-minutes: 20
+    container: debian:13
+    timeout-minutes: 40
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
+    outputs:
+      address: ${{ steps.deployment.outputs.page_url }}
+      has_sandboxes: ${{ steps.with-sandboxes.outcome == 'success' }}
     steps:
       - uses: actions/checkout@v4
-      - run: ./lab book
+
+      # The sandboxes run our solutions, so a course's release can't build them.
+      - name: Build the book of a release
+        if: hashFiles('tools/maintainer/sandboxes/build') == ''
+        run: ./lab book
+      - name: Build the book with its sandboxes
+        id: with-sandboxes
+        if: hashFiles('tools/maintainer/sandboxes/build') != ''
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends emscripten
+          ./lab book --sandboxes
+
       - uses: actions/upload-pages-artifact@v3
         with: {path: build/book}
       - uses: actions/deploy-pages@v4
         id: deployment
+
+  # Until the book has an address, the README links to the source of its front page.
+  link-from-readme:
+    needs: book
+    if: needs.book.outputs.has_sandboxes == 'true'
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v4
+      - run: tools/maintainer/link-to-book "$ADDRESS"
+        env:
+          ADDRESS: ${{ needs.book.outputs.address }}
