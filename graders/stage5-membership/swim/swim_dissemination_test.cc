@@ -35,10 +35,13 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
 
       world.run_for(group.periods(30));
       if (const auto failed = group.first_change({member, Status::failed})) {
-        grading::fail(describe("{} declares {} failed, although that member was reachable "
-                               "for most of the 20 periods that it had to refute",
-                               name(failed->by), name(member)) +
-                      cite("5b.3").as(FailureKind::safety));
+        Violation violation = describe(
+                                  "{} declares {} failed, although that member was reachable "
+                                  "for most of the 20 periods that it had to refute",
+                                  name(failed->by), name(member)) +
+                              cite("5b.3").as(FailureKind::safety);
+        violation.witnesses = {failed->step};
+        grading::fail(violation);
       }
     });
   }
