@@ -46,13 +46,7 @@ function captionOfEvent(run, focus, display) {
   if (handler) {
     sentences.push(`The cause is event ${handler.index + 1}: ${describe(handler, display)}.`);
   }
-
-  const staleSend = kind ? sendIfOvertaken(run, handler ?? focus) : undefined;
-  if (staleSend) {
-    const time = durationText(staleSend.at);
-    sentences.push(`That message was sent at ${time}, and newer ones have overtaken it.`);
-  }
-
+  if (kind) sentences.push(...oddities(run, handler ?? focus));
   if (focus === run.failure && hasMissedDeadline(run)) {
     sentences.push(describeWait(run, focus, display));
   }
@@ -68,6 +62,23 @@ function captionOfEvent(run, focus, display) {
  */
 export function describe(event, { names }) {
   return clipped(taggedSentence(event, names), maxSentenceLength);
+}
+
+/**
+ * Points out if the event delivers a duplicate or a stale message, which its fields don't reveal.
+ * @param {Run} run
+ * @param {RunEvent} event
+ */
+function oddities(run, event) {
+  const arrivals = run.messageOf.get(event)?.arrivals ?? [];
+  const isDuplicate = arrivals.indexOf(event) > 0;
+  if (isDuplicate) {
+    return [`That message has already arrived once, at ${durationText(arrivals[0].at)}.`];
+  }
+
+  const send = sendIfOvertaken(run, event);
+  if (!send) return [];
+  return [`That message was sent at ${durationText(send.at)}, and newer ones have overtaken it.`];
 }
 
 /**
