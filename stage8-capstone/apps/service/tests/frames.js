@@ -27,6 +27,9 @@ export async function inFrame({ width, height, scheme }, examine) {
   document.body.append(frame);
 
   await waitUntil(() => Boolean(frame.contentDocument?.querySelector('.server')));
+  const query = frame.contentWindow?.matchMedia(`(prefers-color-scheme: ${scheme})`);
+  expect(query?.matches === true, `the browser doesn't switch to ${scheme} colors`);
+
   await examine(/** @type {Document} */ (frame.contentDocument));
   frame.remove();
 }

@@ -110,7 +110,7 @@ function drawChart(svg, { history, series, formatValue }) {
 function showCaptions({ numbers, isFromCrowd }) {
   const { rate = 0, goodput = 0, p99 } = numbers;
 
-  find('#vantage').textContent = isFromCrowd ? 'the crowd sends' : 'the balancers forward';
+  find('#vantage').textContent = isFromCrowd ? 'the crowd’s requests' : 'forwarded requests';
   find('#offered').textContent = String(rate);
   find('#goodput').textContent = String(goodput);
   find('#failed').textContent = String(rate - goodput);

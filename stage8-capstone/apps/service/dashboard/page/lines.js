@@ -15,19 +15,24 @@ import { serversOnTrail } from './purchase.js';
  * @typedef {{from: string, to: string[]}} Hop
  */
 
-/** @type {Hop[]} */
-const hops = [
-  { from: 'to-frontends', to: ['frontends'] },
-  { from: 'frontends', to: ['to-gateways'] },
-  { from: 'to-gateways', to: ['gateways'] },
-  { from: 'gateways', to: ['servers'] },
-  { from: 'servers', to: ['store-clients', 'providers'] },
-  { from: 'store-clients', to: ['database'] },
-];
-
 /** A line has its full width at this many requests per second, unless some server gets more. */
 const fullRate = 100;
 const fullWidthPixels = 12;
+
+/** @returns {Hop[]} */
+function findHops() {
+  // The application servers talk to PostgreSQL directly.
+  const hasStoreClients = findAll('#store-clients .server').length > 0;
+
+  return [
+    { from: 'to-frontends', to: ['frontends'] },
+    { from: 'frontends', to: ['to-gateways'] },
+    { from: 'to-gateways', to: ['gateways'] },
+    { from: 'gateways', to: ['servers'] },
+    { from: 'servers', to: ['providers', hasStoreClients ? 'store-clients' : 'database'] },
+    { from: 'store-clients', to: ['database'] },
+  ];
+}
 
 /**
  * Returns the middle of an element's left and right edges, in the coordinates of the picture.
@@ -52,8 +57,8 @@ function containerIn(section) {
  */
 function hubOf({ from, to }) {
   const start = edgesOf(containerIn(from)).right;
-  const nextColumn = Math.max(...to.map((section) => edgesOf(containerIn(section)).left.x));
-  return { x: (start.x + nextColumn) / 2, y: start.y };
+  const end = edgesOf(containerIn(to[0])).left;
+  return { x: (start.x + end.x) / 2, y: start.y };
 }
 
 /**
@@ -92,7 +97,7 @@ function drawTraffic(servers) {
   const cardsIn = (section) => findAll(`#${section} .server`);
 
   const shapes = [];
-  for (const { end, path } of hops.flatMap((hop) => curvesOf(hop, cardsIn))) {
+  for (const { end, path } of findHops().flatMap((hop) => curvesOf(hop, cardsIn))) {
     const width = pixelsPerRequest * (rates.get(end.id) ?? 0);
     shapes.push(svgElement('path', { class: 'track', d: path }));
     shapes.push(svgElement('path', { class: 'flow', d: path, 'stroke-width': width }));
@@ -101,11 +106,15 @@ function drawTraffic(servers) {
 }
 
 /**
+ * Returns the curves of a purchase's trail.
+ *
  * Balancers and the store keep no records, so we don't know which of them took part. The trail thus
  * passes between each pair of twins, and ends at the provider, whose response is on record.
  * @param {Server[]} servers those that are known to have handled the purchase
  */
-function drawTrail(servers) {
+function traceTrail(servers) {
+  if (servers.length === 0) return [];
+
   const balancerSections = ['to-frontends', 'to-gateways'];
   const names = servers.map(({ name }) => name);
 
@@ -115,16 +124,16 @@ function drawTrail(servers) {
       ? [containerIn(section)]
       : findAll(`#${section} .server`).filter((card) => names.includes(card.id));
 
-  const paths = hops.flatMap((hop) => curvesOf(hop, stopsIn)).map(({ path }) => path);
-  for (const section of paths.length > 0 ? balancerSections : []) {
-    const { left, right } = edgesOf(containerIn(section));
-    paths.push(curve(left, right));
-  }
-  find('#trail').setAttribute('d', paths.join(''));
+  const betweenTiers = findHops().flatMap((hop) => curvesOf(hop, stopsIn));
+  const betweenTwins = balancerSections.map((section) => edgesOf(containerIn(section)));
+  return [
+    ...betweenTiers.map(({ path }) => path),
+    ...betweenTwins.map(({ left, right }) => curve(left, right)),
+  ];
 }
 
 /** @param {State} state */
 export function drawLines(state) {
   drawTraffic(state.servers);
-  drawTrail(serversOnTrail(state));
+  find('#trail').setAttribute('d', traceTrail(serversOnTrail(state)).join(''));
 }
