@@ -58,4 +58,5 @@ add_visit(service.dashboard visit_service $<TARGET_FILE:lab> ${BROWSER} stage8-c
           BUILDS lab demo_8_service_reference READS whole-stage-8 runtime/http/tests/steps.js LABELS service stage8)
 add_visit(service.shards shards_trial READS whole-stage-8 LABELS service stage8)
 add_visit(service.pieces pieces_test READS whole-stage-8 LABELS service stage8)
+add_visit(service.nights nights_test READS whole-stage-8 LABELS service stage8)
 add_visit(service.availability availability_test READS whole-stage-8 LABELS service stage8)

@@ -1,6 +1,7 @@
 # In-process tests of the service's components, linked with the reference.
 add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc frontend_test.cc
   alerts_test.cc logs_test.cc store_test.cc tls_test.cc routing_test.cc order_log_test.cc view_counts_test.cc
+  books_test.cc verdict_test.cc
   LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json
   LABELS reference)
 
@@ -40,6 +41,7 @@ endfunction()
 
 include(planted.cmake)
 add_service_trial(availability_test)
+add_service_trial(nights_test PLANTED_OFFICE=planted_office PLANTED_STORE=planted_store)
 add_service_trial(pieces_test
   PLANTED_COLLECTOR=planted_collector PLANTED_CLOCK=planted_clock PLANTED_RING=planted_ring
   PLANTED_MEMBERSHIP=planted_membership PLANTED_BOOKS=planted_books PLANTED_AUDIENCE=planted_audience

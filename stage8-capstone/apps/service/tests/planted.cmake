@@ -1,31 +1,40 @@
-# Builds the service's programs with a known mistake in one stage, for pieces_test.cc. As in a stage's catalog, the
+# Builds the service's programs with a known mistake in one stage, for the tests beside it. As in a stage's catalog, the
 # mistake takes effect only if the environment variable OCTET_VARIANT selects it.
 
-# add_planted(NAME MUTANT name PARTS ... HEADER nodes SOURCE file LIBRARIES ...): the program planted_NAME, which has
-# the reference of these parts with one mutant from the catalog of the first.
+# add_planted(NAME MUTANT ... PARTS ... [OVERRIDES folder] HEADER nodes SOURCE file LIBRARIES ...): the program
+# planted_NAME, which has the reference of these parts with mutants from the catalog of the first. With OVERRIDES, the
+# libraries already contain the reference, and we replace only that folder. Given two definitions, the linker takes the
+# first, which is the planted one.
 function(add_planted name)
-  cmake_parse_arguments(PLANTED "" "MUTANT;HEADER;SOURCE" "PARTS;LIBRARIES" ${ARGN})
+  cmake_parse_arguments(PLANTED "" "OVERRIDES;HEADER;SOURCE" "MUTANT;PARTS;LIBRARIES" ${ARGN})
   list(GET PLANTED_PARTS 0 id)
   read_part(${id} STAGE FOLDER)
   get_filename_component(stage_name ${part_stage} NAME)
   set(schemata ${CMAKE_CURRENT_BINARY_DIR}/planted/${name})
 
-  # Copy the mutant into a catalog of its own, since compiling all of the others would take minutes.
+  # Copy the mutants into a catalog of their own, since compiling all of the others would take minutes.
   set(catalog ${CMAKE_SOURCE_DIR}/graders/${stage_name}/${part_folder}/mutants.md)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${catalog})
   file(READ ${catalog} entries)
-  string(FIND "${entries}" "## ${PLANTED_MUTANT}\n" begin)
-  if(begin EQUAL -1)
-    message(FATAL_ERROR "${catalog} no longer has the mutant ${PLANTED_MUTANT}")
-  endif()
-  string(SUBSTRING "${entries}" ${begin} -1 entry)
-  string(FIND "${entry}" "\n## " length)
-  string(SUBSTRING "${entry}" 0 ${length} entry)
-  file(CONFIGURE OUTPUT ${schemata}-catalog/mutants.md CONTENT "@entry@\n" @ONLY)
+  set(chosen)
+  foreach(mutant IN LISTS PLANTED_MUTANT)
+    string(FIND "${entries}" "## ${mutant}\n" begin)
+    if(begin EQUAL -1)
+      message(FATAL_ERROR "${catalog} no longer has the mutant ${mutant}")
+    endif()
+    string(SUBSTRING "${entries}" ${begin} -1 entry)
+    string(FIND "${entry}" "\n## " length)
+    string(SUBSTRING "${entry}" 0 ${length} entry)
+    string(APPEND chosen "${entry}\n")
+  endforeach()
+  file(CONFIGURE OUTPUT ${schemata}-catalog/mutants.md CONTENT "@chosen@" @ONLY)
 
   set(originals)
   set(adapters)
   linked_folders(folders ${PLANTED_PARTS})
+  if(PLANTED_OVERRIDES)
+    set(folders ${PLANTED_OVERRIDES})
+  endif()
   foreach(folder IN LISTS folders)
     find_files(files ${part_stage}/reference/${folder}/*)
     list(APPEND originals ${files})
@@ -48,6 +57,9 @@ function(add_planted name)
 
   add_executable(planted_${name} EXCLUDE_FROM_ALL ${PLANTED_SOURCE})
   target_link_libraries(planted_${name} PRIVATE planted_${name}_code ${PLANTED_LIBRARIES} octet_crash_report)
+  if(PLANTED_OVERRIDES)
+    target_link_options(planted_${name} PRIVATE -Wl,--allow-multiple-definition)
+  endif()
 endfunction()
 
 add_planted(collector MUTANT 107_least_significant_byte_first PARTS 1a HEADER sockets
@@ -65,7 +77,11 @@ add_executable(planted_exception EXCLUDE_FROM_ALL ../programs/service.cc throwin
 set_target_properties(planted_exception PROPERTIES UNITY_BUILD OFF)
 target_link_libraries(planted_exception PRIVATE app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
 
-# The ring runs inside the balancers. Given two definitions, the linker takes the first, which is the planted one.
-add_planted(ring MUTANT 127_tokens_on_half_of_the_ring PARTS 3a HEADER nodes
+# The ring and the box office run inside the servers too.
+set(in_the_service HEADER nodes
   SOURCE ../programs/service.cc LIBRARIES app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
-target_link_options(planted_ring PRIVATE -Wl,--allow-multiple-definition)
+add_planted(ring MUTANT 127_tokens_on_half_of_the_ring PARTS 3a OVERRIDES placement ${in_the_service})
+add_planted(office MUTANT 1109_a_key_for_each_request 1129_assumes_that_its_claim_wins PARTS 8k OVERRIDES box-office
+  ${in_the_service})
+add_planted(store MUTANT 331_lazy_restarts_empty PARTS 4c OVERRIDES election HEADER nodes
+  SOURCE ${CMAKE_SOURCE_DIR}/stage4-raft/apps/kv/programs/kv_node.cc LIBRARIES stage4_reference octet_tcp CLI11::CLI11)

@@ -32,7 +32,8 @@ RunningService::RunningService(const Programs& programs) {
        "OCTET_COLLECTOR=" + pieces.collector, "OCTET_MEMBERSHIP=" + pieces.membership,
        "OCTET_BOOKS=" + pieces.books, "OCTET_AUDIENCE=" + pieces.audience, programs.service,
        "--kv-node", programs.kv_node, "--kv-gateway", programs.kv_gateway, "--data", data_.path(),
-       "--port", std::to_string(shop_port_), "--dashboard", std::to_string(dashboard_port_)});
+       "--port", std::to_string(shop_port_), "--dashboard", std::to_string(dashboard_port_),
+       "--seconds=15", "--seed=1"});
 
   for (const char* const frontend : {"frontend-1", "frontend-2", "frontend-3"}) {
     wait_until("all frontends get requests",
@@ -57,12 +58,16 @@ void RunningService::click(const std::string& action) {
 }
 
 nlohmann::json RunningService::state() {
+  return nlohmann::json::parse(page("/state"));
+}
+
+std::string RunningService::page(const std::string& target) {
   std::optional<http::Response> response;
   wait_until("the dashboard responds", [&] {
-    response = ask(dashboard_port_, {.target = "/state"});
+    response = ask(dashboard_port_, {.target = target});
     return response.has_value();
   });
-  return nlohmann::json::parse(response->body);
+  return response->body;
 }
 
 nlohmann::json RunningService::server(const std::string& name) {

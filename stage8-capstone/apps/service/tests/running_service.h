@@ -46,6 +46,9 @@ class RunningService {
   nlohmann::json state();
   nlohmann::json server(const std::string& name);
 
+  /// Returns another page of the dashboard, such as "/night/receipt.html".
+  std::string page(const std::string& target);
+
   /// Sends one request to the shop. Each visitor's comes from a different address.
   std::optional<http::Response> visit(const http::Request& request, std::uint32_t visitor = 0);
 
