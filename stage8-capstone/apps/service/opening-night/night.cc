@@ -19,6 +19,7 @@
 #include "stage8-capstone/apps/service/opening-night/customers.h"
 #include "stage8-capstone/apps/service/opening-night/receipt.h"
 #include "stage8-capstone/apps/service/opening-night/verdict.h"
+#include "stage8-capstone/apps/service/stages/probes.h"
 
 namespace octet::service::app::night {
 namespace {
@@ -212,29 +213,27 @@ void Night::note_fault(const Fault& fault, const std::string& description) {
   std::fflush(stdout);
 }
 
-/// Notes the processes that have ended without our help, and the pieces that have failed.
+/// Notes the crashes in the solution, and any process that has ended for another reason.
 void Night::note_crashes() {
-  std::set<std::string>& mistakes = record_->mistakes;
-  const auto note_mistake = [&](const Server& server, const std::string& problem) {
-    // A whole tier tends to fail in the same way, which we mention only once.
-    const auto is_same = [&](const std::string& known) { return known.ends_with(problem); };
-    if (std::ranges::any_of(mistakes, is_same)) return;
-    mistakes.insert(fmt::format("a problem at {}: {}", server.name, problem));
-  };
+  std::vector<std::string> reports = probe_crashes();
+  for (const StageJob& job : record_->stages) reports.push_back(venue_.fleet.crash_in(job.stage));
 
   for (const auto& server : venue_.fleet.servers()) {
-    const std::string failure = printable_line(server->process.failure);
-    if (stage_in_report(failure)) {
-      note_mistake(*server, failure);
-    } else if (!failure.empty()) {
-      record_->obstacles.insert(fmt::format("the process {} has ended: {}", server->name, failure));
+    const nlohmann::json status = venue_.scraper.status(*server);
+    for (const nlohmann::json& problem : status.value("problems", nlohmann::json::object())) {
+      reports.push_back(problem);
     }
 
-    const nlohmann::json status = venue_.scraper.status(*server);
-    for (const nlohmann::json& entry : status.value("problems", nlohmann::json::object())) {
-      const std::string problem = entry;
-      if (stage_in_report(problem)) note_mistake(*server, problem);
-    }
+    const std::string& failure = server->process.failure;
+    if (failure.empty() || stage_in_report(failure)) continue;
+    record_->obstacles.insert(
+        fmt::format("the process {} has ended: {}", server->name, printable_line(failure)));
+  }
+
+  for (const std::string& report : reports) {
+    const std::optional<int> stage = stage_in_report(report);
+    if (stage)
+      record_->mistakes.insert(fmt::format("stage {}: {}", *stage, printable_line(report)));
   }
 }
 

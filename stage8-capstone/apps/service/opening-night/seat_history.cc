@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <limits>
 #include <map>
 #include <set>
@@ -22,6 +21,10 @@ constexpr std::size_t max_events = 40;
 
 bool is_stamped(const LogRecord& record) {
   return record.timestamp.time_us != 0;
+}
+
+bool is_reliable(const LogRecord& record) {
+  return is_stamped(record) && !record.is_late;
 }
 
 /// Falls back on the wall clock for a record without a timestamp.
@@ -93,10 +96,11 @@ SeatHistory::Event describe_event(const LogRecord& record, std::int64_t opened_u
 std::string caption_for(const Records& records) {
   if (records.empty()) return "None of its log records has survived.";
 
-  std::string caption = std::ranges::all_of(records, is_stamped)
-                            ? "Its log records, in the order of the hybrid clocks (2a)."
-                            : "Its log records. Some lack a hybrid timestamp (2a), and may be out "
-                              "of order because the servers' wall clocks differ.";
+  std::string caption =
+      std::ranges::all_of(records, is_reliable)
+          ? "Its log records, in the order of the hybrid clocks (2a)."
+          : "Its log records. Some lack a reliable hybrid timestamp (2a), and may be out "
+            "of order because the servers' wall clocks differ.";
   caption += " A server that was killed may have lost its last few.";
   if (records.size() > max_events) {
     caption += fmt::format(" These are the first {} of {}.", max_events, records.size());

@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t max_missed_percent = 10;
 
 /// Unless this many orders are answered while faults occur, the faults have tested very little.
-/// Our solution answers about nine in ten.
+/// On an idle machine, our solution answers more than nine in ten.
 constexpr std::size_t min_answered_percent = 25;
 
 std::size_t total_of(const Record& record, const std::string& name) {
