@@ -193,9 +193,10 @@ bool Dashboard::apply(const std::string& target) {
     std::getline(path, *word, '/');
   }
 
-  // A night has the crowd, the hall and the books to itself, but anyone may add to its faults.
-  const bool is_reserved =
-      action.verb == "crowd" || action.verb == "hall" || target == "/books/close";
+  // Anyone may add to a night's faults, but it needs this process, the crowd, the hall and the
+  // books.
+  const bool is_reserved = action.verb == "crowd" || action.verb == "hall" ||
+                           target == "/books/close" || target == "/kill/dashboard";
   if (is_reserved && night_.is_running()) return false;
 
   if (target == "/night/open") return night_.open();

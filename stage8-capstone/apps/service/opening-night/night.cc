@@ -107,7 +107,7 @@ asio::awaitable<void> Night::run() {
     co_await perform();
   } catch (const SolutionError& error) {
     record_->mistakes.insert(error.what());
-  } catch (const std::runtime_error& error) {
+  } catch (const std::exception& error) {
     record_->obstacles.insert(error.what());
   }
 

@@ -341,4 +341,19 @@ await step('with a goodput of 0, the verdict is red and nothing is green', async
   await waitUntil(() => shows('alerts', 'ClientsSeeErrors'));
 });
 
+await step('opening night revives the service in an empty hall', async () => {
+  find('#open-night').click();
+  await waitUntil(() => shows('night-status', 'Selling seats'));
+  await waitUntil(() => !find('#hall a:last-child i:last-of-type').matches('.sold'));
+});
+
+await step('the night ends with a receipt, and can be repeated', async () => {
+  await waitUntil(() => !find('#night-receipt').hidden);
+  expect(toneOf('night') !== 'bad', textOf('night-reasons')); // a busy machine may have no result
+
+  const receipt = await fetch(find('#save-receipt').getAttribute('href') ?? '');
+  expect((await receipt.text()).includes(textOf('night-status')), 'the receipt has no verdict');
+  await waitUntil(() => find('#open-night').matches(':enabled'));
+});
+
 await finish();

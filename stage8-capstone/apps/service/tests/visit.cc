@@ -81,9 +81,10 @@ int main(int argc, char** argv) try {
   if (argc != 4) throw std::runtime_error("start this test with: ./lab test service");
 
   const std::string port = std::to_string(service_port);
-  ChildProcess up({.command = {argv[1], "up", "8", "--reference", "--port", port},
-                   .output = Launch::Output::pipe,
-                   .errors = Launch::Output::pipe});
+  ChildProcess up(
+      {.command = {argv[1], "up", "8", "--reference", "--port", port, "--seconds=10", "--seed=1"},
+       .output = Launch::Output::pipe,
+       .errors = Launch::Output::pipe});
   wait_until_ready(up);
 
   asio::io_context io(1);

@@ -16,8 +16,9 @@ export function connectCrowdButtons() {
 }
 
 /** @param {State} state */
-export function showCrowd({ crowd }) {
+export function showCrowd({ crowd, night }) {
   for (const button of findAll('[data-crowd]')) {
+    button.toggleAttribute('disabled', night.progress !== null);
     button.setAttribute('aria-pressed', String(button.dataset.crowd === crowd));
   }
 }

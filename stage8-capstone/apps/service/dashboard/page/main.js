@@ -7,8 +7,9 @@ import { showCharts } from './charts.js';
 import { connectControls, showControls } from './controls.js';
 import { connectCrowdButtons, showCrowd } from './crowd.js';
 import { find } from './dom.js';
-import { showHall } from './hall.js';
+import { connectHall, showHall } from './hall.js';
 import { drawLines } from './lines.js';
+import { connectNight, showNight } from './night.js';
 import { showProblems } from './problems.js';
 import { showPurchase } from './purchase.js';
 import { showRaft } from './raft.js';
@@ -35,7 +36,8 @@ function show(state) {
 
   showStages(state);
   showCrowd(state);
-  showHall(state.hall, shopUrl);
+  showNight(state);
+  showHall(state, shopUrl);
   showVerdict(state);
   showProblems(state);
 
@@ -70,6 +72,8 @@ async function refresh() {
 }
 
 connectCrowdButtons();
+connectNight();
+connectHall();
 connectScaling();
 connectControls();
 find('#add-group').addEventListener('click', () => act('add', 'groups'));

@@ -1,5 +1,8 @@
 // The state of the service, as Dashboard::state() reports it (dashboard.h).
 
+/** @import {Hall} from './hall.js' */
+/** @import {Night} from './night.js' */
+
 /**
  * @typedef {object} State
  * @property {number} port the shop's
@@ -20,6 +23,7 @@
  * @property {string} latestAction
  * @property {Sample[]} history one sample for each second of the last minute
  * @property {Hall} hall
+ * @property {Night} night
  * @property {Purchase | null} purchase the latest
  * @property {Books} books
  */
@@ -123,14 +127,6 @@
  */
 
 /**
- * @typedef {object} Hall
- * @property {number} sections
- * @property {number} seatsPerSection
- * @property {Record<string, number>} charges how often each order has been charged
- * @property {string[]} shopUrls
- */
-
-/**
  * The log records of one purchase (latest_purchase.h).
  * @typedef {object} Purchase
  * @property {number} section
@@ -148,7 +144,7 @@
  */
 
 /**
- * The job that checks the logs against the ledger (books.h).
+ * The job that checks the sales against the ledger and the store (books.h).
  * @typedef {object} Books
  * @property {boolean} isRunning
  * @property {string[]} [progress]
