@@ -68,6 +68,7 @@ void Supervisor::perform(const ProcessRequest& request) {
       if (!processes_.is_up(server)) start(server, request.command);
       break;
     case ProcessAction::kill:
+      processes_.pause(server);  // or it might live to report the death of its children
       signal_backends(server, SIGKILL);
       processes_.kill(server);
       break;

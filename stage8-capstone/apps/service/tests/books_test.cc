@@ -18,6 +18,16 @@ Names discrepancies_in(const std::string& input) {
   return report.wrong_seats.empty() ? Names() : report.wrong_seats.front().discrepancies;
 }
 
+books::Counts totals_of(const std::string& input) {
+  return books::summarize(books::run_sequentially(input)).totals;
+}
+
+std::string logged_sale(std::uint64_t sequence, std::uint64_t order) {
+  const LogRecord record{
+      .server = "gateway-1", .sequence = sequence, .event = OrderEvent::confirmed, .order = order};
+  return to_line(record) + "\n";
+}
+
 const std::string one_sale = "told 517 confirmed\nledger 517 1 settled\nstore 517 this-order\n";
 
 TEST(Books, ASaleAndARivalWhoWasTurnedAwayBalance) {
@@ -25,9 +35,23 @@ TEST(Books, ASaleAndARivalWhoWasTurnedAwayBalance) {
 }
 
 TEST(Books, ASaleThatIsTooRecentForTheStoreBalances) {
-  const LogRecord record{
-      .server = "server-1", .sequence = 1, .event = OrderEvent::charged, .order = 517};
-  EXPECT_EQ(discrepancies_in(to_line(record) + "\nledger 517 1 recent\n"), Names());
+  EXPECT_EQ(discrepancies_in(logged_sale(1, 517) + "ledger 517 1 recent\n"), Names());
+}
+
+TEST(Books, LeaveARecentChargeForTheNextReport) {
+  EXPECT_TRUE(totals_of("ledger 517 1 recent\n").empty());
+}
+
+TEST(Books, CountADuplicateOnceAndAGapAsLost) {
+  books::Counts totals = totals_of(logged_sale(1, 600) + logged_sale(1, 600) + logged_sale(4, 601));
+
+  EXPECT_EQ(totals["sales"], 2);
+  EXPECT_EQ(totals["records"], 2);
+  EXPECT_EQ(totals["lost"], 2);
+}
+
+TEST(Books, NoticeAChargeWithoutALoggedSale) {
+  EXPECT_EQ(totals_of("ledger 517 1 settled\n")["unlogged"], 1);
 }
 
 TEST(Books, NoticeASeatWithTwoBuyers) {

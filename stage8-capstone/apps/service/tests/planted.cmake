@@ -82,6 +82,6 @@ set(in_the_service HEADER nodes
   SOURCE ../programs/service.cc LIBRARIES app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
 add_planted(ring MUTANT 127_tokens_on_half_of_the_ring PARTS 3a OVERRIDES placement ${in_the_service})
 add_planted(office MUTANT 1109_a_key_for_each_request 1129_assumes_that_its_claim_wins PARTS 8k OVERRIDES box-office
-  ${in_the_service})
+  ${in_the_service} demo_8_service_reference.earlier)
 add_planted(store MUTANT 331_lazy_restarts_empty PARTS 4c OVERRIDES election HEADER nodes
   SOURCE ${CMAKE_SOURCE_DIR}/stage4-raft/apps/kv/programs/kv_node.cc LIBRARIES stage4_reference octet_tcp CLI11::CLI11)
