@@ -205,7 +205,8 @@ void Night::note_fault(const Fault& fault, const std::string& description) {
   record_->incidents.push_back({.begin = elapsed(),
                                 .end = std::max(fault.end, elapsed()),
                                 .description = description,
-                                .is_in_store = fault.tier == "database"});
+                                .is_in_store = fault.tier == "database",
+                                .is_whole_tier = fault.victims == Victims::all});
   if (!options_.is_from_terminal) return;
 
   fmt::print("{:>5} s {:>4} seats   {}\n", elapsed().count() / 1000, count_confirmed(venue_.crowd),

@@ -26,10 +26,11 @@ body { max-width: 58rem; margin: 2rem auto; padding: 0 1rem; font: 15px/1.45 sys
 h1 { margin: 0.2rem 0 0.6rem; font-size: 1.9rem; line-height: 1.2 }
 h2 { margin: 1.2rem 0 0.3rem; font-size: 1rem }
 p, ul { margin: 0.4rem 0 }
+summary { margin-top: 0.6rem; font-weight: bold; cursor: pointer }
 li { overflow-wrap: anywhere }
 ul { padding-left: 1.2rem }
 td { padding: 0.1rem 0.8rem 0.1rem 0; vertical-align: top; font-variant-numeric: tabular-nums }
-svg { max-width: 100%; height: auto }
+svg { margin-top: 0.7rem; max-width: 100%; height: auto }
 .clean, .yours { color: var(--clean) }
 .wrong { color: var(--wrong) }
 .quiet { color: var(--quiet) }
@@ -72,14 +73,17 @@ std::string chart_of(const Record& record) {
   }
 
   plot::Chart chart{
+      .title = "The night, as the crowd saw it",
       .description = "The crowd's requests and purchases over time, with the faults shaded.",
       .x = {"seconds since the doors opened"},
       .panels = {{{.label = "Requests/s", .min_step = 1}, {goodput, offered}},
                  {{.label = "Seats confirmed", .min_step = 1}, {confirmed}}}};
   for (const Record::Incident& incident : record.incidents) {
-    if (!incident.is_in_store) continue;
-    chart.periods.push_back(
-        {"a fault in the store", in_seconds(incident.begin), in_seconds(incident.end)});
+    if (!incident.is_in_store && !incident.is_whole_tier) continue;
+
+    const char* const name =
+        incident.is_in_store ? "a fault in the store" : "all application servers are down";
+    chart.periods.push_back({name, in_seconds(incident.begin), in_seconds(incident.end)});
   }
   return to_svg(chart);
 }
@@ -100,18 +104,27 @@ std::string stage_table(const Record& record) {
   return html + "</table>\n";
 }
 
+/// Returns an element that the reader can fold and unfold.
+std::string details(std::string_view summary, const std::string& content, bool is_open) {
+  return fmt::format("<details{}>\n{}{}</details>\n", is_open ? " open" : "",
+                     tag("summary", summary), content);
+}
+
+std::string history_table(const SeatHistory& history) {
+  std::string html = bullet_list(history.facts) + tag("p", history.caption, "quiet") + "<table>\n";
+  for (const SeatHistory::Event& event : history.events) {
+    html += "<tr>" + tag("td", event.time, "quiet") + tag("td", event.server) +
+            tag("td", event.text) + "</tr>\n";
+  }
+  return html + "</table>\n";
+}
+
 std::string history_sections(const Record& record) {
   const std::vector<SeatHistory> histories = seat_histories(record, max_histories);
 
   std::string html;
   for (const SeatHistory& history : histories) {
-    html += tag("h2", history.title) + bullet_list(history.facts);
-    html += tag("p", history.caption, "quiet") + "<table>\n";
-    for (const SeatHistory::Event& event : history.events) {
-      html += "<tr>" + tag("td", event.time, "quiet") + tag("td", event.server) +
-              tag("td", event.text) + "</tr>\n";
-    }
-    html += "</table>\n";
+    html += details(history.title, history_table(history), /*is_open=*/html.empty());
   }
 
   const std::size_t omitted =
@@ -120,15 +133,15 @@ std::string history_sections(const Record& record) {
   return html;
 }
 
-std::string fault_list(const Record& record) {
+std::string fault_list(const Record& record, Outcome outcome) {
   if (record.incidents.empty()) return "";
 
-  std::string html = "<details>\n" + tag("summary", "All faults") + "<table>\n";
+  std::string html = "<table>\n";
   for (const Record::Incident& incident : record.incidents) {
     html += "<tr>" + tag("td", fmt::format("{:.1f} s", in_seconds(incident.begin)), "quiet") +
             tag("td", incident.description) + "</tr>\n";
   }
-  return html + "</table>\n</details>\n";
+  return details("All faults", html + "</table>\n", /*is_open=*/outcome == Outcome::wrong);
 }
 
 std::string small_print(const Record& record) {
@@ -159,9 +172,10 @@ std::string receipt_page(const Record& record) {
 
   html += "<div class='columns'>\n";
   if (!record.samples.empty()) {
-    html += "<div>\n" + tag("h2", "As the crowd saw it") + chart_of(record) + "</div>\n";
+    html += "<div>\n" + chart_of(record) + "</div>\n";
   }
-  html += "<div>\n" + stage_table(record) + small_print(record) + fault_list(record) + "</div>\n";
+  html += "<div>\n" + stage_table(record) + small_print(record) +
+          fault_list(record, verdict.outcome) + "</div>\n";
   return html + "</div>\n</main>\n";
 }
 

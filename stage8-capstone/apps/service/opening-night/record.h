@@ -19,6 +19,7 @@ struct Record {
     Millis end{};
     std::string description;  // "paused server-2"
     bool is_in_store = false;
+    bool is_whole_tier = false;
   };
 
   /// The crowd's experience during one second.

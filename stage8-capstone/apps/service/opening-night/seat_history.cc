@@ -101,6 +101,7 @@ std::string caption_for(const Records& records) {
           ? "Its log records, in the order of the hybrid clocks (2a)."
           : "Its log records. Some lack a reliable hybrid timestamp (2a), and may be out "
             "of order because the servers' wall clocks differ.";
+  caption += " Times are in seconds, plus the logical counter.";
   caption += " A server that was killed may have lost its last few.";
   if (records.size() > max_events) {
     caption += fmt::format(" These are the first {} of {}.", max_events, records.size());

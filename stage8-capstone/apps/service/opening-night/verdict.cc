@@ -44,8 +44,7 @@ std::vector<std::string> reasons_for_doubt(const Record& record) {
   for (const std::string& obstacle : record.obstacles) doubts.push_back(as_sentence(obstacle));
 
   if (100 * record.visitors_missed > max_missed_percent * record.visitors_due) {
-    doubts.push_back(fmt::format("This machine was too slow to send {} of the crowd's {} requests.",
-                                 record.visitors_missed, record.visitors_due));
+    doubts.emplace_back("The crowd was smaller than it should have been.");
   }
   if (record.unanswered > 0) {
     doubts.push_back(fmt::format("{} of {} orders got no answer, even after all faults had healed.",
@@ -73,9 +72,7 @@ std::vector<std::string> checks_passed(const Record& record) {
       "The MapReduce job that checked all this agreed with a sequential run."};
 }
 
-}  // namespace
-
-Verdict judge(const Record& record) {
+Verdict weigh_evidence(const Record& record) {
   const std::string summary = count_of(total_of(record, "sales"), "seat") + ", " +
                               count_of(record.incidents.size(), "fault");
 
@@ -95,6 +92,18 @@ Verdict judge(const Record& record) {
   }
 
   return {Outcome::clean, summary + ", none lost or sold twice", checks_passed(record)};
+}
+
+}  // namespace
+
+Verdict judge(const Record& record) {
+  Verdict verdict = weigh_evidence(record);
+  if (record.visitors_missed > 0) {
+    verdict.reasons.push_back(
+        fmt::format("This machine was too busy to send {} of the {} requests for seat maps.",
+                    record.visitors_missed, record.visitors_due));
+  }
+  return verdict;
 }
 
 std::string_view name_of(Outcome outcome) {
