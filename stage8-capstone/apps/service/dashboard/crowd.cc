@@ -137,15 +137,17 @@ asio::awaitable<void> Crowd::arrive() {
     }
 
     // We make up for a late timer, but a long backlog would turn into a spike.
-    ++turnout_.due;
-    if (Clock::now() - next > max_backlog) {
-      ++turnout_.missed;
-      starved_until_ = Clock::now() + starvation_memory;
-    } else {
-      asio::co_spawn(io_, visit(), asio::detached);
+    const Clock::time_point now = Clock::now();
+    for (; next <= now; next += Clock::duration(1s) / rate) {
+      ++turnout_.due;
+      if (now - next <= max_backlog) {
+        asio::co_spawn(io_, visit(), asio::detached);
+      } else {
+        ++turnout_.missed;
+        starved_until_ = now + starvation_memory;
+      }
     }
 
-    next += Clock::duration(1s) / rate;
     co_await wait_for(next - Clock::now());
   }
 }
