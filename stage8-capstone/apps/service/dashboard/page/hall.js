@@ -2,6 +2,7 @@
 
 import { act } from './actions.js';
 import { element, find, findAll } from './dom.js';
+import { countOf } from './format.js';
 
 /** @import {State} from './state.js' */
 
@@ -73,7 +74,9 @@ function renderLegend(seats) {
   for (const [name, meaning] of Object.entries(conditions)) {
     const count = seats.filter((condition) => condition === name).length;
     if (count === 0 && name !== 'sold') continue;
-    entries.push(element('span', {}, element('i', { className: name }), `${count} ${meaning}`));
+
+    const label = `${countOf(count, 'seat')} ${meaning}`;
+    entries.push(element('span', {}, element('i', { className: name }), label));
   }
   return entries;
 }
