@@ -61,6 +61,11 @@ const examples = [
     view: { x: [{ slot: 2, term: 2 }], commit: 1 },
     words: 'index 1, compacted; index 2, term 2',
   },
+  {
+    options: { ...log, index: 'slot', base: 0 },
+    view: { x: [{ slot: 0, term: 2 }], commit: 1 },
+    words: 'index 0, term 2, committed',
+  },
   { options: log, view: { x: 'no log' }, words: undefined },
   {
     options: { as: 'members', majority: true },

@@ -32,11 +32,11 @@ const maxColumnsWithGaps = 6;
  * @returns {Log | null}
  */
 export function readLog(field, view, { options }) {
-  const base = options.base ?? 1;
-  const first = numberIn(view, options.first, base) + 1 - base;
-  const committed = numberIn(view, options.committed, 0);
+  const first = indexIn(view, options.first, options.base) ?? 1;
   const isSparse = options.index !== undefined;
 
+  // Ends need no conversion, because a protocol that counts from 0 has exclusive ones.
+  const committed = numberIn(view, options.committed) ?? 0;
   const lastIndex = Number(field?.text);
   if (Number.isSafeInteger(lastIndex)) {
     return { first, last: lastIndex, committed, entries: null, isSparse: false };
@@ -46,7 +46,7 @@ export function readLog(field, view, { options }) {
   const entries = new Map();
   let last = first - 1;
   for (const [position, item] of field.items.entries()) {
-    const index = numberIn(item, options.index, first + position);
+    const index = indexIn(item, options.index, options.base) ?? first + position;
     const label = item.fields ? findField(item, options.text) : item;
     const text = readable(stringIn(label) ?? unquoted(label));
     entries.set(index, { term: findField(item, options.term)?.text ?? '', text });
@@ -105,7 +105,7 @@ export function chooseColumns(logs, setting) {
  * @param {Setting} setting
  */
 function citedIndexes(logs, { options, display: { cited } }) {
-  const named = cited.indexes.map((index) => index + 1 - (options.base ?? 1));
+  const named = cited.indexes.map((index) => countedFromOne(index, options.base));
   const entries = logs.flatMap((log) => [...(log.entries ?? [])]);
   const quoted = entries.filter(([, { text }]) => cited.quotes(text));
   return [...named, ...quoted.map(([index]) => index)];
@@ -125,10 +125,29 @@ function firstConflict(log, logs) {
 }
 
 /**
+ * Returns the index in a field, counted from 1, or undefined if there is no such field.
  * @param {Json} value
  * @param {string | undefined} name
- * @param {number} fallback
+ * @param {number | undefined} base
  */
-function numberIn(value, name, fallback) {
-  return Number(findField(value, name)?.text ?? fallback);
+function indexIn(value, name, base) {
+  const index = numberIn(value, name);
+  return index === undefined ? undefined : countedFromOne(index, base);
+}
+
+/**
+ * @param {Json} value
+ * @param {string | undefined} name
+ */
+function numberIn(value, name) {
+  const text = findField(value, name)?.text;
+  return text === undefined ? undefined : Number(text);
+}
+
+/**
+ * @param {number} index in the protocol's own numbering
+ * @param {number} base
+ */
+function countedFromOne(index, base = 1) {
+  return index + 1 - base;
 }
