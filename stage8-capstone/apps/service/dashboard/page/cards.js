@@ -64,6 +64,7 @@ function addCard(server) {
 function updateCard(card, server, servers) {
   const { tone = '', label } = conditionOf(server, servers);
   card.dataset.tone = tone;
+  card.classList.toggle('leads', server.role === 'leader');
   find('.condition', card).textContent = label;
 
   const { rate } = server.numbers;

@@ -25,10 +25,11 @@ export function countOf(count, noun) {
 }
 
 /**
- * Returns, for example, "25%".
+ * Returns, for example, "25%" or "under 1%".
  * @param {number} part
  * @param {number} whole
  */
 export function formatShare(part, whole) {
-  return `${Math.round((100 * part) / whole)}%`;
+  const percent = (100 * part) / whole;
+  return percent > 0 && percent < 1 ? 'under 1%' : `${Math.round(percent)}%`;
 }

@@ -142,5 +142,4 @@ export function showRaft({ servers }) {
   showReplicas(group);
   showLeaders();
   find('#consensus').textContent = describeConsensus(group);
-  find('#last-reports').hidden = group.every(({ log }) => log !== null);
 }

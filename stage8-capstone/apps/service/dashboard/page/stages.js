@@ -27,6 +27,12 @@ function troubleOf({ number, origin, problem }, servers) {
 }
 
 /** @param {Stage} stage */
+function describeJob({ origin, job, degradation }) {
+  if (origin === 'unused') return 'replaced by another store';
+  return origin === 'missing' ? degradation : job;
+}
+
+/** @param {Stage} stage */
 function addItem({ number, topic }) {
   const item = instantiate('stage');
   item.id = `stage-${number}`;
@@ -47,7 +53,7 @@ function showStage(stage, servers) {
 
   const item = document.getElementById(`stage-${number}`) ?? addItem(stage);
   find('.origin', item).textContent = trouble || origin;
-  find('.job', item).textContent = origin === 'missing' ? stage.degradation : stage.job;
+  find('.job', item).textContent = describeJob(stage);
 
   const badges = findAll(`[data-stage="${number}"]`);
   for (const badge of badges) badge.textContent = String(number);
@@ -66,7 +72,7 @@ function greetingFor(stages) {
 
   if (ownCount === stages.length) return 'All eight stages are yours';
   if (ownCount === 0) return 'The service';
-  return `${ownCount} of the eight stages ${ownCount === 1 ? 'is' : 'are'} yours`;
+  return `${ownCount} of ${stages.length} stages ${ownCount === 1 ? 'is' : 'are'} yours`;
 }
 
 /** @param {State} state */
