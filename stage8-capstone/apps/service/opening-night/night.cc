@@ -228,7 +228,7 @@ void Night::note_crashes() {
     const std::string& failure = server->process.failure;
     if (failure.empty() || stage_in_report(failure)) continue;
     record_->obstacles.insert(
-        fmt::format("the process {} has ended: {}", server->name, printable_line(failure)));
+        fmt::format("a failure at {}: {}", server->name, printable_line(failure)));
   }
 
   for (const std::string& report : reports) {
