@@ -19,17 +19,27 @@ jobs:
                 runtime, tools]
     runs-on: ubuntu-latest
     container:
-      image: ${{ matrix.shard == 'sandboxes' && 'debian:13' || 'debian:12' }}  # for a recent Emscripten
+      image: debian:12
       options: --privileged --init  # the jail and the hosts need namespaces
     timeout-minutes: 150
     steps:
       - run: apt-get update && apt-get install -y git
-      - if: matrix.shard == 'sandboxes'
-        run: apt-get install -y --no-install-recommends emscripten
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}  # some tests clone the repository
       - run: chown -R root .
-      - run: .ci/shard ${{ matrix.shard }}
+      - name: Install Emscripten
+        id: emscripten
+        if: matrix.shard == 'sandboxes'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: emscripten
+          create-args: --channel conda-forge emscripten=4.0.9
+          init-shell: none
+          generate-run-shell: false
+      # The environment comes last on PATH, so that its Clang and Python don't replace Debian's.
+      - run: PATH=$PATH${EMSCRIPTEN_PREFIX:+:$EMSCRIPTEN_PREFIX/bin} .ci/shard ${{ matrix.shard }}
+        env:
+          EMSCRIPTEN_PREFIX: ${{ steps.emscripten.outputs.environment-path }}
 
   # Unlike the other jobs, this one runs outside a container, as an ordinary user with sudo.
   quick-start:
