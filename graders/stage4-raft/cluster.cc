@@ -1,6 +1,7 @@
 #include "graders/stage4-raft/cluster.h"
 
 #include <algorithm>
+#include <array>
 
 #include "graders/stage4-raft/watched_node.h"
 #include "runtime/contains.h"
@@ -22,6 +23,12 @@ Config with_servers(Config config, std::size_t size) {
   return config;
 }
 
+/// Whether the running test is about a rule of log replication other than catching up (4b.6).
+bool is_about_other_rule_of_replication() {
+  constexpr std::array rules = {"4a.5", "4b.2", "4b.5", "4b.7", "4b.8"};
+  return std::ranges::any_of(rules, grading::is_claimed) && !grading::is_claimed("4b.6");
+}
+
 }  // namespace
 
 Cluster::Cluster(World& world, std::size_t size, const Config& config, std::size_t spares,
@@ -33,6 +40,8 @@ Cluster::Cluster(World& world, std::size_t size, const Config& config, std::size
       config_(with_servers(config, size)),
       figure3_(world, start([this, make] { return watched(make(config_)); }), agreement_,
                /*min_votes=*/spares > 0 ? 1 : majority()) {
+  if (is_about_other_rule_of_replication()) allow_lagging_followers();
+
   world.allow_playback<Input>({"4a.1", "4a.2", "4a.3", "4a.4", "4a.5", "4b.1", "4b.2", "4b.3",
                                "4b.4", "4b.5", "4b.8", "4c.1", "4c.2", "4c.3"},
                               [this](NodeId at, const Input& input) {

@@ -43,6 +43,8 @@ void run_reduce(const std::string& job, const std::vector<std::string>& files,
 using Pairs = std::vector<std::pair<std::string, std::string>>;
 /// Calls the job's map function, which will crash if it reads past the end of `lines`.
 Pairs call_map(const std::string& job, std::string_view lines);
+/// Whether the job sets Job::combine.
+bool has_combiner(const std::string& job);
 /// Calls the job's combiner, or throws std::invalid_argument if there is none.
 Pairs call_combine(const std::string& job, const std::string& key,
                    const std::vector<std::string>& values);

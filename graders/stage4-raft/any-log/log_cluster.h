@@ -104,6 +104,10 @@ class LogCluster {
   LogCluster(World& world, const consensus::Config& config, std::size_t spares,
              Citations citations);
 
+  /// Lets expect_progress() and expect_agreement() accept followers that report each command only
+  /// once the next one arrives, for tests that aren't about progress.
+  void allow_lagging_followers() { allows_lag_ = true; }
+
   /// Adds all servers to the world, and returns them.
   const std::vector<NodeId>& start(const sim::Factory& make);
   void set_links(const std::vector<std::vector<NodeId>>& groups);
@@ -129,6 +133,8 @@ class LogCluster {
   Duration heartbeat_interval_;
   Citations citations_;
   std::uint64_t last_command_ = 0;
+  bool allows_lag_ = false;
+  bool has_seen_lag_ = false;
 };
 
 }  // namespace octet::raft::grader

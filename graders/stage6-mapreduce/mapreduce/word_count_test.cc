@@ -27,6 +27,15 @@ std::vector<std::string> values_of(const std::string& word, const Pairs& pairs) 
   return values;
 }
 
+/// Calls the job's combiner. Without one, the counts are still right, so that isn't unsafe.
+Pairs combine(const std::string& word, const std::vector<std::string>& values) {
+  if (!has_combiner(job)) {
+    fail("word_count() must set Job::combine, but leaves it empty" +
+         cite("6a.7").as(FailureKind::cost));
+  }
+  return call_combine(job, word, values);
+}
+
 /// Passes about half of a word's values through the combiner.
 std::vector<std::string> combine_some(const std::string& word,
                                       const std::vector<std::string>& values,
@@ -38,7 +47,7 @@ std::vector<std::string> combine_some(const std::string& word,
   }
 
   if (chosen.empty()) return others;
-  for (const auto& [key, value] : call_combine(job, word, chosen)) {
+  for (const auto& [key, value] : combine(word, chosen)) {
     others.push_back(value);
     if (key == word) continue;
     fail(fmt::format("the combiner was called for the key {}, but emitted a different key, {}",
@@ -160,7 +169,7 @@ GRADED_TEST(WordCount, LargeCounts, 1, "a word can occur a trillion times" + cit
   for (; count < 1'000'000'000'000; count *= 2) {
     std::vector<std::string> twice = values;
     twice.insert(twice.end(), values.begin(), values.end());
-    values = values_of("word", call_combine(job, "word", twice));
+    values = values_of("word", combine("word", twice));
   }
   expect_count("word", count, values);
 }

@@ -132,6 +132,7 @@ class Cluster {
   struct Obstacle {
     Description what;
     Citation rule;
+    Description evidence = {};  // further lines
   };
 
   /// A time in which a worker had no task.

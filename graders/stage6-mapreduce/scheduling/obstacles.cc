@@ -21,10 +21,10 @@ std::string rounded(Duration time) {
 }  // namespace
 
 void Cluster::fail_late(const Description& expected) const {
-  const auto [what, rule] = find_obstacle();
+  const auto [what, rule, evidence] = find_obstacle();
 
   // A worker that has nothing to do is usually healthy, so the report follows the coordinator.
-  fail(grading::about({coordinator}) + describe("{}, but {}", expected, what) + rule);
+  fail(grading::about({coordinator}) + describe("{}, but {}", expected, what) + rule + evidence);
 }
 
 Description Cluster::unfinished_work() const {
@@ -46,7 +46,7 @@ Cluster::Obstacle Cluster::find_obstacle() const {
   for (const Task& task : tasks) {
     if (task.phase != phase || is_done(task)) continue;
     if (const std::optional<Obstacle> obstacle = obstacle_of(task))
-      return {grading::about_value(task) + obstacle->what, obstacle->rule};
+      return {grading::about_value(task) + obstacle->what, obstacle->rule, obstacle->evidence};
   }
   return explain_slow_progress();
 }
@@ -90,9 +90,12 @@ std::optional<Cluster::Obstacle> Cluster::obstacle_of_waiting(const Task& task) 
 
   if (fetch_failures_.contains(task))
     return Obstacle{nobody + "; " + fetch_failures_.at(task), cite("6b.5")};
-  return Obstacle{describe("{}, although {} hasn't executed anything for {}{}", nobody,
-                           to_string(*idle), rounded(idle_time(*idle)), missing_input(task, *idle)),
-                  world_.faults().empty() ? cite("6b.3") : cite("6b.9", "6b.3")};
+
+  const Description history = attempts_at_.contains(task) ? "" : "\n  no worker has ever begun it";
+  return Obstacle{describe("{}, although {} hasn't executed anything for {}", nobody,
+                           to_string(*idle), rounded(idle_time(*idle))),
+                  world_.faults().empty() ? cite("6b.3") : cite("6b.9", "6b.3"),
+                  history + missing_input(task, *idle)};
 }
 
 /// If the task may have been waiting for a worker that has its input, says which workers those are.
@@ -154,7 +157,7 @@ Cluster::Obstacle Cluster::explain_slow_progress() const {
   Description what =
       fmt::format("workers are often idle: on average, {:.1f} of {} have been executing a task",
                   mean_busy, workers_up);
-  return {what + longest_pause(), cite("6b.3")};
+  return {what, cite("6b.3"), longest_pause()};
 }
 
 /// Describes the longest time that a worker has spent without a task, which may not be over yet.

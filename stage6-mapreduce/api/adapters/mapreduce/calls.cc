@@ -63,6 +63,10 @@ Pairs call_map(const std::string& job, std::string_view lines) {
   return pairs;
 }
 
+bool has_combiner(const std::string& job) {
+  return job_named(job).combine != nullptr;
+}
+
 Pairs call_combine(const std::string& job, const std::string& key,
                    const std::vector<std::string>& values) {
   return call(job_named(job).combine, key, values);
