@@ -104,8 +104,9 @@ void write_hands(const std::vector<Seat>& seats, const fs::path& out) {
       const std::string bug = fmt::format("bug-{}", ++number);
       const fs::path folder = out / "students" / student / bug;
       write_drill(question.stage, question.part, question.drill, folder);
-      key += fmt::format("  {}: {{part: {}, mutant: {}, dealt: {}}}\n", bug, question.part.id,
-                         question.drill.bug.name, digest_of_bug(folder));
+      key += fmt::format("  {}: {{part: {}, mutant: {}, dealt: {}, incident: {}}}\n", bug,
+                         question.part.id, question.drill.bug.name, digest_of_bug(folder),
+                         digest_of_incident(folder));
     }
   }
   lab::write_file(out / "key.yaml", key);

@@ -25,6 +25,8 @@ namespace {
 namespace fs = std::filesystem;
 using Names = std::set<std::string>;
 
+constexpr std::string_view hidden_option = "HIDDEN_WEIGHT";  // of add_part()
+
 /// Removes the tour and figures generated from `tests`, using the run descriptions in `ours`, our
 /// own copy of the lesson.
 void remove_runs(const fs::path& ours, const fs::path& lesson, const Names& tests) {
@@ -178,6 +180,21 @@ void remove_from_declarations(const fs::path& file, const Names& tests) {
   lab::write_file(file, text);
 }
 
+/// Throws if the stage still has the code of one of `tests`, as in a backup copy of its file.
+void check_no_copies(const fs::path& tree, const lab::StageFolder& stage, const Names& tests) {
+  const fs::path folder = tree / stage.folder.filename();
+  for (const fs::path& root : {folder, lab::grader_of(folder)}) {
+    for (const fs::path& file : lab::tree_files(root, {".cc", ".h", ".md"})) {
+      for (const std::string& test : lab::test_names(read_file(file))) {
+        if (!tests.contains(test)) continue;
+        throw lab::UsageError(
+            fmt::format("cannot hide {}, because {} has a copy of it; remove that copy", test,
+                        file.lexically_relative(tree).string()));
+      }
+    }
+  }
+}
+
 /// Removes the given test files and returns the total weight of their tests.
 int remove_tests(const fs::path& tree, const lab::StageFolder& stage,
                  const std::vector<fs::path>& files) {
@@ -206,10 +223,17 @@ void add_part_option(const fs::path& stage, const std::string& part, const std::
   lab::write_file(file, text.insert(begin, option + " "));
 }
 
-/// The names of the graded tests in a commit.
-std::set<std::string> tests_in(const Git& git, const std::string& commit) {
+/// True if the text of a released CMakeLists.txt declares hidden tests for `part`.
+bool has_hidden_tests(const std::string& declarations, const lab::Part& part) {
+  const std::size_t begin = declarations.find("add_part(" + part.id + " ");
+  return begin != std::string::npos &&
+         declarations.find(hidden_option, begin) < declarations.find("POINTS", begin);
+}
+
+/// The names of the graded tests in a folder of a commit.
+Names tests_in(const Git& git, const std::string& commit, const fs::path& folder = "graders") {
   return lab::test_names(git.try_run({"grep", "--no-color", "--no-line-number", "--no-column", "-h",
-                                      "-A1", "^GRADED_TEST(", commit, "--", "graders"})
+                                      "-A1", "^GRADED_TEST(", commit, "--", folder})
                              .output);
 }
 
@@ -221,13 +245,17 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
   Names unused(words.begin(), words.end());
   // Go in reverse, because later stages can use helpers from earlier ones.
   for (auto stage = stages.rbegin(); stage != stages.rend(); ++stage) {
+    Names hidden;
     for (const lab::Part& part : stage->compiled_parts()) {
       std::vector<fs::path> files = test_files(tree, *stage, part);
       std::erase_if(files, [&](auto& file) { return !is_selected(file, part, words, unused); });
       if (files.empty()) continue;
+
+      for (const fs::path& file : files) hidden.merge(lab::test_names(read_file(file)));
       add_part_option(tree / stage->folder.filename(), part.id,
-                      fmt::format("HIDDEN_WEIGHT {}", remove_tests(tree, *stage, files)));
+                      fmt::format("{} {}", hidden_option, remove_tests(tree, *stage, files)));
     }
+    if (!hidden.empty()) check_no_copies(tree, *stage, hidden);
   }
 
   if (unused.empty()) return;
@@ -270,6 +298,35 @@ TestSplit split_tests(const plan::Course& course, const lab::StageFolder& stage)
   for (const auto& [test, part] : selected_tests({stage}, {"*"}))
     (hidden.contains(test) ? tests.hidden : tests.visible).insert(test);
   return tests;
+}
+
+void check_new_tests(const lab::Project& project, const fs::path& course,
+                     const std::string& release, const std::vector<std::string>& unhide) {
+  const Git history(course);
+  const std::string last = release + "^";
+
+  Names unnamed;
+  for (const lab::StageFolder& stage : project.stages()) {
+    const fs::path name = stage.folder.filename();
+    const std::string declarations =
+        history.try_run({"cat-file", "blob", last + ":" + (name / "CMakeLists.txt").string()})
+            .output;
+
+    for (const lab::Part& part : stage.parts) {
+      if (!has_hidden_tests(declarations, part)) continue;
+      const Names known = tests_in(history, last, "graders" / name);
+      const std::map<std::string, std::string> named = selected_tests({stage}, unhide);
+      for (const std::string& test : tests_in(history, release, "graders" / name / part.folder)) {
+        if (!known.contains(test) && !named.contains(test)) unnamed.insert(test);
+      }
+    }
+  }
+
+  if (unnamed.empty()) return;
+  throw lab::UsageError(fmt::format(
+      "these tests are new in a part with hidden tests, and could be hidden ones that were moved "
+      "or renamed: {}; hide them, or add --unhide '{}'",
+      fmt::join(unnamed, ", "), fmt::join(unnamed, ",")));
 }
 
 std::vector<std::string> hidden_too_late(const lab::Project& project, const fs::path& course,

@@ -14,8 +14,8 @@ namespace octet::release {
 /// Removes whole test files from a tree, along with the helpers that only they use and any lesson
 /// material based on them. Each of `words` is a part ("4e"), a test pattern ("Reads.*") or a file
 /// pattern ("election_votes_test.cc"). We record the removed weight in each part's declaration so
-/// that the grader can account for it. Throws UsageError if a word has no match or if only some of
-/// a file's tests are selected.
+/// that the grader can account for it. Throws UsageError if a word has no match, if only some of
+/// a file's tests are selected, or if a copy of a hidden test would remain.
 void hide_tests(const std::filesystem::path& tree, const std::vector<lab::StageFolder>& stages,
                 const std::vector<std::string>& words);
 
@@ -31,6 +31,12 @@ struct TestSplit {
   std::set<std::string> visible, hidden;
 };
 TestSplit split_tests(const plan::Course& course, const lab::StageFolder& stage);
+
+/// Throws UsageError if commit `release` adds a test to a part that has had hidden tests, unless
+/// one of the words in `unhide` selects it. An edit or an update of Octet can move or rename a
+/// hidden test so that its word no longer matches, and we couldn't tell it from a new one.
+void check_new_tests(const lab::Project& project, const std::filesystem::path& course,
+                     const std::string& release, const std::vector<std::string>& unhide);
 
 /// Returns the tests that are absent from commit `release` but present in an earlier commit, where
 /// students can still find them.

@@ -172,8 +172,7 @@ class Policy {
     const plan::Timestamp due = work_.cutoffs.front();
     if (work_.known_until >= work_.cutoffs.back()) return {};
 
-    if (work_.is_unlisted)
-      return "missing from the list of repositories; add her to it, or to the course's dropped";
+    if (!work_.why_missing.empty()) return work_.why_missing;
 
     const bool is_due = work_.known_until >= due;
     const char* const before = due > assignment_.due ? "extension" : "open";

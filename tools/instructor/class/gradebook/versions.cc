@@ -123,14 +123,28 @@ void add_repository(const std::string& remote, const plan::Assignment& assignmen
   }
 }
 
-/// For a student without a submission, returns the time up to which we are sure that she submitted
-/// nothing. This is when the class's uploads were last collected. If she uses a git repository, we
-/// return the epoch instead, because we might simply not have fetched it.
-plan::Timestamp absent_until(const std::string& student, const AssignmentRecord& submitted,
-                             const Records& records) {
-  for (const auto& [name, other] : records.assignments) {
-    if (other.contains(student) && !other.at(student).remotes.empty()) return {};
+/// For a student without a submission, explains why we might simply not have been given hers.
+/// Returns "" if she is absent from what appear to be the whole class's uploads.
+std::string why_missing(const std::string& student, const AssignmentRecord& submitted,
+                        const Records& records) {
+  plan::Names git_users, uploaders;
+  for (const auto& [assignment, all] : records.assignments) {
+    for (const auto& [name, record] : all)
+      (record.remotes.empty() ? uploaders : git_users).insert(name);
   }
+  const auto has_repository = [](const auto& entry) { return !entry.second.remotes.empty(); };
+  const bool is_by_git = std::ranges::all_of(submitted, has_repository);
+  if (is_by_git || git_users.contains(student))
+    return "missing from the list of repositories; add her to it, or to the course's dropped";
+
+  std::erase_if(uploaders, [&](const std::string& name) { return git_users.contains(name); });
+  const auto present = std::ranges::count_if(
+      uploaders, [&](const std::string& name) { return submitted.contains(name); });
+  if (2 * present >= std::ssize(uploaders)) return {};
+  return "most of the class's uploads are missing; collect them, or add a correction with points";
+}
+
+plan::Timestamp last_collected(const AssignmentRecord& submitted) {
   plan::Timestamp latest;
   for (const auto& [name, record] : submitted) latest = std::max(latest, record.collected);
   return latest;
@@ -166,8 +180,8 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
   if (!remotes.empty()) {
     work.known_until = plan::Timestamp::max();
   } else if (uploads.empty()) {
-    work.known_until = absent_until(student, submitted, records);
-    work.is_unlisted = work.known_until == plan::Timestamp();
+    work.why_missing = why_missing(student, submitted, records);
+    work.known_until = work.why_missing.empty() ? last_collected(submitted) : plan::Timestamp();
   }
   if (!records.fetches.empty()) work.last_fetch = *records.fetches.rbegin();
   for (const std::string& remote : remotes)

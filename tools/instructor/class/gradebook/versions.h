@@ -47,7 +47,7 @@ struct TeamWork {
   std::string problem = {};                // why we could not read or grade all of it
   std::vector<std::string> warnings = {};  // for the staff
   plan::Timestamp last_fetch = {};         // when we last tried to fetch anyone's repository
-  bool is_unlisted = false;                // we expected a repository, but were given none
+  std::string why_missing = {};            // why we suspect that we were never given her work
 };
 
 /// Collects every upload by `student`'s team for an assignment, which has to be in `records`, and

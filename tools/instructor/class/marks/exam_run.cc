@@ -47,9 +47,10 @@ Verdict verdict_of(const AttemptResults& grade) {
 /// What a student has handed in for one bug.
 struct Repair {
   std::string student;
-  std::string bug;    // "bug-1"
-  std::string part;   // "2c"
-  std::string dealt;  // digest of the folder that she was given, if the key has it
+  std::string bug;       // "bug-1"
+  std::string part;      // "2c"
+  std::string dealt;     // digest of the folder that she was given, if the key has it
+  std::string incident;  // likewise, of its incident report
   Attempt attempt = {};
   Verdict verdict = {};
   bool has_run = false;
@@ -117,6 +118,9 @@ class ExamRun {
         repair.verdict.reason = "her folder is missing; collect it, or add a correction";
       } else if (!is_real_folder(folder_of(repair))) {
         repair.verdict.reason = "its folder is missing; collect it, or add a correction";
+      } else if (is_of_another_bug(repair)) {
+        repair.verdict.reason =
+            "its incident.yaml describes another bug; check the folder and the key";
       } else if (!collected_.contains(repair.student)) {
         repair.verdict.reason = "her folders are unchanged; collect them, or add a correction";
       } else {
@@ -190,16 +194,30 @@ class ExamRun {
       const std::string part = question.at("part").text();
       check_part_ids(project_.stage(part.substr(0, 1)), {part});
       const auto dealt = question.find("dealt");
-      repairs_.push_back({student, bug, part, dealt ? dealt->text() : ""});
+      const auto incident = question.find("incident");
+      repairs_.push_back({.student = student,
+                          .bug = bug,
+                          .part = part,
+                          .dealt = dealt ? dealt->text() : "",
+                          .incident = incident ? incident->text() : ""});
     }
   }
 
   fs::path folder_of(const Repair& repair) const { return folder_ / repair.student / repair.bug; }
 
+  /// Folders can be mixed up when they are collected, or come from a makeup exam with another seed.
+  bool is_of_another_bug(const Repair& repair) const {
+    std::string digest;
+    const auto error = run_contained([&] { digest = exam::digest_of_incident(folder_of(repair)); });
+    return !error && !digest.empty() && !repair.incident.empty() && digest != repair.incident;
+  }
+
   /// A folder that is exactly as we dealt it may never have been collected.
   bool is_edited(const Repair& repair) const {
     if (!is_real_folder(folder_ / repair.student) || !is_real_folder(folder_of(repair)))
       return false;
+    if (is_of_another_bug(repair)) return false;
+
     std::string digest;
     const auto error = run_contained([&] { digest = exam::digest_of_bug(folder_of(repair)); });
     return error || digest != repair.dealt;

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <regex>
 #include <system_error>
+#include <tuple>
 
 #include "runtime/contains.h"
 #include "runtime/support/open_without_links.h"
@@ -19,6 +19,7 @@
 #include "tools/instructor/class/submissions/layout.h"
 #include "tools/instructor/class/submissions/missing_work.h"
 #include "tools/instructor/class/submissions/repositories.h"
+#include "tools/instructor/class/submissions/upload_name.h"
 #include "tools/shared/submission/suspicious_code.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/interrupt.h"
@@ -38,10 +39,14 @@ struct Source {
   std::string student;
   std::string from;          // a file path or a git URL
   std::string problem = {};  // why it cannot be read
-  bool is_marked_late = false;
   plan::Team team = {};
   std::optional<plan::Timestamp> time = {};  // upload time
+  std::optional<UploadName> upload = {};     // if it is from Canvas or Moodle
 };
+
+bool is_code(const fs::path& file) {
+  return file.extension() == ".cc" || file.extension() == ".h";
+}
 
 /// Returns the relative paths of the archives in `folder`, or none if it contains source files.
 std::vector<fs::path> archives_in(const fs::path& folder) {
@@ -54,8 +59,7 @@ std::vector<fs::path> archives_in(const fs::path& folder) {
       continue;
     }
 
-    const std::string ending = path.extension();
-    if (ending == ".cc" || ending == ".h") return {};  // already unpacked
+    if (is_code(path)) return {};  // already unpacked
     // Skip symlinks, which could point to another student's archive.
     if (at->is_regular_file() && !at->is_symlink() && is_archive(path)) {
       archives.push_back(path.lexically_relative(folder));
@@ -96,14 +100,11 @@ Attempt read_upload(const lab::StageFolder& stage, const Source& source) {
   if (const auto error = run_contained(read)) return {.problem = *error, .is_readable = false};
 
   // Unlike a repository, an upload is meant for this assignment, so it should have some code.
-  const auto is_code = [](const fs::path& file) {
-    return file.extension() == ".cc" || file.extension() == ".h";
-  };
   if (std::ranges::none_of(attempt.own, is_code))
     doubt_untouched_parts(attempt.problem, stage, attempt);
 
   attempt.time = source.time;
-  attempt.is_marked_late = source.is_marked_late;
+  attempt.is_marked_late = source.upload && source.upload->is_marked_late;
   return attempt;
 }
 
@@ -113,61 +114,18 @@ std::string student_name(std::string name) {
   return truncated_name(printable_line(name));
 }
 
-/// Orders one student's uploads, so that the one to grade comes last.
-struct UploadOrder {
-  bool is_archive = false;
-  bool is_file = false;  // as opposed to one of Moodle's text entries
-  /// Canvas's file ID, which is higher for later uploads. Students can make it arbitrarily long, so
-  /// we compare the lengths and then the digits instead of converting it.
-  std::size_t id_length = 0;
-  std::string id = {};
-
-  auto operator<=>(const UploadOrder&) const = default;
-};
-
-/// Fields parsed from a platform's name for an upload.
-struct UploadName {
-  std::string student;  // name and ID, such as "leeann (12345)"
-  /// A name that is the same in every assignment. For Moodle it omits the ID, which changes.
-  std::string lasting_name;
-  UploadOrder order = {};
-  bool is_marked_late = false;
-};
-
-/// Canvas uses leeann_LATE_12345_678910_stage2, with the student's name and ID followed by a file
-/// ID that changes on each attempt. Moodle uses "Ann Lee_12345_assignsubmission_file_", with
-/// onlinetext instead of file for text entries. We take the first ID in the name because students
-/// control the rest.
-std::optional<UploadName> upload_of(const std::string& name, bool is_folder) {
-  static const std::regex pattern(
-      R"((.+?)(_LATE|_late)?_(\d+)_(?:(\d+)_.+|assignsubmission_(file)?.*))");
-  enum Group { full_name = 1, late_mark, student_id, canvas_file_id, moodle_file };
-  std::smatch found;
-  if (!std::regex_match(name, found, pattern)) return std::nullopt;
-
-  const bool is_canvas = found[canvas_file_id].matched;
-  if (is_folder && is_canvas) return std::nullopt;  // Canvas exports only files
-
-  const std::string student = fmt::format("{} ({})", found.str(full_name), found.str(student_id));
-  const std::string file_id = found.str(canvas_file_id);
-  return UploadName{.student = student,
-                    .lasting_name = is_canvas ? student : found.str(full_name),
-                    .order = {.is_file = is_canvas || found[moodle_file].matched,
-                              .id_length = file_id.size(),
-                              .id = file_id},
-                    .is_marked_late = found[late_mark].matched};
+/// False for a report or a text entry, for example.
+bool may_be_work(const Source& source) {
+  return !source.upload->is_text && (source.problem.empty() || is_code(source.from));
 }
 
-using Uploads = std::map<UploadOrder, Source>;
-
-Source last_of(const Uploads& uploads) {
-  const Source& last = uploads.rbegin()->second;
-  for (const auto& [order, source] : uploads) {
-    if (source.from == last.from) continue;
-    fmt::print(stderr, "ignoring {} in favor of {}\n", printable(source.from),
-               printable(last.from));
-  }
-  return last;
+/// Adds all of one student's uploads that may be work, oldest first. If there is none, we add one
+/// of the others, which keeps her from counting as absent.
+void add_work(std::vector<Source> uploads, std::vector<Source>& sources) {
+  std::ranges::sort(uploads, {},
+                    [](const Source& each) { return std::tie(each.upload->file_id, each.from); });
+  std::ranges::copy_if(uploads, std::back_inserter(sources), may_be_work);
+  if (std::ranges::none_of(uploads, may_be_work)) sources.push_back(uploads.back());
 }
 
 /// Adds a source for each member of the Gradescope group that made this submission.
@@ -180,7 +138,7 @@ void add_exported(Source source, const ExportedSubmission& exported, std::vector
 std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course) {
   const auto exported = read_gradescope_export(folder);
   std::vector<Source> sources;
-  std::map<std::string, Uploads> uploads;
+  std::map<std::string, std::vector<Source>> uploads;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     const fs::path& path = entry.path();
     const std::string name = path.filename();
@@ -194,27 +152,24 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
     const bool is_folder = !is_link && entry.is_directory();
     const bool is_packed = !is_link && entry.is_regular_file() && is_archive(path);
     Source source{student_name(is_packed ? name_of_archive(path) : name), path};
-    std::optional<UploadName> upload = upload_of(source.student, is_folder);
+    source.upload = parse_upload_name(source.student, is_folder);
     if (!is_folder && !is_packed) {
-      source.problem =
-          printable(path.string()) + " is not a submission: expected a folder or a zip file";
+      source.problem = printable(name) + " is not a submission: expected a folder or a zip file";
       fmt::print(stderr, "{}\n", source.problem);
-      if (!upload) continue;
+      if (!source.upload) continue;
     }
 
     if (exported.contains(name)) {
       add_exported(source, exported.at(name), sources);
-    } else if (upload) {
-      source.student = is_of_course ? upload->lasting_name : upload->student;
-      source.is_marked_late = upload->is_marked_late;
-      upload->order.is_archive = is_packed;
-      uploads[upload->student][upload->order] = source;
+    } else if (source.upload) {
+      source.student = is_of_course ? source.upload->lasting_name : source.upload->student;
+      uploads[source.upload->student].push_back(source);
     } else {
       sources.push_back(source);
     }
   }
 
-  for (const auto& [student, all] : uploads) sources.push_back(last_of(all));
+  for (const auto& [student, all] : uploads) add_work(all, sources);
   return sources;
 }
 
@@ -254,7 +209,7 @@ void check_is_class(const std::vector<Source>& sources, const fs::path& of,
   }
 }
 
-/// Sorts `sources` by student. Throws if there are none, or if two share a name.
+/// Sorts `sources` by student. Throws if there are none, or if two students share a name.
 void check_names(std::vector<Source>& sources, const fs::path& of) {
   if (sources.empty()) {
     throw lab::Failure(
@@ -262,12 +217,17 @@ void check_names(std::vector<Source>& sources, const fs::path& of) {
                     of.string()));
   }
 
-  std::ranges::sort(sources, {}, &Source::student);
-  plan::ByStudent<std::string> origins;
+  std::ranges::stable_sort(sources, {}, &Source::student);
+  plan::ByStudent<Source> origins;
   for (const Source& source : sources) {
-    if (origins.emplace(source.student, source.from).second) continue;
+    const auto [origin, is_new] = origins.emplace(source.student, source);
+    const Source& first = origin->second;
+    const bool is_same_account =
+        first.upload && source.upload && first.upload->student == source.upload->student;
+    if (is_new || is_same_account) continue;
+
     throw lab::Failure(fmt::format("two submissions are named {}: {} and {}; rename one of them",
-                                   source.student, origins.at(source.student), source.from));
+                                   source.student, first.from, source.from));
   }
 }
 
@@ -279,8 +239,7 @@ void add_repositories(const fs::path& list, Students& students) {
   for (const Source& each : found) students[each.student].remotes.insert(each.from);
 }
 
-/// Adds an attempt for each student in `source`, which is a folder or an archive of the whole
-/// class.
+/// Adds an attempt for each upload in `source`, which is a folder or an archive of the whole class.
 void add_uploads(const fs::path& source, const lab::StageFolder& stage, bool is_of_course,
                  Students& students) {
   const TemporaryFolder scratch;

@@ -220,17 +220,41 @@ TEST(ReadClass, AFileMayHaveBeenRenamed) {
   EXPECT_TRUE(students.at(1).attempts[0].replaced.empty());
 }
 
-TEST(ReadClass, UsesTheLatestCanvasArchive) {
+TEST(ReadClass, ReadsEveryArchiveOfAStudentInTheOrderOfCanvas) {
   const Fixture fixture;
-  for (const char* file : {"ann_12_99_x.tar", "ann_12_100_x.tar", "ann_12_101_x.cc"}) {
+  fixture.hand_in("ann_12_101_report.pdf");
+  fixture.run("", R"(
+    cd "$0"
+    for id in 99 100; do echo "// $id" >codec.cc && tar -cf class/ann_12_${id}_x.tar codec.cc; done)");
+
+  const std::vector<Attempt> attempts = fixture.read().at(0).attempts;
+  ASSERT_EQ(attempts.size(), 2u);
+  EXPECT_EQ(attempts[0].files.at(source), "// 99\n");
+  EXPECT_EQ(attempts[1].files.at(source), "// 100\n");
+}
+
+TEST(ReadClass, ReportsASourceFileBesideAnArchive) {
+  const Fixture fixture;
+  for (const char* file : {"ann_12_99_x.tar", "ann_12_100_codec.cc"}) fixture.hand_in(file);
+  EXPECT_HAS(fixture.read().at(0).attempts.at(1).problem, "codec.cc is not a submission");
+}
+
+TEST(ReadClass, AStudentWhoUploadsNoCodeIsNotAbsent) {
+  for (const char* file : {"ann_12_link.html", "ann_LATE_12_text.html", "ann_12_99_report.pdf"}) {
+    const Fixture fixture;
     fixture.hand_in(file);
+    const Student ann = fixture.read().at(0);
+    EXPECT_EQ(ann.name, "ann (12)");
+    EXPECT_FALSE(ann.attempts.at(0).is_readable) << file;
   }
-  fixture.hand_in("bob_13_102_codec.cc");
-  const std::vector<Student> students = fixture.read();
-  ASSERT_EQ(students.size(), 2u);
-  EXPECT_TRUE(students[0].attempts[0].is_readable);
-  EXPECT_TRUE(students[0].attempts[0].problem.starts_with("cannot be unpacked"));
-  EXPECT_FALSE(students[1].attempts[0].is_readable);
+}
+
+TEST(ReadClass, RejectsNamesakesOnMoodle) {
+  const Fixture fixture;
+  fixture.hand_in("Ann Lee_17_assignsubmission_file_/codec.cc");
+  fixture.hand_in("Ann Lee_18_assignsubmission_file_/codec.cc");
+  EXPECT_THROW(read_class(fixture.stage(), {fixture.path("class")}, /*is_of_course=*/true),
+               lab::Failure);
 }
 
 TEST(ReadClass, AFileNameCannotNameAnotherStudent) {

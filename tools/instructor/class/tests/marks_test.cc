@@ -53,7 +53,10 @@ assignments:
   /// Adds a student to the exam's key, and hands in her three folders.
   void take_exam(const std::string& student, const std::vector<std::string>& repairs) {
     write_with_folders(path("dealt/1a/1a.cc"), "dealt");
-    const std::string bug = "{part: 1a, dealt: " + exam::digest_of_bug(path("dealt")) + "}";
+    write_with_folders(path("dealt/incident.yaml"), "part: 1a");
+    const std::string bug =
+        fmt::format("{{part: 1a, dealt: {}, incident: {}}}", exam::digest_of_bug(path("dealt")),
+                    exam::digest_of_incident(path("dealt")));
     key_ += fmt::format("{0}: {{bug-1: {1}, bug-2: {1}, bug-3: {1}}}\n", student, bug);
     write_with_folders(path("key.yaml"), key_);
     for (std::size_t i = 0; i < repairs.size(); ++i)
@@ -156,6 +159,16 @@ TEST_F(MarkedTerm, FoldersThatAreAsDealtNeitherScoreZeroNorReplaceAResult) {
   write_with_folders(path("exam/ann/bug-1/1a/1a.cc"), "dealt");
   grade_midterm();
   EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\nbob,40,,,1,midterm is pending\n");
+}
+
+TEST_F(MarkedTerm, TheFolderOfAnotherBugHasNoResult) {
+  for (const char* student : {"ann", "bob"}) take_exam(student, {"fixed", "fixed", "broken"});
+  write_with_folders(path("exam/ann/bug-3/incident.yaml"), "part: 1a");
+  write_with_folders(path("exam/bob/bug-3/incident.yaml"), "part: 1b");
+
+  EXPECT_THROW(grade_midterm(), lab::NoResult);
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,2,83.33,1,final\nbob,40,,,1,midterm is pending\n");
+  EXPECT_HAS(read("reasons.csv"), "describes another bug");
 }
 
 TEST_F(MarkedTerm, AZeroIsPendingUntilTheMakeupDate) {

@@ -91,5 +91,18 @@ TEST_F(MissingWork, AStudentWhoIsNotListedIsPendingForThatReason) {
   EXPECT_HAS(grade_on(20, "store"), "store is pending (missing from the list of repositories");
 }
 
+TEST_F(MissingWork, AnAbsentStudentGetsZeroOnlyOnceHalfOfTheClassIsThere) {
+  for (const char* folder : {"mail/ann", "mail/bob", "mail/cem"}) solve(folder, "1a", 40);
+  grade_on(20);
+
+  fs::remove_all(path("mail"));
+  solve("mail/ann", "1b", 60);
+  EXPECT_HAS(grade_on(20, "store"), "store is pending (most of the class's uploads are missing");
+
+  solve("mail/bob", "1b", 60);
+  grade_on(20, "store");
+  EXPECT_HAS(read("gradebook.csv"), "\ncem,40,0,50,0,final\n");
+}
+
 }  // namespace
 }  // namespace octet::classroom

@@ -52,6 +52,19 @@ TEST(Hiding, RejectsHalfOfAFile) {
   EXPECT_NE(message.find("sums/more_test.cc also contains Sums.B;"), message.npos) << message;
 }
 
+TEST(Hiding, RejectsACopyOfAHiddenTest) {
+  for (const fs::path& copy :
+       {sums / "hard_test copy.cc", sums / "old_test.cc", lesson / "README.md"}) {
+    const ReleaseFixture fixture;
+    fixture.write(copy, "GRADED_TEST(Sums, Hard, 40, \"\") {}\n");
+    fixture.commit();
+
+    const std::string message = error_of<lab::UsageError>(
+        [&] { fixture.release({.through = 1, .hidden_tests = {"hard_test.cc"}}); });
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, copy.string() + " has a copy", message);
+  }
+}
+
 TEST(Hiding, KeepsOnlyTheHelpersOfVisibleTests) {
   const ReleaseFixture fixture;
   const auto include = [](const char* name) {
@@ -141,6 +154,27 @@ TEST(Release, HintsHaveNoCodeAndNothingOfHiddenTests) {
 ]
 )");
   EXPECT_TRUE(fixture.given().has_hints);
+}
+
+/// Returns the error, if any, from an update that adds the visible test Sums.Moved.
+std::string error_for_new_test(const Words& hidden, const Words& unhide) {
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1, .hidden_tests = hidden});
+  fixture.write(sums / "moved_test.cc", "GRADED_TEST(Sums, Moved, 1, \"\") {}\n");
+  fixture.write("graders/stage2-second/powers/new_test.cc",
+                "GRADED_TEST(Powers, New, 1, \"\") {}\n");
+  fixture.commit();
+
+  const Draft draft = fixture.draft({.through = 2, .hidden_tests = hidden});
+  return error_of<lab::UsageError>(
+      [&] { check_new_tests(fixture.project(), fixture.course(), draft.commit, unhide); });
+}
+
+TEST(Release, ANewTestBesideHiddenOnesHasToBeNamed) {
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "--unhide 'Sums.Moved'",
+                      error_for_new_test({"hard_test.cc"}, /*unhide=*/{}));
+  EXPECT_EQ(error_for_new_test({"hard_test.cc"}, /*unhide=*/{"moved_test.cc"}), "");
+  EXPECT_EQ(error_for_new_test(/*hidden=*/{}, /*unhide=*/{}), "");
 }
 
 TEST(Release, ReportsTestsHiddenTooLate) {
