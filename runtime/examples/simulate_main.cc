@@ -36,7 +36,7 @@ int run(const Arguments& arguments) {
     const Minimized result =
         minimize(examples::primary_backup_experiment(seed, arguments.acknowledges_early),
                  examples::fault_schedule());
-    if (result.property.empty()) continue;
+    if (result.failure.empty()) continue;
 
     std::printf("seed %llu, after %zu runs: %s\n", static_cast<unsigned long long>(seed),
                 result.runs, result.report().c_str());
