@@ -113,6 +113,12 @@ await step('the page marks every stage as borrowed', async () => {
   await waitUntil(() => findAll('#stages li[data-origin=borrowed]').length === stageCount);
 });
 
+await step('a new hall has none of the sales of an earlier run', async () => {
+  const response = await fetch('/hall/new', { method: 'POST' });
+  expect(response.ok, `opening a new hall has failed with status ${response.status}`);
+  await waitUntil(() => findAll('#hall .sold').length === 0);
+});
+
 await step('the controls of a server appear only while it is selected', async () => {
   const isKillOffered = () => findAll('[data-action=kill]').some((each) => each.checkVisibility());
   expect(!isKillOffered(), 'the page opens with a button that kills a server');
