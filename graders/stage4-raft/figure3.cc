@@ -24,6 +24,25 @@ Violation lost_on_disk(NodeId id, const Committed& committed) {
          cite("4c.1", "4c.3").see("Figure 2");
 }
 
+/// Detects reports that count entries from 0. The first command then has index 0, or the index of a
+/// leader's empty entry.
+Violation check_first_index(NodeId id, const View& view, const std::vector<Committed>& committed) {
+  if (committed.empty()) return "";
+  const Committed& first = committed.front();
+
+  if (first.index == Index{0}) {
+    return describe("{} is reported as committed, but no log starts below index 1",
+                    entry_at(first)) +
+           cite("4b.4");
+  }
+
+  const bool is_in_log = first.index >= view.first && Figure3Checker::has(view, first);
+  if (!is_in_log || !view.log[first.index - view.first].command.empty()) return "";
+  return describe("{} is reported as committed, but {} has an empty entry at that index",
+                  entry_at(first), name(id)) +
+         cite("4b.4");
+}
+
 }  // namespace
 
 Figure3Checker::Figure3Checker(sim::World& world, std::vector<NodeId> servers,
@@ -67,6 +86,7 @@ Violation Figure3Checker::check_node(NodeId id) {
   if (violation.empty()) violation = check_truncation(id, known, now, common_prefix);
   if (violation.empty()) violation = check_commit_index(id, known, now);
   if (violation.empty()) violation = check_leader(id, now);
+  if (violation.empty()) violation = check_first_index(id, now, agreement_.committed());
   if (!violation.empty()) return violation;
 
   const bool has_restarted = known.is_new;

@@ -244,12 +244,13 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
     for (const char* value : {"a", "b", "c"}) ask(from, Put{key(0), value});
     ask(from, Put{key(1), "a"});
     ask(from, Delete{key(1)});
-    ask(from, Put{key(2), "a", WallTime(world.now() + 8s)});
+    ask(from, Put{key(2), "a", WallTime(world.now() + 10s)});
     ask(from, Put{key(3), "a", WallTime(world.now() + 1h)});
     ask(from, Put{key(4), "a", WallTime(world.now())});
     ask(from, Put{key(5), std::string("\0", 1)});
 
-    // Stall the move for 5 s, which must not postpone the expiry of key 2 at 8 s.
+    // Stall the move for 5 s, which must not postpone the expiry of key 2 at 10 s. That leaves the
+    // move the 4 s that 3b.7 allows.
     world.crash(to);
     const SlotMap next = reassigned(initial_map, {to});
     cluster.announce(next);
@@ -269,7 +270,7 @@ GRADED_TEST(Shards, MetadataMovesWithKeys, 3,
     expect(to, Get{key(4)}, Found{"b", 2}, "the new value does not expire");
     expect(to, Get{key(5)}, Found{std::string("\0", 1), 1});
 
-    world.run_for(4s);
+    world.run_for(11s - world.now());
     expect(to, Get{key(2)}, Found{std::nullopt, 1}, "it has expired by now");
     expect(to, Get{key(3)}, Found{"ab", 2}, "it has not expired yet");
 

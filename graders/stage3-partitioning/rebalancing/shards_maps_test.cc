@@ -27,6 +27,22 @@ void expect_all(ShardCluster& cluster, const std::string& value) {
   }
 }
 
+/// The operator announces a move to the old owner alone.
+void skip_the_new_owner(World& world) {
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
+  append_to_all(cluster, "a");
+
+  const SlotMap next = reassigned(cluster.initial_map(), {4});
+  cluster.announce(next, {21});
+  if (!world.run_until([&] { return cluster.view(4).epoch == next.epoch; }, cluster.bound())) {
+    fail(name(4) + " must learn map " + std::to_string(number(next.epoch)) + " from " + name(21) +
+         ", which has to give it a slot, but it still has the previous map" + cite("3b.5"));
+  }
+
+  cluster.wait_until_settled(next);
+  expect_all(cluster, "a");
+}
+
 GRADED_TEST(Shards, MapsInAnyOrder, 3,
             "the latest map wins, even if servers receive maps late, twice, out of order or never" +
                 cite("3b.2", "3b.5")) {
@@ -83,6 +99,7 @@ GRADED_TEST(Shards, MapsInAnyOrder, 3,
       expect_all(cluster, "abc");
     });
   }
+  simulate(once, skip_the_new_owner);
 }
 
 void expect_not_owner(ShardCluster& cluster, NodeId server, const SlotMap& expected_map,

@@ -52,8 +52,16 @@ GRADED_TEST(Election, SplitVotesEnd, 1,
   }
 }
 
+/// Both survivors have voted for the leader that crashes, and one must now vote for the other.
+void vote_in_a_later_term(World& world) {
+  Cluster cluster(world, /*size=*/3);
+  const NodeId leader = cluster.wait_for_leader();
+  world.crash(leader);
+  cluster.wait_for_leader(cluster.others({leader}));
+}
+
 GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
-            "a server repeats its vote when the same candidate asks again in the same term" +
+            "a server votes again when the same candidate repeats its request, or in a later term" +
                 cite("4a.3")) {
   simulate({.options = limited, .runs = 10}, [](World& world) {
     Cluster cluster(world, /*size=*/3);
@@ -78,6 +86,7 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
 
     cluster.wait_for_leader();
   });
+  simulate({.options = limited, .runs = 3}, vote_in_a_later_term);
 }
 
 }  // namespace

@@ -1,3 +1,4 @@
+#include <fmt/format.h>
 
 #include "graders/harness/world/about.h"
 #include "graders/stage5-membership/swim/swim_group.h"
@@ -6,6 +7,19 @@
 /// Tests for refutation and the precedence of updates.
 namespace octet::membership::grader {
 namespace {
+
+void isolate_until_suspected(World& world, Group& group, NodeId member) {
+  const Duration isolated_at = world.now();
+  world.isolate(member);
+
+  const auto violation = [&]() -> Violation {
+    if (group.first_change({member, Status::suspect}, isolated_at)) return {};
+    return grading::about({group.ids().front()}) + "nobody does";
+  };
+  group.wait_until(violation, group.periods(2 * group.ids().size() + 2),
+                   "some member must suspect " + name(member) + ", because it is isolated" +
+                       cite("5b.1", "5b.2"));
+}
 
 GRADED_TEST(Swim, ALiveMemberRefutes, 4,
             "a wrongly suspected member refutes the suspicion with a higher incarnation number, "
@@ -17,15 +31,7 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
       const NodeId member = group.ids()[1];
       const std::uint64_t number = group.own_incarnation(member);
 
-      world.isolate(member);
-      const auto violation = [&]() -> Violation {
-        if (group.first_change({member, Status::suspect})) return {};
-        return grading::about({group.ids().front()}) + "nobody does";
-      };
-      group.wait_until(violation, group.periods(2 * size + 2),
-                       "some member must suspect " + name(member) + ", because it is isolated" +
-                           cite("5b.1", "5b.2"));
-
+      isolate_until_suspected(world, group, member);
       world.heal();
       group.expect_convergence(group.periods(20), ", since the suspected " + name(member) +
                                                       " is reachable again and can refute" +
@@ -77,10 +83,30 @@ void repeat_old_messages(World& world, std::size_t size, Duration end, bool leav
   }
 
   world.crash(victim);
-  world.note("copies of old messages keep arriving, each 60 s after the original");
+  world.note(
+      fmt::format("node {} is down, but every old message arrives again after 60 s", victim.value));
   group.expect_failed(victim, group.detection_time());
   expect_no_resurrection(world, group, victim, leaves ? "left" : "failed");
   group.expect_convergence(1ms, ", however many old messages arrive" + cite("5b.2", "5b.4"));
+}
+
+/// A suspicion reaches its subject a second time, after that member has refuted a later one.
+void repeat_old_suspicion(World& world) {
+  ConvergedGroup group(world, /*size=*/2, {.suspicion_periods = 20});
+  const NodeId member = group.ids()[1];
+  const Violation why = ", since " + name(member) + " is reachable again" + cite("5b.3");
+
+  isolate_until_suspected(world, group, member);
+  world.heal();
+  world.duplicate([](const sim::Envelope&) { return true; }, 60s);
+  group.expect_convergence(group.periods(20), why);
+
+  isolate_until_suspected(world, group, member);
+  world.heal();
+  group.expect_convergence(group.periods(20), why);
+
+  world.note("copies of the messages about the first suspicion arrive 60 s after the originals");
+  world.run_for(65s);
 }
 
 GRADED_TEST(Swim, OldMessagesChangeNothing, 3,
@@ -93,6 +119,7 @@ GRADED_TEST(Swim, OldMessagesChangeNothing, 3,
       }
     }
   }
+  simulate({.options = limited}, repeat_old_suspicion);
   expect_probing();
 }
 

@@ -225,6 +225,13 @@ void Group::expect_no_change(Duration time, const Violation& because) {
 /// Checks how a member's view has changed since the previous check.
 Violation Group::check_transition(NodeId at, const SwimView& view) {
   const auto before = std::exchange(last_views_[{at, world_.incarnation(at)}], view.members);
+  const std::uint64_t own_number = view.members.at(at).incarnation;
+  if (before.contains(at) && own_number < before.at(at).incarnation) {
+    return describe("{} must never lower its own incarnation number, but it went from {} to {}",
+                    name(at), before.at(at).incarnation, own_number) +
+           cite("5b.4");
+  }
+
   for (const auto& [id, current] : view.members) {
     const auto [status, number] = current;
     if (id == at || (before.contains(id) && before.at(id) == current)) continue;

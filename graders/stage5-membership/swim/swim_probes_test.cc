@@ -2,6 +2,8 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <set>
+#include <string>
 #include <utility>
 
 #include "graders/harness/node_lists.h"
@@ -61,25 +63,66 @@ GRADED_TEST(Swim, EnoughRelaysAreAsked, 1,
   expect_probing();
 }
 
-/// Once three members have failed or left, each probe has a single eligible relay.
+/// Reduces a group of six to its first three members. One of the others leaves, and two fail.
+void shrink_to_three(World& world, Group& group) {
+  group.leave(group.ids()[5]);
+  group.expect_convergence(group.dissemination_time(), cite("5b.9"));
+  for (std::size_t i = 3; i < group.ids().size(); ++i) world.crash(group.ids()[i]);
+  group.expect_convergence(group.detection_time() + group.periods(2 * group.ids().size()),
+                           cite("5b.5"));
+  world.run_for(group.periods(20));
+}
+
+/// Leaves the member at `position` as the only eligible relay between the other two.
+void relay_through_one(World& world, std::size_t position) {
+  ConvergedGroup group(world, /*size=*/6, {.relays = 1});
+  shrink_to_three(world, group);
+
+  const NodeId relay = group.ids()[position];
+  const std::vector<NodeId> ends = grading::without(grading::first_of(group.ids(), 3), {relay});
+  cut(world, {ends[0]}, {ends[1]});
+  group.expect_no_change(
+      group.periods(40),
+      name(relay) + " is the only possible relay and can reach every live member" + cite("5b.2"));
+}
+
+/// Allows more relays than there are live ones, and checks that no one makes up the difference.
+void run_short_of_relays(World& world) {
+  ConvergedGroup group(world, /*size=*/6, {.relays = 3});
+  shrink_to_three(world, group);
+  const NodeId relay = group.ids()[0];
+
+  // A member may ping departed ones, so we have to recognize requests to relay. They are a kind of
+  // message that the relay receives only after a link has broken. The first byte gives the kind.
+  std::set<std::string> routine_kinds;
+  std::set<std::string> request_kinds;
+  bool is_cut = false;
+  const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {
+    const std::string kind(sent.bytes.substr(0, 1));
+    if (!is_cut) routine_kinds.insert(kind);
+    if (routine_kinds.contains(kind)) return;
+
+    if (sent.to == relay) request_kinds.insert(kind);
+    if (world.is_up(sent.to) || !request_kinds.contains(kind)) return;
+    world.fail("only live members are relays",
+               describe("{} asks {} to relay a probe, although that member failed or left long ago",
+                        name(sent.from), name(sent.to)) +
+                   cite("5b.2"));
+  });
+  world.run_for(group.periods(45));
+
+  is_cut = true;
+  cut(world, {group.ids()[1]}, {group.ids()[2]});
+  world.run_for(group.periods(20));
+}
+
 GRADED_TEST(Swim, OnlyLiveMembersAreRelays, 1,
             "members that have failed or left are not chosen as relays" + cite("5b.2")) {
-  simulate({.options = limited}, [](World& world) {
-    ConvergedGroup group(world, /*size=*/6, {.relays = 1});
-
-    group.leave(group.ids()[5]);
-    group.expect_convergence(group.dissemination_time(), cite("5b.9"));
-    for (std::size_t i = 3; i < group.ids().size(); ++i) world.crash(group.ids()[i]);
-    group.expect_convergence(group.detection_time() + group.periods(2 * group.ids().size()),
-                             cite("5b.5"));
-    world.run_for(group.periods(20));
-
-    cut(world, {group.ids()[1]}, {group.ids()[2]});
-    group.expect_no_change(group.periods(40),
-                           name(group.ids()[0]) +
-                               " is the only possible relay and can reach every live member" +
-                               cite("5b.2"));
-  });
+  // The departed members have higher IDs than the first relay, and some are below the second.
+  for (const std::size_t position : {0U, 2U}) {
+    simulate({.options = limited}, relay_through_one, position);
+  }
+  simulate({.options = limited}, run_short_of_relays);
   expect_probing();
 }
 

@@ -41,6 +41,17 @@ GRADED_TEST(Scheduling, ACrashBeforeAnyOutput, 1,
     cluster.start_job();
     cluster.expect_done(/*faults=*/1);
   });
+
+  // All workers but one crash when they have barely introduced themselves, so that a task and its
+  // backup can both go to workers that never send another message.
+  simulate({.options = limited}, [](World& world) {
+    constexpr std::size_t victims = 5;
+    Cluster cluster(world, {.workers = victims + 1, .maps = 3, .reduces = 1});
+    cluster.start_job();
+    world.run_for(1ms);
+    for (std::size_t i = 0; i < victims; ++i) world.crash(cluster.workers()[i]);
+    cluster.expect_done(/*faults=*/victims);
+  });
 }
 
 GRADED_TEST(Scheduling, AWorkerCrashes, 2,
