@@ -100,12 +100,18 @@ std::string crash_hint(const TestResult& test) {
         test.name);
   }
 
+  constexpr std::string_view nudge =
+      "What does your code take for granted there? Check whether the unexpected value came with "
+      "the input,\nwhich may be invalid, late or a duplicate, or was left behind by an earlier "
+      "event.\n";
+
   const std::string frame = own_frame(test);
   if (!frame.empty()) {
-    return fmt::format("in {}, your code stops in {}. Find out why.\n", test.name, frame);
+    return fmt::format("in {}, your code stops in {}.\n\n{}", test.name, frame, nudge);
   }
   const std::string handler = failed_handler(test);
-  return handler.empty() ? "" : fmt::format("in {}, find out why {}\n", test.name, handler);
+  if (handler.empty()) return "";
+  return fmt::format("in {}, find out why {}\n\n{}", test.name, handler, nudge);
 }
 
 /// Quotes the most relevant rules, always including the one cited by `first`, the failure shown on
