@@ -67,8 +67,7 @@ std::vector<std::string> checks_passed(const Record& record) {
                   record.answered_during_faults),
       "Every customer who got a seat was charged exactly once, and no one else was charged.",
       "No seat went to two customers, and no one was turned away from a free seat.",
-      "After the store and the box office had crashed together, the store still held every seat "
-      "for its buyer.",
+      "After the store and the box office had crashed together, every buyer still held her seat.",
       "The MapReduce job that checked all this agreed with a sequential run."};
 }
 
