@@ -64,6 +64,9 @@ function(add_solution_folder solution folder whose)
   if(whose MATCHES ^reference)
     set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
     target_link_libraries(${target} PRIVATE octet_strict)
+
+    # With Clang's DWARF 5, addr2line attributes the first file of a unity build to the unity file itself.
+    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:Clang>:-fdebug-default-version=4>)
   elseif(whose STREQUAL drill)
     set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
     target_compile_options(${target} PRIVATE -w)  # a warning could give the bug away
