@@ -38,7 +38,7 @@ nlohmann::json LatestPurchase::state(std::optional<std::uint32_t> viewer) const 
                        {"wallUs", record.wall_us},
                        {"timeUs", record.timestamp.time_us},
                        {"counter", record.timestamp.counter},
-                       {"isLate", record.is_late}});
+                       {"mightBeMisordered", record.might_be_misordered}});
   }
 
   const char* const other_buyer = is_by_person(order_) ? "person" : "crowd";

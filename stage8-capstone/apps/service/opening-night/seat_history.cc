@@ -24,7 +24,7 @@ bool is_stamped(const LogRecord& record) {
 }
 
 bool is_reliable(const LogRecord& record) {
-  return is_stamped(record) && !record.is_late;
+  return is_stamped(record) && !record.might_be_misordered;
 }
 
 /// Falls back on the wall clock for a record without a timestamp.

@@ -24,7 +24,7 @@ TEST(OrderLog, ARecordFollowsTheMessagesBeforeIt) {
   const LogRecord record = log.record(OrderEvent::forwarded, 1);
 
   EXPECT_EQ(record.timestamp, (Timestamp{.time_us = 5, .counter = 2}));
-  EXPECT_FALSE(record.is_late);
+  EXPECT_FALSE(record.might_be_misordered);
   EXPECT_EQ(log.clock_problem(), "");
 }
 
@@ -44,8 +44,8 @@ TEST(OrderLog, MarksTheRecordsAfterARejectedMessage) {
 
   log.observe(far_future);
 
-  EXPECT_TRUE(log.record(OrderEvent::forwarded, 1).is_late);
-  EXPECT_TRUE(log.record(OrderEvent::forwarded, 2).is_late);
+  EXPECT_TRUE(log.record(OrderEvent::forwarded, 1).might_be_misordered);
+  EXPECT_TRUE(log.record(OrderEvent::forwarded, 2).might_be_misordered);
   EXPECT_NE(log.skew_problem().find("has a clock jumped?"), std::string::npos);
 }
 
@@ -56,7 +56,7 @@ TEST(OrderLog, MarksARecordThatTheClockStampsTooEarly) {
 
   log.observe(Timestamp{.time_us = 5});
 
-  EXPECT_TRUE(log.record(OrderEvent::forwarded, 1).is_late);
+  EXPECT_TRUE(log.record(OrderEvent::forwarded, 1).might_be_misordered);
   EXPECT_NE(log.clock_problem().find("(2a)"), std::string::npos);
 }
 

@@ -55,7 +55,7 @@ function fillTable(selector, records, formatTime) {
 
   const rows = records.map((record) => {
     const isPremature = premature.includes(record);
-    const marks = (record.isLate ? '*' : '') + (isPremature ? ' ✗' : '');
+    const marks = (record.mightBeMisordered ? '*' : '') + (isPremature ? ' ✗' : '');
     const texts = [formatTime(record), record.event + marks, record.server];
     const cells = texts.map((text) => element('td', {}, text));
     return element('tr', { className: isPremature ? 'premature' : '' }, ...cells);
@@ -120,7 +120,7 @@ function noteFor({ purchase, stages }) {
   } else {
     sentences.push('The servers that handled it are lit up above.');
   }
-  if (purchase.records.some(({ isLate }) => isLate)) {
+  if (purchase.records.some(({ mightBeMisordered }) => mightBeMisordered)) {
     sentences.push('An asterisk means that the server couldn’t vouch for the timestamp.');
   }
   return sentences.join(' ');

@@ -140,7 +140,7 @@
  * @property {number} wallUs
  * @property {number} timeUs the physical part of its hybrid timestamp, or 0 if it has none
  * @property {number} counter the logical part
- * @property {boolean} isLate whether its server knew that it might be out of causal order
+ * @property {boolean} mightBeMisordered whether its server knew that it might be out of causal order
  */
 
 /**

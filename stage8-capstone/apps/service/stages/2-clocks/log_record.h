@@ -35,12 +35,12 @@ inline std::string_view name_of(OrderEvent event) {
 /// One line of a server's log. `server`, `run` and `sequence` identify a record, so that readers
 /// can skip duplicates and notice gaps.
 struct LogRecord {
-  std::string server;          // "gateway-2"
-  std::uint32_t run = 0;       // chosen at random whenever the server starts
-  std::uint64_t sequence = 0;  // counts the records of a run, from 1
-  std::int64_t wall_us = 0;    // the server's wall clock, in microseconds since 1970
-  Timestamp timestamp = {};    // zero if the server has no clock
-  bool is_late = false;        // its timestamp might not exceed those of its causes
+  std::string server;                // "gateway-2"
+  std::uint32_t run = 0;             // chosen at random whenever the server starts
+  std::uint64_t sequence = 0;        // counts the records of a run, from 1
+  std::int64_t wall_us = 0;          // the server's wall clock, in microseconds since 1970
+  Timestamp timestamp = {};          // zero if the server has no clock
+  bool might_be_misordered = false;  // its timestamp might not exceed those of its causes
   OrderEvent event = OrderEvent::received;
   std::uint64_t order = 0;
 };
@@ -50,7 +50,7 @@ inline std::string to_line(const LogRecord& record) {
   std::ostringstream line;
   line << record.server << ' ' << record.run << ' ' << record.sequence << ' ' << record.wall_us
        << ' ' << record.timestamp.time_us << ' ' << record.timestamp.counter << ' '
-       << record.is_late << ' ' << name_of(record.event) << ' ' << record.order;
+       << record.might_be_misordered << ' ' << name_of(record.event) << ' ' << record.order;
   return line.str();
 }
 
@@ -60,7 +60,7 @@ inline std::optional<LogRecord> parse_log_record(const std::string& line) {
   std::string event;
   std::istringstream fields(line);
   fields >> record.server >> record.run >> record.sequence >> record.wall_us >>
-      record.timestamp.time_us >> record.timestamp.counter >> record.is_late >> event >>
+      record.timestamp.time_us >> record.timestamp.counter >> record.might_be_misordered >> event >>
       record.order;
 
   const auto* const name = std::ranges::find(order_event_names, event);

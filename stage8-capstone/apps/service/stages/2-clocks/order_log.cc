@@ -41,7 +41,7 @@ void OrderLog::stamp(LogRecord& record) {
   record.timestamp = options_.stamper(record.wall_us, std::exchange(received_, std::nullopt));
 
   const bool is_backward = record.timestamp <= latest_;
-  record.is_late = is_backward || has_recent_rejection();
+  record.might_be_misordered = is_backward || has_recent_rejection();
   if (is_backward) has_gone_backward_ = true;
 
   latest_ = std::max(latest_, record.timestamp);
