@@ -119,7 +119,7 @@ std::string other_causes(const Results& results, std::span<const Failures> cause
 
 std::string full_report(const Results& results, const Failures& cause, const Palette& palette) {
   return failed_test(results, *cause.front(), palette) +
-         test_names("    the same in:", std::span(cause).subspan(1));
+         test_names("    similar failures:", std::span(cause).subspan(1));
 }
 
 std::string full_reports(const Results& results, const std::vector<Failures>& causes,

@@ -140,7 +140,7 @@ TEST(Scorecard, TheShortestRunComesFirst) {
 TEST(Scorecard, OneBlockReportsAFunctionThatHangsEverywhere) {
   const std::string text =
       scorecard_of({{.hung_function = "f()"}, {.hung_function = "g()"}, {.hung_function = "f()"}});
-  EXPECT_NE(text.find("    the same in: A.T3\n"), std::string::npos) << text;
+  EXPECT_NE(text.find("    similar failures: A.T3\n"), std::string::npos) << text;
   EXPECT_NE(text.find("FAILED A.T2"), std::string::npos) << text;
   EXPECT_EQ(text.find("FAILED A.T3"), std::string::npos) << text;
 }
@@ -157,7 +157,8 @@ TEST(Scorecard, TheSimplestFailureStandsForItsCause) {
       {breaking("7a.2", 90), breaking("7a.1", 80), breaking("7a.2", 70), breaking("7a.1", 75)});
   for (const char* const expected :
        {"FAILED A.T3", "broken rule: 7a.2 in stage7-demo/README.md\n", "step 70\n",
-        "the same in: A.T1\n", "rule 7a.1: A.T4 A.T2\n", "see one: ./lab grade 7 --test A.T4"}) {
+        "similar failures: A.T1\n", "rule 7a.1: A.T4 A.T2\n",
+        "see one: ./lab grade 7 --test A.T4"}) {
     EXPECT_NE(text.find(expected), std::string::npos) << expected << " is not in:\n" << text;
   }
   EXPECT_LE(std::ranges::count(text, '\n'), 60) << text;
@@ -173,7 +174,7 @@ TEST(Scorecard, FailuresOfOneCheckHaveOneCauseWhateverTheySay) {
   const std::string text =
       scorecard_of({failure("node 1 lacks a", "one.cc:1"), failure("node 1 lacks a", "one.cc:2"),
                     failure("node 22 returns \"no\"", "one.cc:1")});
-  EXPECT_NE(text.find("the same in: A.T3\n\nFAILED A.T2"), std::string::npos) << text;
+  EXPECT_NE(text.find("similar failures: A.T3\n\nFAILED A.T2"), std::string::npos) << text;
 }
 
 /// Builds results with one perfect part and two parts that have the given state and outcome.

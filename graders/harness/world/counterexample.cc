@@ -110,7 +110,8 @@ class StallReport {
 
     const std::string* const before = trace::states_before(trace_)[stall_.progress - 1];
     const std::string& after = trace_.events[stall_.progress - 1].state;
-    say("its last progress:");
+    say(stall_.has_view ? "its last progress:"
+                        : "its last start or output, the only progress that we can see:");
     show(stall_.progress, before != nullptr ? trace::all_changes(*before, after) : "");
   }
 

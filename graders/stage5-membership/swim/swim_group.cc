@@ -135,8 +135,9 @@ Description Group::wrong_belief(NodeId at, NodeId about) const {
     return is_active(about) ? shown == Status::alive : shown && !is_present(shown);
   });
   if (informed == 0) return belief;
-  return describe("{}; the update has reached only {}", belief,
-                  count_of(static_cast<std::size_t>(informed), "other member"));
+  return describe(
+      "{}; {} better", belief,
+      count_of(static_cast<std::size_t>(informed), "other member knows", "other members know"));
 }
 
 /// Compares one member's view with the actual membership.
