@@ -16,7 +16,7 @@ std::string cause_of(const TestResult& result) {
 
   if (!outcome.missing_code.empty()) return outcome.missing_code;
 
-  const std::string check = outcome.violation.property + outcome.violation.location;
+  std::string check = outcome.violation.property + outcome.violation.location;
   if (!check.empty()) return check;
   return outcome.messages.empty() ? result.registered.name() : outcome.messages.front().text;
 }

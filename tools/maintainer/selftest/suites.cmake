@@ -16,7 +16,9 @@ register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READ
 # The book's sandboxes are compared with the programs of ./lab play.
 find_files(play_programs RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/lessons/*/sandbox.json)
 list(TRANSFORM play_programs REPLACE ".*/(([0-9])[a-z])-.*" "grade_\\2_reference.\\1.play")
-add_lab_test(sandboxes COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/sandboxes/check SHARES ${play_programs} READS *
+add_lab_test(sandboxes COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/sandboxes/check SHARES ${play_programs}
+             READS whole-lab whole-stage-2 whole-stage-3 whole-stage-4 whole-stage-5 whole-stage-6 */sandbox.json
+                   tools/maintainer/sandboxes/* tools/student/book/* "stage*#structure" "docs/README.md#structure"
              LABELS sandboxes PROPERTIES COST 900 RUN_SERIAL ON TIMEOUT 3600)
 
 # Plain prose can break a release only by quoting a solution, which release_test checks.

@@ -101,19 +101,18 @@ TEST(Availability, SeatsSellWithoutAnyPiece) {
   for (const json& stage : stages) {
     if (stage.at("origin") == "missing") missing.insert(stage.at("number").get<int>());
   }
-  EXPECT_EQ(missing, (std::set{1, 2, 5, 6, 7}));
+  EXPECT_EQ(missing, (std::set{1, 5, 6, 7}));
 }
 
 TEST(Availability, SeatsSellWhileEveryPieceCrashes) {
   Programs programs = reference_programs();
-  programs.pieces = {"false", "false", "false", "false", "false"};
+  programs.pieces = {"false", "false", "false", "false"};
   RunningService service(programs);
   service.buy_seat();
 
   service.wait_until("a frontend names the parts that have stopped", [&] {
     const std::string status = service.server("frontend-1").at("status").dump();
-    return status.find("(2a) has stopped") != status.npos &&
-           status.find("(5b) has stopped") != status.npos &&
+    return status.find("(5b) has stopped") != status.npos &&
            status.find("(7a, 7b) has stopped") != status.npos;
   });
 }
