@@ -83,7 +83,6 @@ TEST(Availability, TheServersOutliveTheDashboard) {
   service.click("/kill/dashboard");
   service.buy_seat();
 
-  // The provider keeps its ledger in memory, so it can't have been restarted.
   service.wait_until("the new dashboard shows both sales",
                      [&] { return service.state().at("hall").at("charges").size() == 2; });
   EXPECT_EQ(service.server("frontend-4").at("condition"), "up");
