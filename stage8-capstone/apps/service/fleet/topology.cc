@@ -82,7 +82,7 @@ Words members(const FleetConfig& config, const char* option, const Tier& tier) {
 /// Returns the options that identify a node. In a network namespace, we also create its
 /// certificate.
 Words identity(const FleetConfig& config, int id) {
-  const Words words = {"--id", std::to_string(id)};
+  Words words = {"--id", std::to_string(id)};
   if (!config.has_hosts()) return words;
 
   if (config.has_netns)

@@ -45,8 +45,9 @@ class PaymentProvider {
     if (!order) return error_response("the order must be a number", 400);
     if (idempotency_keys_.contains(request.body)) return {};
 
-    if (file_.is_open() && !(file_ << *order << ' ' << std::quoted(request.body) << std::endl)) {
-      return error_response("cannot write the ledger", 503);
+    if (file_.is_open()) {
+      file_ << *order << ' ' << std::quoted(request.body) << '\n';
+      if (!file_.flush()) return error_response("cannot write the ledger", 503);
     }
     add_charge(*order, request.body);
     return {};
