@@ -17,7 +17,7 @@ std::vector<bool> repeated_events(const Trace& trace);
 struct Cycle {
   std::vector<std::uint64_t> steps = {};  // one round, in which each step causes the next
   std::size_t count = 0;
-  std::uint64_t first = 0;  // the earliest of the steps that were counted
+  std::uint64_t first = 0;  // event number at which the repetitions begin
 };
 
 /// Returns the exchange that the stuck node has repeated most often since its last progress, or no

@@ -270,7 +270,7 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
                              "  ", room.columns);
   const bool needs_claim =
       failure.outcome.violation.rule().empty() && failure.outcome.trace.empty();
-  // The claim says little about a run that shrinking or the model checker has found.
+  // A minimized run explains more than the test's claim does, so all of its steps get room first.
   const std::size_t wanted =
       failure.outcome.can_shrink || failure.outcome.can_be_played ? whole_story : ample_story;
   if (claim.size() + std::min(whole_story, needs_claim ? min_story : wanted) <= left)

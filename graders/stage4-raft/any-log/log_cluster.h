@@ -63,7 +63,7 @@ class LogCluster {
   /// Runs until one server has been leader for a second, long enough for all servers to find out.
   NodeId wait_for_stable_leader(const std::vector<NodeId>& among = {});
 
-  /// Waits for a stable leader, and then until all members have committed a command.
+  /// Returns a stable leader, once all members have committed a command.
   NodeId wait_for_committing_leader();
 
   // Proposing commands and waiting for them to commit.

@@ -38,7 +38,7 @@ struct Workload {
   std::size_t workers = 4;
   std::uint32_t maps = 20;
   std::uint32_t reduces = 12;
-  Duration task_time = std::chrono::seconds(4);  // varies by up to 20% per attempt
+  Duration task_time = std::chrono::seconds(4);  // of one attempt, give or take 20%
   Duration worker_timeout = std::chrono::seconds(1);
   std::uint32_t max_failures = 4;
   std::uint32_t first_id = 3;  // ID of the first worker

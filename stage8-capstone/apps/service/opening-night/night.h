@@ -47,7 +47,7 @@ class Night {
   /// Explains why this service can't have a night, or returns an empty string.
   std::string why_impossible() const;
 
-  /// The latest night's outcome and its receipt, which is empty until a night has ended.
+  /// Describe the latest night. The receipt is an HTML page, or empty until that night has ended.
   Outcome outcome() const { return outcome_; }
   const std::string& receipt() const { return receipt_; }
 

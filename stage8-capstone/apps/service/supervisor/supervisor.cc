@@ -64,14 +64,16 @@ void Supervisor::perform(const ProcessRequest& request) {
     case ProcessAction::announce:
       has_dashboard_started_ = true;
       break;
+
     case ProcessAction::start:
       if (!processes_.is_up(server)) start(server, request.command);
       break;
     case ProcessAction::kill:
-      processes_.pause(server);  // or it might live to report the death of its children
+      processes_.pause(server);  // so that it can't report its children as crashed
       signal_backends(server, SIGKILL);
       processes_.kill(server);
       break;
+
     case ProcessAction::pause:
       signal_backends(server, SIGSTOP);
       table_[server].is_paused = processes_.pause(server);
@@ -81,6 +83,7 @@ void Supervisor::perform(const ProcessRequest& request) {
       processes_.resume(server);
       table_[server].is_paused = false;
       break;
+
     case ProcessAction::stop:
       stop(server);
       break;
@@ -88,6 +91,7 @@ void Supervisor::perform(const ProcessRequest& request) {
       processes_.kill(server);
       table_.erase(server);
       break;
+
     case ProcessAction::isolate:
     case ProcessAction::reconnect:
       table_[server].is_isolated = request.action == ProcessAction::isolate;

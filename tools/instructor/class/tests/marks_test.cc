@@ -64,8 +64,8 @@ assignments:
                          repairs[i]);
   }
 
-  /// Grades the exam, in which "fixed" passes and "fault" breaks the machine. Returns the number of
-  /// runs.
+  /// Grades the exam with a fake grader, and returns how often it ran. The answer "fixed" passes.
+  /// Given `has_faults`, the answer "fault" simulates a full disk.
   int grade_midterm(bool has_faults = false) const {
     std::atomic<int> runs = 0;
     Job midterm = job_with("midterm", "exam");
