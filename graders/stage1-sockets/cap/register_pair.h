@@ -7,6 +7,7 @@
 #include <optional>
 #include <ostream>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "graders/harness/random.h"
@@ -136,5 +137,19 @@ class RegisterPair {
   std::vector<InFlight> in_flight_;
   std::map<Version, std::string> sent_;  // every value seen in a message so far
 };
+
+inline const Response not_available = {.available = false};
+inline const Response write_ok = {.available = true};
+
+inline Response read_ok(std::string value) {
+  return {.available = true, .value = std::move(value)};
+}
+
+/// Returns options that make `side` a majority by itself.
+inline RegisterPair::Options consistent_with_majority(Side side) {
+  return {.choice = Choice::consistency,
+          .left_votes = side == left ? 2u : 3u,
+          .right_votes = side == left ? 1u : 4u};
+}
 
 }  // namespace octet::sockets::grader

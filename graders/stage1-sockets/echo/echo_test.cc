@@ -1,6 +1,6 @@
 // Tests for part 1a, message framing over TCP. Start with framing_test.cc, which tests the codec
 // without a network. This file then sends frames to the echo server, and echo_connections_test.cc
-// adds clients that stall or disconnect.
+// and echo_disconnect_test.cc add clients that stall or disconnect.
 
 #include <algorithm>
 #include <string>

@@ -1,6 +1,7 @@
 // Tests for part 2f, leader election using Bully (Garcia-Molina 1982) and Ring (Chang and Roberts
 // 1979). Since both provide the same guarantees, most tests run against both. Start here, then see
-// election_crash_test.cc for crashes during an election and election_cluster.h for the fixture.
+// election_crash_test.cc for crashes during an election, election_takeover_test.cc for leaders that
+// return, and election_cluster.h for the fixture.
 
 #include <vector>
 

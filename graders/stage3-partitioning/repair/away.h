@@ -58,6 +58,15 @@ struct OwnerAway : StoreCluster {
   }
 };
 
+/// Checks that some node holds a hint of `key` for the owner that is away.
+inline void expect_hinted(const OwnerAway& store, const std::string& key,
+                          const std::string& reason) {
+  if (!hint_holders(store, store.slot, key).empty()) return;
+  fail(describe("some node must show a hint of key {} for slot {}, since {}; none does",
+                in_quotes(key), slots::number(store.slot), reason) +
+       cite("3f.2").as(FailureKind::safety));
+}
+
 /// Isolates two of three owners and checks that requests at this level don't succeed by using
 /// fallbacks.
 inline void ask_one_replica(World& world, bool sloppy, Level level) {

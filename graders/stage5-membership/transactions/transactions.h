@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "graders/harness/coverage.h"
@@ -110,6 +111,9 @@ class Transactions {
     std::vector<NodeId> by;
   };
 
+  /// Inverts value_of(), returning 0 for any other string.
+  static std::uint64_t transaction_of(std::string_view value);
+
   void overlap_two_transactions(const std::string& key, Random& random);
 
   Violation record_decision(NodeId by, const Decided& decided);
@@ -133,5 +137,8 @@ class Transactions {
 
 /// "the coordinator" or "participant 4".
 Description name(NodeId id);
+
+/// Quotes a key or a value for a failure message, shortening it if necessary.
+Description in_quotes(const std::string& text);
 
 }  // namespace octet::transactions::grader
