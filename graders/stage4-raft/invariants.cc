@@ -302,6 +302,7 @@ void InvariantChecker::check_output(const Change& step, const Output& output) {
                                       cite("4g.1", "4g.2"),
              "rejects one");
     }
+
     // After a transfer, NotLeader may name the target instead of the leader.
     if (!refused->leader || !transfers_.empty()) return;
     if (checks(ExtraRule::refused_proposals) &&

@@ -102,6 +102,7 @@ void HybridProcess::check(const char* what, const HybridTimestamp* message, std:
     fail(fmt::format("the timestamp must be above {}, the one in the message, but it is {}",
                      text(known), text(timestamp)) +
          cite("2a.5"));
+
   if (timestamp.time_us < now_us)
     fail(fmt::format("the timestamp must not be below the physical time, {}, but it is {}",
                      time_text(now_us), text(timestamp)) +
@@ -111,6 +112,7 @@ void HybridProcess::check(const char* what, const HybridTimestamp* message, std:
                      "time must be at most {}, but the timestamp is {}",
                      time_text(max_time_us), text(timestamp)) +
          cite("2a.6"));
+
   if (!may_be_full && now_us > known.time_us && timestamp != HybridTimestamp{.time_us = now_us})
     fail("the timestamp must be the physical time with counter 0" + cite("2a.7") + ", but it is " +
          text(timestamp));

@@ -52,12 +52,14 @@ ElectionCluster::ElectionCluster(sim::World& world, NodeFactory make, std::size_
 
 void ElectionCluster::on_output(NodeId id, const Elected& elected) {
   leaders_[{id, world_.incarnation(id)}] = elected.leader;
+
   if (elected.leader < id) {
     world_.fail("no process reports a lower leader",
                 describe("process {} must not accept a lower leader, but accepts process {}", id,
                          elected.leader) +
                     cite("2f.3"));
   }
+
   if (required_leader_ && elected.leader != *required_leader_) {
     world_.fail(
         "only the highest process leads",
@@ -66,6 +68,7 @@ void ElectionCluster::on_output(NodeId id, const Elected& elected) {
             id, *required_leader_, elected.leader) +
             cite("2f.2"));
   }
+
   if (!contains(ranks_, elected.leader)) {
     world_.fail("the leader is a member",
                 describe("process {} must follow a member, but follows {}, which is not one", id,

@@ -172,17 +172,20 @@ Violation RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
   const auto latest = std::find_if(calls.rbegin(), calls.rend(), [&](const CallRecord& call) {
     return call.node == client && call.number == tag;
   });
+
   if (latest == calls.rend()) {
     return fmt::format(
                "client {} reported an outcome for call {}, but the application made no such call",
                client.value, tag) +
            cite("2c.8").as(FailureKind::safety);
   }
+
   if (latest->end) {
     return fmt::format("the outcome of {} must be reported once, but it was reported twice",
                        name_of(*latest)) +
            cite("2c.8").as(FailureKind::safety);
   }
+
   return fmt::format(
              "{} was made before the client restarted, but the new incarnation reported an outcome "
              "for it",

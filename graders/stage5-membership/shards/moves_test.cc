@@ -142,6 +142,7 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
             << fmt::format("group {} must show shard {} in its view, because its new owner is down",
                            from.value, shard)
             << cite("5h.6");
+
         if (from == down || to == down) continue;
         store.wait_for(calls[shard],
                        "the old and the new owner of its shard are up" + cite("5h.7"));
@@ -152,6 +153,7 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 2,
                    shard, from.value, to.value)
             << cite("5h.7");
       }
+
       store.finish();
     });
   }

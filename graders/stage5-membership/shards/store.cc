@@ -181,6 +181,7 @@ void Store::check_result(std::size_t call, const Result& result) {
     kv::grader::record_result(*history_, history_index_.at(call), std::get<kv::Result>(result));
     const std::string problem = history_->why_not_linearizable(keys_of(operation).front());
     if (problem.empty()) return;
+
     const bool has_moved = maps_.size() > 1 || !changes_.empty();
     world_.fail(
         "linearizability",

@@ -74,11 +74,13 @@ GRADED_TEST(Topics, KeysAreSpread, 1,
   EXPECT_LT(partition_of(std::string("\0\xff", 2), 3), 3U)
       << "keys can be any bytes" << cite("6d.1");
   EXPECT_LT(partition_of("", 3), 3U) << "a key can be empty" << cite("6d.1");
+
   for (const std::string& prefix : {"\0user"s, ""s, "https://example.org/accounts/users/"s}) {
     for (const std::uint32_t count : {3U, 8U, 10U}) {
       std::map<std::uint32_t, std::size_t> sizes;
       const std::vector<std::string> keys = sample_keys(prefix);
       for (const std::uint32_t partition : partitions_of(keys, count)) ++sizes[partition];
+
       for (std::uint32_t partition = 0; partition < count; ++partition) {
         // We accept a quarter more or less than the mean (6d.1). With a uniform hash, this check
         // fails less than once in 10^20 runs.
