@@ -4,6 +4,7 @@
 #   4a, stage4, runtime, ...   what a test is about
 #   units, mutants, asan, ...  its suite
 #   graded                     a graded test, on the student's code
+#   axe                        it needs axe-core, which tools/packages/test-axe.npm pins
 #   quick                      ./lab test runs it
 #   manual                     it is expensive, so it runs only on request
 

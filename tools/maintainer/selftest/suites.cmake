@@ -11,7 +11,8 @@ register_test(build COMMAND true BUILDS all LABELS build PROPERTIES COST 2000)
 add_suite(view view BUILDS lab view_example PROPERTIES COST 400 RUN_SERIAL ON
           READS whole-lab docs/pictures/* */lessons/*.js */lessons/*.json */lessons/*.yaml
                 */raft_sandbox.h graders/stage4-raft/replication/model.cc)
-register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READS * LABELS book PROPERTIES COST 200 TIMEOUT 1200)
+register_test(book COMMAND ${CMAKE_SOURCE_DIR}/tools/student/book/check-all READS * LABELS book axe
+              PROPERTIES COST 200 TIMEOUT 1200)
 
 # The book's sandboxes are compared with the programs of ./lab play.
 find_files(play_programs RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/lessons/*/sandbox.json)
@@ -19,7 +20,7 @@ list(TRANSFORM play_programs REPLACE ".*/(([0-9])[a-z])-.*" "grade_\\2_reference
 add_lab_test(sandboxes COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/sandboxes/check SHARES ${play_programs}
              READS whole-lab whole-stage-2 whole-stage-3 whole-stage-4 whole-stage-5 whole-stage-6 */sandbox.json
                    tools/maintainer/sandboxes/* tools/student/book/* "stage[2-6]*#structure" "docs/README.md#structure"
-             LABELS sandboxes PROPERTIES COST 900 RUN_SERIAL ON TIMEOUT 3600)
+             LABELS sandboxes axe PROPERTIES COST 900 RUN_SERIAL ON TIMEOUT 3600)
 
 # Plain prose can break a release only by quoting a solution, which release_test checks.
 set(stages 1 2 3 4 5 6 7 8)
@@ -57,7 +58,7 @@ find_program(BROWSER NAMES chromium chromium-browser google-chrome PATHS ENV PAT
 add_visit(editor visit_editor ${BROWSER} stage7-crdt-bft/apps/editor/tests/editor.js LABELS editor stage7
           READS whole-stage-7 runtime/http/tests/steps.js)
 add_visit(service.dashboard visit_service $<TARGET_FILE:lab> ${BROWSER} stage8-capstone/apps/service/tests/dashboard.js
-          BUILDS lab demo_8_service_reference READS whole-stage-8 runtime/http/tests/steps.js LABELS service stage8)
+          BUILDS lab demo_8_service_reference READS whole-stage-8 runtime/http/tests/steps.js LABELS service stage8 axe)
 add_visit(service.shards shards_trial READS whole-stage-8 LABELS service stage8)
 add_visit(service.pieces pieces_test READS whole-stage-8 LABELS service stage8)
 add_visit(service.nights nights_test READS whole-stage-8 LABELS service stage8)
