@@ -216,7 +216,8 @@ Violation Figure3Checker::along_with(std::uint64_t earlier_step, Violation viola
   return violation;
 }
 
-/// Since a View can claim anything, we verify that the leader really heard from enough servers.
+/// Checks that a new leader and the servers that it has heard from in its term form a majority. We
+/// count delivered messages instead of trusting the role that the solution reports in its View.
 Violation Figure3Checker::check_voters(NodeId id, const View& now) const {
   const Observed& known = servers_.at(id);
   const std::size_t others =

@@ -96,8 +96,8 @@ std::string journey_of(const History& history, const RequestRecord& record) {
   const auto* const buy = std::get_if<Buy>(&record.request.operation);
   if (buy != nullptr && history.charges.contains(buy->order)) {
     for (const ChargeRecord& charge : history.charges.at(buy->order)) {
-      const Window patience = {record.sent, record.sent + user_timeout};
-      if (steps.size() == max_steps || !patience.contains(charge.sent)) continue;
+      const Window until_timeout = {record.sent, record.sent + user_timeout};
+      if (steps.size() == max_steps || !until_timeout.contains(charge.sent)) continue;
       steps.emplace(charge.sent, fmt::format("server {} emits Charge{}", charge.server.value,
                                              charge.is_lost ? ", which gets no response" : ""));
     }

@@ -139,7 +139,7 @@ class Places {
   /// Comments aren't work, because students keep their starters when an update rewords ours.
   bool has_work(const fs::path& place) const {
     for (const auto& [destination, file] : places_.at(place)) {
-      const std::optional<std::string> text = text_of(file);
+      const std::optional<std::string> text = try_read_source(file);
       const std::string given =
           contains(known_, destination) ? read_file(stage_.folder / "starter" / destination) : "";
       if (text && !has_same_code(*text, given)) return true;
@@ -152,14 +152,14 @@ class Places {
     for (const fs::path& place : places) {
       for (const auto& [destination, file] : places_.at(place)) {
         const auto [first, is_first] = first_version.emplace(destination, file);
-        if (!is_first && text_of(first->second) != text_of(file)) return true;
+        if (!is_first && try_read_source(first->second) != try_read_source(file)) return true;
       }
     }
     return false;
   }
 
   /// Returns nullopt for links and oversized files, which read_submission() will reject.
-  std::optional<std::string> text_of(const fs::path& file) const {
+  std::optional<std::string> try_read_source(const fs::path& file) const {
     std::error_code unusable;
     const fs::path path = folder_ / file;
     if (!fs::is_regular_file(fs::symlink_status(path, unusable)) ||

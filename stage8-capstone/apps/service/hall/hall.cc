@@ -20,7 +20,7 @@ constexpr Clock::duration ledger_interval = std::chrono::seconds(1);
 constexpr Clock::duration busy_store_interval = std::chrono::seconds(3);
 constexpr Clock::duration idle_store_interval = std::chrono::seconds(10);
 
-constexpr std::chrono::seconds hall_patience(3);
+constexpr std::chrono::seconds hall_timeout(3);
 
 }  // namespace
 
@@ -79,7 +79,7 @@ asio::awaitable<void> Hall::read() {
   const std::uint64_t number = number_;
   Reading reading{.taken = {}, .ledger = ledger_, .time = Clock::now()};
   try {
-    reading.taken = (co_await read_store(io_, fleet_, /*orders=*/{}, hall_patience)).taken;
+    reading.taken = (co_await read_store(io_, fleet_, /*orders=*/{}, hall_timeout)).taken;
   } catch (const std::runtime_error&) {
     is_current_ = false;  // the servers' cards show the reason, and so do the books
     co_return;

@@ -39,16 +39,16 @@ asio::awaitable<std::optional<std::string>> try_get(Store& store, const std::str
   }
 }
 
-asio::awaitable<std::string> get_patiently(Store& store, std::string key,
-                                           std::chrono::seconds patience) {
+asio::awaitable<std::string> get_with_retries(Store& store, std::string key,
+                                              std::chrono::seconds timeout) {
   using asio::experimental::awaitable_operators::operator||;
 
-  for (const Clock::time_point deadline = Clock::now() + patience; Clock::now() < deadline;) {
+  for (const Clock::time_point deadline = Clock::now() + timeout; Clock::now() < deadline;) {
     const auto first = co_await (try_get(store, key) || wait_for(read_timeout));
     if (first.index() == 0 && std::get<0>(first)) co_return *std::get<0>(first);
     co_await wait_for(read_retry_interval);
   }
-  throw std::runtime_error(fmt::format("the store hasn't responded for {} s", patience.count()));
+  throw std::runtime_error(fmt::format("the store hasn't responded for {} s", timeout.count()));
 }
 
 /// Starts with a line break, in case the student's code has printed an unfinished line.
@@ -60,9 +60,9 @@ void report(const nlohmann::json& message) {
 
 asio::awaitable<StoreContents> read_store(asio::io_context& io, const Fleet& fleet,
                                           std::vector<std::uint64_t> orders,
-                                          std::chrono::seconds patience) {
+                                          std::chrono::seconds timeout) {
   std::vector<std::string> command = {this_program, "--database=" + fleet.config().database,
-                                      "audit", fmt::format("--patience={}", patience.count())};
+                                      "audit", fmt::format("--timeout={}", timeout.count())};
   for (const net::Address& address : store_addresses(fleet)) {
     command.push_back("--next=" + to_string(address));
   }
@@ -92,7 +92,7 @@ void run_audit(const AuditOptions& options, const std::string& database) try {
                                            ? make_sql_store(io, options.store.front())
                                            : make_raft_store(options.store);
   const auto read_key = [&](const std::string& key) {
-    return block_on(io, get_patiently(*store, key, std::chrono::seconds(options.patience_s)));
+    return block_on(io, get_with_retries(*store, key, std::chrono::seconds(options.timeout_s)));
   };
 
   const StoreContents contents = audit_store(read_key, options.orders);

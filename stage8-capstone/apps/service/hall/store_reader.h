@@ -12,16 +12,16 @@ namespace octet::service::app {
 
 /// Runs audit_store() on the service's database, in a process of its own. Throws SolutionError if
 /// the box office is at fault, and std::runtime_error if the store doesn't respond within
-/// `patience`.
+/// `timeout`.
 asio::awaitable<StoreContents> read_store(asio::io_context& io, const Fleet& fleet,
                                           std::vector<std::uint64_t> orders,
-                                          std::chrono::seconds patience);
+                                          std::chrono::seconds timeout);
 
 /// The command line of that process, which is this program's subcommand `audit`.
 struct AuditOptions {
   std::vector<net::Address> store;
   std::vector<std::uint64_t> orders;
-  unsigned patience_s = 0;  // for each key
+  unsigned timeout_s = 0;  // for each key
 };
 
 /// The other side of read_store(). `database` is as in FleetConfig.

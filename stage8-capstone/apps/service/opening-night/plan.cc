@@ -17,7 +17,7 @@ constexpr Millis min_seat_interval(250);
 constexpr Millis min_calm(2000);
 constexpr Millis max_calm(5000);
 
-// A fault outlasts both Raft's election timeout and a customer's patience.
+// A fault outlasts both Raft's election timeout and a customer's request timeout.
 constexpr Millis min_fault(1500);
 constexpr Millis max_fault(3500);
 

@@ -96,7 +96,7 @@ void add_audit(CLI::App& app, AuditOptions& options) {
   add_addresses(audit, "--next", options.store, "the store's clients")
       ->required()
       ->allow_extra_args(false);
-  audit.add_option("--patience", options.patience_s, "seconds to wait for the store")->required();
+  audit.add_option("--timeout", options.timeout_s, "seconds to wait for the store")->required();
   audit.add_option("ORDERS", options.orders, "the orders in question");
 }
 

@@ -100,7 +100,7 @@ TEST(Audit, FindsTheHolderOfEachSeat) {
   EXPECT_EQ(contents.holders.at(for_a_free_seat), Holder::no_one);
 }
 
-TEST(Audit, DoesNotMistakeAnUnreadableStoreForAnEmptyOne) {
+TEST(Audit, DoesNotMistakeAFailedReadForAnEmptyStore) {
   const auto store = [](const std::string&) -> std::string { throw std::range_error("down"); };
   EXPECT_THROW(audit_store(store, {517}), std::range_error);
 }

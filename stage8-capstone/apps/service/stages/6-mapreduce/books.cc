@@ -27,7 +27,7 @@ constexpr std::chrono::milliseconds watchable_task_time(1000);
 constexpr Clock::duration settling_time = std::chrono::seconds(2);
 
 /// Enough for the store to restart and elect a leader on a busy machine.
-constexpr std::chrono::seconds store_patience(30);
+constexpr std::chrono::seconds store_timeout(30);
 
 constexpr int ledger_attempts = 5;
 constexpr std::chrono::seconds max_job_time(120);
@@ -134,7 +134,7 @@ asio::awaitable<std::string> Books::gather_input() {
   for (const auto& [order, answer] : answers) orders.insert(order);
   for (const auto& charge : settled.items()) orders.insert(std::stoull(charge.key()));
   const std::vector<std::uint64_t> in_question(orders.begin(), orders.end());
-  const StoreContents store = co_await read_store(io_, fleet_, in_question, store_patience);
+  const StoreContents store = co_await read_store(io_, fleet_, in_question, store_timeout);
 
   const nlohmann::json ledger = co_await fetch_ledger();
   co_return logs_ + customer_lines(answers) + ledger_lines(ledger, settled) + store_lines(store);

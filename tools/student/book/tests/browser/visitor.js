@@ -6,7 +6,7 @@
 import { find, findAll } from '../../dom.js';
 
 const stepMs = 50;
-const patienceMs = 5000;
+const timeoutMs = 5000;
 
 export class Visitor {
   /**
@@ -92,7 +92,7 @@ export class Visitor {
    * @param {() => boolean} isMet
    */
   async runUntil(goal, isMet) {
-    const deadline = this.page.now + patienceMs;
+    const deadline = this.page.now + timeoutMs;
     while (!isMet()) {
       if (!this.page.isRunning || this.page.now > deadline) throw new Error(`never: ${goal}`);
       await this.page.advance(stepMs);
