@@ -27,7 +27,7 @@ using Tests = std::vector<TestResult>;
 constexpr std::size_t max_rules = 2;
 constexpr std::size_t max_mistakes = 3;
 // Thresholds on fit() for presenting a known mistake as a close match or as a guess. See
-// docs/MUTANTS.md for the resulting accuracy.
+// docs/MUTANTS.md for what they mean.
 constexpr double min_close_fit = 0.8;
 constexpr double min_loose_fit = 0.45;
 // If more tests than this fail, we offer only guesses, because serious mistakes all look alike.
@@ -78,9 +78,8 @@ std::string own_frame(const TestResult& test) {
 Evidence evidence_of(const lab::Grade& grade, const Tests& failures) {
   Evidence evidence;
   for (const TestResult& test : failures) {
-    FailedTest failed{symptom_of(test.first_message()), test.violation.rules};
-    if (failed.rules.empty() && failed_handler(test).empty()) failed.rules = test.claimed_rules;
-    evidence.failed[test.name] = failed;
+    const bool falls_back_on_claim = test.violation.rules.empty() && failed_handler(test).empty();
+    evidence.failed[test.name] = falls_back_on_claim ? test.claimed_rules : test.violation.rules;
   }
 
   for (const TestResult& test : grade.tests) {
@@ -118,7 +117,7 @@ std::string crash_hint(const TestResult& test) {
 /// the scorecard.
 std::string rules_hint(const Evidence& evidence, const std::string& first, const fs::path& root) {
   std::vector<std::string> numbers = likely_rules(evidence, max_rules);
-  const std::vector<std::string>& shown = evidence.failed.at(first).rules;
+  const std::vector<std::string>& shown = evidence.failed.at(first);
   if (!shown.empty() && !contains(numbers, shown.front())) numbers.back() = shown.front();
 
   std::map<fs::path, std::string> pages;

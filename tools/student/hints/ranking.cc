@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "runtime/contains.h"
+
 namespace octet::hints {
 namespace {
 
@@ -19,51 +21,42 @@ std::vector<std::string> best_of(const Scores& scores, std::size_t max) {
 /// Splits each failure's vote equally among the rules it cites, normalizing the total to at most 1.
 Scores votes_for_rules(const Evidence& evidence) {
   Scores votes;
-  for (const auto& [test, failure] : evidence.failed) {
-    const auto shares = static_cast<double>(failure.rules.size() * evidence.failed.size());
-    for (const std::string& rule : failure.rules) votes[rule] += 1 / shares;
+  for (const auto& [test, rules] : evidence.failed) {
+    const auto shares = static_cast<double>(rules.size() * evidence.failed.size());
+    for (const std::string& rule : rules) votes[rule] += 1 / shares;
   }
   return votes;
 }
 
-Symptom symptom_in(const Mistake& mistake, const std::string& test) {
-  return mistake.symptoms.contains(test) ? mistake.symptoms.at(test) : "";
-}
-
 bool fails(const Mistake& mistake, const std::string& test) {
-  return mistake.must_fail.contains(test) || !symptom_in(mistake, test).empty();
+  const auto recorded = mistake.symptoms.find(test);
+  return mistake.must_fail.contains(test) ||
+         (recorded != mistake.symptoms.end() && recorded->second);
 }
 
-/// We square the similarity because even unrelated messages share some words.
-double match(const Symptom& one, const Symptom& other) {
-  return similarity(one, other) * similarity(one, other);
-}
-
-/// Computes the Jaccard index of the failed tests, giving a test up to double weight when the
-/// messages also match.
+/// Computes the Jaccard index of the failed tests. A test that has never been run with the mistake
+/// counts as half a difference.
 double same_tests(const Evidence& evidence, const Mistake& mistake) {
   double both = 0;
   double either = 0;
-  for (const auto& [test, failure] : evidence.failed) {
-    if (fails(mistake, test)) both += 1 + match(failure.symptom, symptom_in(mistake, test));
+  for (const auto& [test, rules] : evidence.failed) {
+    if (fails(mistake, test)) ++both;
     const bool is_known = fails(mistake, test) || mistake.symptoms.contains(test);
     either += is_known ? 1 : 0.5;
   }
+
   for (const std::string& test : evidence.passed) either += fails(mistake, test) ? 1 : 0;
   return both / either;
 }
 
-/// Estimates the fraction of the solution's failure messages that the mistake produces in any test.
-double same_messages(const Evidence& evidence, const Mistake& mistake) {
-  double sum = 0;
-  for (const auto& [test, failure] : evidence.failed) {
-    double best = 0;
-    for (const auto& [other, symptom] : mistake.symptoms) {
-      best = std::max(best, match(failure.symptom, symptom));
-    }
-    sum += best;
+/// Returns the fraction of the solution's failures that cite a rule which the mistake violates.
+double same_rules(const Evidence& evidence, const Mistake& mistake) {
+  const auto is_violated = [&](const std::string& rule) { return contains(mistake.rules, rule); };
+  double same = 0;
+  for (const auto& [test, rules] : evidence.failed) {
+    if (std::ranges::any_of(rules, is_violated)) ++same;
   }
-  return sum / static_cast<double>(evidence.failed.size());
+  return same / static_cast<double>(evidence.failed.size());
 }
 
 /// Returns the fraction of the mistake's `must_fail` tests that the solution fails, among those
@@ -85,23 +78,20 @@ std::vector<std::string> likely_rules(const Evidence& evidence, std::size_t max)
 }
 
 double fit(const Evidence& evidence, const Mistake& mistake) {
-  return (same_tests(evidence, mistake) / 2 + own_tests(evidence, mistake) +
-          same_messages(evidence, mistake)) /
-         3;
+  const double sum =
+      same_tests(evidence, mistake) + own_tests(evidence, mistake) + same_rules(evidence, mistake);
+  return sum / 3;
 }
 
 std::vector<std::string> likely_mistakes(const Evidence& evidence,
                                          const std::vector<Mistake>& mistakes, std::size_t max) {
-  Scores votes = votes_for_rules(evidence);
   Scores scores;
   for (const Mistake& mistake : mistakes) {
-    double score = same_tests(evidence, mistake) + own_tests(evidence, mistake);
-    for (const std::string& rule : mistake.rules) score += votes[rule];
-    // Skip a mistake that shares no test or rule with the failures, because it might belong to
-    // another part even if its messages are similar.
-    if (score == 0) continue;
+    const double score = fit(evidence, mistake);
+    if (score == 0) continue;  // it may well belong to another part
+
     double& best = scores[mistake.sentence];
-    best = std::max(best, score + same_messages(evidence, mistake));
+    best = std::max(best, score);
   }
   return best_of(scores, max);
 }

@@ -10,14 +10,10 @@
 
 namespace octet::hints {
 
-struct FailedTest {
-  Symptom symptom;
-  std::vector<std::string> rules = {};  // cited by the failure, or else by the test's claim
-};
-
 /// Test results for one part of a student's solution, including at least one failure.
 struct Evidence {
-  std::map<std::string, FailedTest> failed;
+  /// Maps each failed test to the rules that its failure cites, or else to those of its claim.
+  std::map<std::string, std::vector<std::string>> failed;
   std::set<std::string> passed = {};
 };
 
@@ -25,7 +21,7 @@ struct Evidence {
 std::vector<std::string> likely_rules(const Evidence& evidence, std::size_t max);
 
 /// Scores from 0 to 1 how closely a mistake matches the solution, based on which tests fail and
-/// with which messages.
+/// which rules they cite.
 double fit(const Evidence& evidence, const Mistake& mistake);
 
 /// Returns the descriptions of up to `max` mistakes, starting with the closest match.

@@ -6,25 +6,13 @@
 
 namespace octet::hints {
 
-/// Fingerprint of a test's failure message, or an empty string if the test passed. We use an
-/// eight-letter MinHash (Broder 1997), in which messages that share more words agree in more
-/// letters, so that a recorded symptom remains useful after a message is reworded.
-using Symptom = std::string;
-
-/// Maps the name of each test that ran to its symptom.
-using Symptoms = std::map<std::string, Symptom>;
-
-/// Fingerprints a failure message, ignoring numbers, quoted values, source locations and lists of
-/// faults.
-Symptom symptom_of(const std::string& message);
-
-/// Returns a value from 0 to 1, which is 0 if either test passed.
-double similarity(const Symptom& one, const Symptom& other);
+/// Says for each test that ran whether it failed.
+using Symptoms = std::map<std::string, bool>;
 
 /// Maps a stage's mutant numbers to their symptoms, which the grader's symptoms.txt stores with one
-/// line per test. In this example, mutant 101 passes and mutant 112 fails:
+/// line per test:
 ///
-///     Election.TheLeaderStays 101 112=kqzbmwac
+///     Election.TheLeaderStays passes 101 105 fails 112
 using RecordedSymptoms = std::map<int, Symptoms>;
 
 /// Ignores malformed entries and treats an unreadable file as empty.

@@ -145,12 +145,13 @@ TEST(Release, HintsHaveNoCodeAndNothingOfHiddenTests) {
   fixture.write("graders/stage1-first/sums/mutants.md",
                 "## 1_a\nAdds one.\nMust fail: Sums.Easy, Sums.Hard\n```diff\n- six()\n```\n"
                 "## 2_b\nFails with two and two.\nMust fail: Sums.Hard\n");
-  fixture.write("graders/stage1-first/symptoms.txt", "Sums.Easy 1=aa 2=bb\nSums.Hard 1=cc 2=dd\n");
+  fixture.write("graders/stage1-first/symptoms.txt",
+                "Sums.Easy passes 2 fails 1\nSums.Hard passes fails 1 2\n");
   fixture.commit();
 
   fixture.release({.through = 1, .hidden_tests = {"Sums.Hard"}});
   EXPECT_EQ(fixture.text("stage1-first/hints.json"), R"([
-{"must_fail":["Sums.Easy"],"rules":[],"sentence":"Adds one.","symptoms":{"Sums.Easy":"aa"}}
+{"must_fail":["Sums.Easy"],"rules":[],"sentence":"Adds one.","symptoms":{"Sums.Easy":true}}
 ]
 )");
   EXPECT_TRUE(fixture.given().has_hints);

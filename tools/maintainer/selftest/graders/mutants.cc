@@ -57,8 +57,7 @@ void record_symptoms(const lab::StageFolder& stage, const GradedSolution& refere
   for (const Trial& trial : trials) {
     if (trial.variant.is_alternative || trial.graded.runs.empty()) continue;
     for (const TestResult& test : trial.graded.runs.front().tests) {
-      known[trial.variant.number()][test.name] =
-          test.passed ? "" : hints::symptom_of(test.first_message());
+      known[trial.variant.number()][test.name] = !test.passed;
     }
   }
 

@@ -15,7 +15,6 @@ namespace fs = std::filesystem;
 using Texts = std::vector<std::string>;
 
 constexpr auto no_leader = "expected a leader, but there was none for 12s";
-constexpr auto two_leaders = "servers 4 and 9 both lead in term 3";
 
 lab::TestResult failed(const char* name, const char* part, const char* message) {
   return {.name = name, .part = part, .claimed_rules = {"1a.2"}, .messages = {message}};
@@ -43,35 +42,22 @@ bool has(const std::string& text, const char* words) {
   return text.find(words) != std::string::npos;
 }
 
-TEST(Symptoms, DependOnlyOnTheWords) {
-  EXPECT_EQ(symptom_of("node 4 lacks \"tea\" (4b.3)\nat graders/log_test.cc:7"),
-            symptom_of("node 21 lacks \"milk\"\n9 faults happened:\n  - node 2 crashes"));
-  const Symptom reworded = symptom_of("expected one leader, but there was none for 3s");
-  EXPECT_GT(similarity(symptom_of(no_leader), reworded), 0.5);
-  EXPECT_LT(similarity(symptom_of(no_leader), symptom_of(two_leaders)), 0.3);
-  EXPECT_EQ(symptom_of(no_leader), "zfodljxj")
-      << "changing symptom_of() invalidates every symptoms.txt";
-}
-
 TEST(Symptoms, AreReadAsTheyWereWritten) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
   EXPECT_TRUE(read_symptoms(stage).empty());
-  const RecordedSymptoms recorded = {{1, {{"A.One", ""}, {"A.Two", "abcdefgh"}}},
-                                     {2, {{"A.One", "hgfedcba"}, {"A.Two", ""}}}};
+  const RecordedSymptoms recorded = {{1, {{"A.One", false}, {"A.Two", true}}},
+                                     {2, {{"A.One", true}, {"A.Two", true}}}};
   write_symptoms(stage, recorded);
   EXPECT_EQ(read_symptoms(stage), recorded);
 }
 
-TEST(Ranking, MessagesDecideBetweenMistakesOfOneTestEvenAfterItIsRenamed) {
-  for (const char* const recorded : {"A.One", "A.OldName"}) {
-    const std::vector<Mistake> mistakes = {
-        {"votes twice", {"A.One"}, {{recorded, symptom_of(two_leaders)}}},
-        {"waits forever", {"A.One"}, {{recorded, symptom_of(no_leader)}}},
-        {"is of another part", {"B.One"}, {{"B.One", symptom_of(no_leader)}}}};
-    EXPECT_EQ(likely_mistakes({.failed = {{"A.One", {symptom_of(no_leader)}}}}, mistakes, 3),
-              (Texts{"waits forever", "votes twice"}));
-  }
+TEST(Ranking, RecordedSymptomsDecideBetweenMistakesOfOneTest) {
+  const std::vector<Mistake> mistakes = {{"votes twice", {"A.One"}, {{"A.Two", true}}},
+                                         {"waits forever", {"A.One"}, {{"A.Two", false}}},
+                                         {"is of another part", {"B.One"}}};
+  const Evidence evidence{.failed = {{"A.One", {"1a.1"}}}, .passed = {"A.Two"}};
+  EXPECT_EQ(likely_mistakes(evidence, mistakes, 3), (Texts{"waits forever", "votes twice"}));
 }
 
 TEST(Ranking, TestsAndRulesAreEnoughWithoutSymptoms) {
@@ -79,7 +65,7 @@ TEST(Ranking, TestsAndRulesAreEnoughWithoutSymptoms) {
       {.sentence = "a", .must_fail = {"A.One", "A.Two"}, .rules = {"1a.1"}},
       {.sentence = "b", .must_fail = {"A.One"}, .rules = {"1a.1"}},
       {.sentence = "c", .must_fail = {"A.One"}, .rules = {"1a.2"}}};
-  const Evidence evidence{{{"A.One", {symptom_of(no_leader), {"1a.2"}}}}, {"A.Two"}};
+  const Evidence evidence{.failed = {{"A.One", {"1a.2"}}}, .passed = {"A.Two"}};
   EXPECT_EQ(likely_mistakes(evidence, mistakes, 2), (Texts{"c", "b"}));
 }
 
@@ -199,7 +185,7 @@ TEST(Hints, AFailedRandomTestJustifiesOnlyGuesses) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
   const char* const test = "A.RandomFaults";
-  release_mistakes({{"Waits.", {test}, {{test, symptom_of(no_leader)}}}}, {test}, stage);
+  release_mistakes({{"Waits.", {test}, {}, {"1a.2"}}}, {test}, stage);
   EXPECT_TRUE(has(hints_for(grade_of({failed(test, "1a", no_leader)}), stage).at(1),
                   "only guesses:\n\n- Waits."));
 }
@@ -207,34 +193,32 @@ TEST(Hints, AFailedRandomTestJustifiesOnlyGuesses) {
 TEST(Hints, SayHowWellTheKnownMistakesFit) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
-  release_mistakes({{"Waits.", {"A.One"}, {{"A.One", symptom_of(no_leader)}, {"A.Two", ""}}},
-                    {"Counts twice.", {"A.One", "A.Two"}}},
-                   {"A.One", "A.Two"}, stage);
+  release_mistakes(
+      {{"Waits.", {"A.One"}, {{"A.Two", false}}, {"1a.1"}}, {"Counts twice.", {"A.One", "A.Two"}}},
+      {"A.One", "A.Two"}, stage);
 
   const lab::TestResult passed{.name = "A.Two", .part = "1a", .passed = true};
   const auto hint = [&](const std::vector<lab::TestResult>& tests) {
-    return hints_for(grade_of(tests), stage).at(1);
+    return hints_for(grade_of(tests), stage).back();
   };
 
-  EXPECT_TRUE(has(hint({failed("A.One", "1a", no_leader), passed}),
+  EXPECT_TRUE(has(hint({violating("A.One", "1a.1"), passed}),
                   "much the same way as your solution:\n\n- Waits.\n\n"));
-  EXPECT_TRUE(has(hint({failed("A.One", "1a", two_leaders), passed}),
-                  "they are only guesses:\n\n- Waits.\n\n"));
-  EXPECT_TRUE(has(hint({failed("A.One", "1a", two_leaders), failed("A.Two", "1a", two_leaders)}),
-                  "share some of your failures"));
   EXPECT_TRUE(
-      has(hint({failed("A.Three", "1a", two_leaders), passed}), "No known mistake fails like"));
+      has(hint({violating("A.One", "1a.3"), passed}), "they are only guesses:\n\n- Waits.\n\n"));
+  EXPECT_TRUE(has(hint({violating("A.One", "1a.3"), violating("A.Two", "1a.3")}),
+                  "share some of your failures"));
+  EXPECT_TRUE(has(hint({violating("A.Three", "1a.3"), passed}), "No known mistake fails like"));
 }
 
 TEST(Hints, OnlyGuessIfManyTestsFail) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
-  Mistake mistake{"Waits.", {}};
+  Mistake mistake{.sentence = "Waits.", .must_fail = {}, .rules = {"1a.2"}};
   std::vector<lab::TestResult> tests;
   for (const char letter : std::string("ABCDEFGHIJK")) {
     const std::string name = std::string("A.") + letter;
     mistake.must_fail.insert(name);
-    mistake.symptoms[name] = symptom_of(no_leader);
     tests.push_back(failed(name.c_str(), "1a", no_leader));
   }
 
