@@ -1,7 +1,7 @@
 #include "graders/harness/world/model_check.h"
 
 #include "graders/harness/sandbox/report.h"
-#include "graders/harness/world/report_run.h"
+#include "graders/harness/world/report/report_run.h"
 #include "graders/harness/world/setup.h"
 
 namespace octet::grading {

@@ -4,7 +4,7 @@
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/world/guard.h"
-#include "graders/harness/world/report_run.h"
+#include "graders/harness/world/report/report_run.h"
 #include "runtime/minimize/ddmin.h"
 
 namespace octet::box_office::grader {

@@ -1,4 +1,4 @@
-#include "graders/harness/world/counterexample.h"
+#include "graders/harness/world/report/counterexample.h"
 
 #include <gtest/gtest.h>
 

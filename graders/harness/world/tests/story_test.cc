@@ -1,4 +1,4 @@
-#include "graders/harness/world/story.h"
+#include "graders/harness/world/report/story.h"
 
 #include <gtest/gtest.h>
 
@@ -116,6 +116,7 @@ TEST(Story, OfATimeoutShowsAnAttemptThatKeepsFailing) {
     const Duration at = std::chrono::seconds(term);
     const std::string state = R"({"term":)" + std::to_string(term) + "}";
     events.push_back({.kind = fire, .at = at, .node = 1, .name = "Timeout", .state = state});
+
     events.push_back({.kind = send,
                       .at = at,
                       .node = 1,
@@ -123,6 +124,7 @@ TEST(Story, OfATimeoutShowsAnAttemptThatKeepsFailing) {
                       .id = term,
                       .cause = events.size(),
                       .name = "Ask"});
+
     events.push_back({.kind = deliver,
                       .at = at,
                       .node = 2,

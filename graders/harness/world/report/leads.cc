@@ -1,4 +1,4 @@
-#include "graders/harness/world/leads.h"
+#include "graders/harness/world/report/leads.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "graders/harness/world/report_run.h"
+#include "graders/harness/world/report/report_run.h"
 
 #include <fmt/format.h>
 
@@ -11,11 +11,11 @@
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/text.h"
-#include "graders/harness/world/counterexample.h"
 #include "graders/harness/world/guard.h"
+#include "graders/harness/world/report/counterexample.h"
+#include "graders/harness/world/report/shrunk_run.h"
+#include "graders/harness/world/report/story.h"
 #include "graders/harness/world/setup.h"
-#include "graders/harness/world/shrunk_run.h"
-#include "graders/harness/world/story.h"
 #include "runtime/contains.h"
 #include "runtime/model_checker/trace_of.h"
 #include "runtime/support/builtin_properties.h"

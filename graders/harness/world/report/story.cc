@@ -1,19 +1,19 @@
-#include "graders/harness/world/story.h"
+#include "graders/harness/world/report/story.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
-#include <ranges>
 #include <set>
 
-#include "graders/harness/world/leads.h"
-#include "graders/harness/world/narrator.h"
-#include "graders/harness/world/stall_story.h"
+#include "graders/harness/world/report/final_states.h"
+#include "graders/harness/world/report/leads.h"
+#include "graders/harness/world/report/narrator.h"
+#include "graders/harness/world/report/reason.h"
+#include "graders/harness/world/report/stall_story.h"
 #include "runtime/contains.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/clues.h"
-#include "runtime/trace/fields.h"
 #include "runtime/trace/idle.h"
 #include "runtime/trace/summary.h"
 #include "runtime/trace/text.h"
@@ -23,22 +23,7 @@ namespace {
 
 using EventKind = trace::Event::Kind;
 
-/// The reason for including a line. The enumerator's value is the rank of the last line with that
-/// reason, and the rank grows by `rank_step` for each earlier one. Lower ranks are chosen first.
-enum Reason : int {
-  decisive = 0,
-  origin = 1,       // an input or a step that led to the violation
-  fault = 2,        // or another anomaly, such as a duplicate or a value that disappears
-  named_state = 3,  // a change to the state that the failure is about
-  final_state = 6,
-  clue = 7,
-  nearby = 9,
-  application = 10,
-  traffic = 22
-};
-constexpr int rank_step = 4;
 constexpr int max_compared = 300;  // limit on states compared, since parsing them is slow
-constexpr std::size_t content_room = 85;
 
 class Story {
  public:
@@ -114,38 +99,8 @@ class Story {
       lines_.emplace(at_end, StoryLine{fault, "", "node " + mention(node) + " has no timer"});
   }
 
-  /// Adds the final states of the nodes involved in the violation or the last handler.
-  void add_states() {
-    constexpr std::size_t max_nodes = 3;
-
-    std::vector<NodeId> nodes = trace_.violation.mentions.nodes;
-    std::map<NodeId, const trace::Event*> latest;
-    const trace::Event* last = nullptr;
-    for (const trace::Event& event : trace_.events) {
-      if (!event.state.empty()) last = latest[event.node] = &event;
-    }
-    if (last != nullptr && nodes.size() < 2) nodes.insert(nodes.end(), {last->node, last->peer});
-
-    std::map<NodeId, std::string> states;
-    for (const NodeId node : nodes) {
-      if (latest.contains(node) && states.size() < max_nodes) states[node] = latest[node]->state;
-    }
-
-    if (const std::string table = trace::table_of_logs(states); !table.empty()) {
-      lines_.emplace(at_end, StoryLine{trace_.is_timeout ? fault : final_state, "", table});
-      return;
-    }
-
-    for (const auto& [node, state] : states) {
-      const std::string fields = trace::fields_of(state, content_room);
-      const bool is_involved = contains(trace_.violation.mentions.nodes, node);
-      const bool is_cut_beyond_use = fields.find("...}, ...}") != fields.npos;
-      if (fields.empty() || is_cut_beyond_use) continue;
-
-      int rank = is_involved ? nearby : traffic - 1;
-      if (is_involved && trace_.is_timeout && node == nodes.front()) rank = named_state;
-      lines_.emplace(at_end, StoryLine{rank, "", introduce_state(*latest[node]) + fields});
-    }
+  void add_final_states() {
+    for (StoryLine& line : final_states(trace_)) lines_.emplace(at_end, std::move(line));
   }
 
   std::vector<StoryLine> lines() const {
@@ -165,19 +120,6 @@ class Story {
         narrator_.narrate(lead.event, {.remark = lead.remark, .shows_sends = true});
     lines_.erase(lead.event);
     lines_.emplace(position, StoryLine{reason, when(at(lead.event).at), text});
-  }
-
-  /// A handler that throws or crashes leaves no state in the trace, so a node's last known state
-  /// isn't always the one in which it ends.
-  std::string introduce_state(const trace::Event& known) const {
-    const std::string node = "node " + mention(known.node);
-    for (const trace::Event& event : trace_.events | std::views::reverse) {
-      if (&event == &known) break;
-      if (event.node != known.node) continue;
-      if (event.kind <= EventKind::input) return "before its last step, " + node + " had ";
-      if (event.kind == EventKind::crash) return "before it crashed, " + node + " had ";
-    }
-    return node + " ends with ";
   }
 
   bool is_shrunk() const { return trace_.world == "playback" || trace_.world == "search"; }
@@ -406,7 +348,7 @@ std::vector<StoryLine> story_of(const trace::Trace& trace, const sim::Plan& plan
   story.add_summary(is_timeout);
   if (is_timeout) story.add_stall(stall_story_of(trace));
   story.add_message_faults(plan);
-  story.add_states();
+  story.add_final_states();
   return story.lines();
 }
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/harness/world/leads.h"
+#include "graders/harness/world/report/leads.h"
 #include "runtime/trace/trace.h"
 
 namespace octet::grading {

@@ -1,4 +1,4 @@
-#include "graders/harness/world/stall_story.h"
+#include "graders/harness/world/report/stall_story.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

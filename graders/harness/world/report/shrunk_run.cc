@@ -1,4 +1,4 @@
-#include "graders/harness/world/shrunk_run.h"
+#include "graders/harness/world/report/shrunk_run.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-#include "graders/harness/world/counterexample.h"
+#include "graders/harness/world/report/counterexample.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,7 +9,7 @@
 
 #include "graders/harness/text.h"
 #include "graders/harness/world/links.h"
-#include "graders/harness/world/stall_story.h"
+#include "graders/harness/world/report/stall_story.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/clues.h"
 #include "runtime/trace/digests.h"

@@ -1,10 +1,10 @@
-#include "graders/harness/world/unreached_goal.h"
+#include "graders/harness/world/report/unreached_goal.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "graders/harness/world/model_check.h"
-#include "graders/harness/world/report_run.h"
+#include "graders/harness/world/report/report_run.h"
 
 namespace octet::grading {
 namespace {

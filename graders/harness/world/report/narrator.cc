@@ -1,4 +1,4 @@
-#include "graders/harness/world/narrator.h"
+#include "graders/harness/world/report/narrator.h"
 
 #include <algorithm>
 #include <map>
