@@ -19,7 +19,11 @@ target_include_directories(octet_process PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_process PRIVATE octet_strict)
 compile_alone(octet_process)  # the jail links it statically
 add_library(octet_crash_report STATIC process/crash_report.cc)
-target_link_libraries(octet_crash_report PUBLIC octet_runtime PRIVATE octet_strict)
+target_link_libraries(octet_crash_report PUBLIC octet_runtime PRIVATE octet_strict octet_throw_hook)
+add_library(octet_throw_hook STATIC process/throw_hook.cc)
+target_include_directories(octet_throw_hook PUBLIC ${CMAKE_SOURCE_DIR})
+target_link_libraries(octet_throw_hook PRIVATE octet_strict ${CMAKE_DL_LIBS})
+compile_alone(octet_throw_hook)
 add_library(octet_fleet STATIC process/fleet.cc process/ports.cc)
 target_link_libraries(octet_fleet PUBLIC octet_asio octet_process PRIVATE octet_strict)
 

@@ -1,8 +1,6 @@
 // The heap might be corrupt by the time that a handler runs, so the handlers don't allocate memory.
 #include "runtime/process/crash_report.h"
 
-#include <cxxabi.h>
-#include <dlfcn.h>
 #include <execinfo.h>
 #include <fcntl.h>
 #include <link.h>
@@ -18,8 +16,10 @@
 #include <cstdlib>
 #include <map>
 #include <typeinfo>
+#include <utility>
 
 #include "runtime/check.h"
+#include "runtime/process/throw_hook.h"
 
 namespace octet {
 namespace {
@@ -56,10 +56,9 @@ Stack current_stack() {
   return stack;
 }
 
-void note_throw(const void* object, const std::type_info* type) {
-  if (!is_reporting) return;
+void note_throw(void* object, const std::type_info& type) {
   std::shift_right(recent_throws.begin(), recent_throws.end(), 1);
-  recent_throws.front() = {.object = object, .type = type, .stack = current_stack()};
+  recent_throws.front() = {.object = object, .type = &type, .stack = current_stack()};
 }
 
 std::optional<Stack> stack_of(const std::exception& error) {
@@ -168,7 +167,7 @@ void report_crashes() {
   // The first call loads a library, which would be unsafe in a signal handler.
   void* frame = nullptr;
   backtrace(&frame, 1);
-  is_reporting = true;
+  if (!std::exchange(is_reporting, true)) add_throw_listener(note_throw);
 
   // With a stack of its own, the handler can run even after a stack overflow.
   static std::array<char, 128 << 10> memory;
@@ -218,20 +217,3 @@ std::optional<int> stage_in_report(std::string_view report) {
 }
 
 }  // namespace octet
-
-// NOLINTBEGIN(bugprone-reserved-identifier, readability-identifier-naming)
-namespace __cxxabiv1 {
-
-/// Every `throw` calls this function. A sanitizer or a grader can replace it with its own.
-extern "C" [[gnu::weak]] void __cxa_throw(void* object, std::type_info* type,
-                                          void (*destroy)(void*)) {
-  using Original = void (*)(void*, std::type_info*, void (*)(void*));
-  static const auto original = reinterpret_cast<Original>(dlsym(RTLD_NEXT, "__cxa_throw"));
-
-  octet::note_throw(object, type);
-  original(object, type, destroy);
-  std::abort();  // never reached
-}
-
-}  // namespace __cxxabiv1
-// NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)

@@ -23,6 +23,7 @@
 #include "graders/harness/net/sealing.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/prints.h"
+#include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "graders/harness/sandbox/process_limit.h"
 #include "graders/harness/sandbox/report.h"
@@ -196,6 +197,7 @@ std::optional<std::string> ServerProcess::ended() {
   if (!status_) return std::nullopt;
   if (WIFSIGNALED(*status_) && WTERMSIG(*status_) == SIGKILL && report() != nullptr)
     report()->was_server_killed = true;
+  note_unexpected_exit(*status_);
   return describe_exit(*status_, *state_);
 }
 

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/machine/disturbance.h"
 
 namespace octet::grading {
 namespace {
@@ -70,6 +71,7 @@ void Wire::connect() {
 
     const std::string what = fmt::format("{} cannot connect to {}", name_, server_->name());
     if (errno != EINPROGRESS && errno != EALREADY) {
+      note_system_error(errno);
       const std::string refused = fmt::format("{}: {}", what, std::strerror(errno));
       if (server_->ended()) server_->give_up(Watchdog::Reason::ended, refused);
       fail(refused);

@@ -104,7 +104,10 @@ std::string explanation_of(const Outcome& outcome) {
   std::string text;
   bool has_expectation = false;
   for (const FailureMessage& message : outcome.messages) {
-    if (!message.location.empty() && std::exchange(has_expectation, true)) continue;
+    const bool is_expectation = !message.location.empty();
+    if (is_expectation && has_expectation) continue;
+    has_expectation = has_expectation || is_expectation;
+
     text += short_comparison(short_assertion(message.text));
     if (!text.ends_with('\n')) text += '\n';
   }

@@ -68,6 +68,10 @@ bool has_used_little_memory(const Limits& limits) {
   return peak_bytes < limits.memory / 8;
 }
 
+bool is_stopped_by_us(const SandboxResult& result, const Limits& limits) {
+  return has_timed_out(result, limits) || result.hit_output_limit || result.paused_itself;
+}
+
 /// Whether the test process or a server has died of SIGKILL. A judge dies in the same way as its
 /// worker.
 bool was_killed(const TestRun& run) {
@@ -113,9 +117,8 @@ TestRun run_test_process(const TestInvocation& invocation, const Limits& limits)
     throw std::runtime_error("a test process did not start: " + run.outcome.messages.front().text);
   }
 
-  const bool is_stopped_by_us =
-      has_timed_out(run.result, limits) || run.result.hit_output_limit || run.result.paused_itself;
-  if (!was_killed(run) || is_stopped_by_us || !has_used_little_memory(limits)) return run;
+  if (!was_killed(run) || is_stopped_by_us(run.result, limits) || !has_used_little_memory(limits))
+    return run;
   if (oom_kills() > oom_kills_before) throw std::runtime_error("the machine ran out of memory");
   if (is_killed_from_outside(run, invocation)) throw std::runtime_error("the judge was killed");
   return run;
@@ -124,9 +127,13 @@ TestRun run_test_process(const TestInvocation& invocation, const Limits& limits)
 bool may_be_disturbed(const TestRun& run, const Limits& limits) {
   if (run.outcome.passed) return false;
   const bool has_missed_deadline = (run.report->needs & static_cast<unsigned>(Need::speed)) != 0;
-  return run.report->test_process == 0 || run.result.lost_folder || has_missed_deadline ||
-         std::ranges::any_of(run.outcome.messages, suggests_disturbance, &FailureMessage::text) ||
-         (run.report->has_failed_to_allocate && has_used_little_memory(limits));
+  const bool lacks_memory = run.report->has_failed_to_allocate && has_used_little_memory(limits);
+  const bool is_interrupted =
+      run.result.paused_itself ||
+      (suggests_disturbance(run.result.status) && !is_stopped_by_us(run.result, limits));
+
+  return run.report->test_process == 0 || run.report->may_be_disturbed || run.result.lost_folder ||
+         has_missed_deadline || lacks_memory || is_interrupted;
 }
 
 /// Runs a harmless program in the worker's jail. Throws std::runtime_error if that fails.

@@ -73,7 +73,7 @@ struct Report {
     std::array<std::uintptr_t, 64> addresses;
   };
 
-  /// The origin of an exception (diagnostics/throw_hook.h).
+  /// The origin of an exception (diagnostics/last_throw.h).
   struct Throw {
     Line what;
     Crash stack;
@@ -122,7 +122,7 @@ struct Report {
   HeadTailBuffer<StoryLine, 20, 80> story;  // see results/story_line.h
   Line setup;                               // see world/setup.h
   Message details;                          // for the next entry of `failures`
-  std::atomic<bool> can_shrink;             // see world/shrunk_run.h
+  std::atomic<bool> can_shrink;             // see world/report/shrunk_run.h
   HeadTailBuffer<Failure, 8, 8> failures;   // everything that GoogleTest has counted as a failure
   HeadTailBuffer<StoredViolation, 8, 8> violations;  // those failures that our checks have found
   Line missing_code;                        // location of the YOUR_CODE_HERE that ended the test
@@ -132,6 +132,7 @@ struct Report {
   std::atomic<bool> has_used_freed_memory;   // as far as our operator new and delete can tell
   std::atomic<bool> was_server_killed;       // a server's process has died of SIGKILL
   std::atomic<bool> has_failed_to_allocate;  // in any process of the test
+  std::atomic<bool> may_be_disturbed;        // see machine/disturbance.h
   Throw last_throw;
   Message uncaught;                          // exception that led to std::terminate
   sim::Progress progress;                    // position in the simulated run

@@ -3,10 +3,13 @@ target_link_libraries(evil_grader PRIVATE octet_grading octet_strict)
 add_executable(evil_grader_address EXCLUDE_FROM_ALL evil_grader.cc)
 target_link_libraries(evil_grader_address PRIVATE octet_grading octet_strict)
 sanitize(evil_grader_address address)
+add_executable(disturbed_grader disturbed_grader.cc)
+target_link_libraries(disturbed_grader PRIVATE octet_grading octet_strict)
 
 add_executable(harness_test
   blocked_watch_test.cc
   command_line_test.cc
+  disturbance_test.cc
   evil_run.cc
   evil_test.cc
   googletest_test.cc
@@ -22,8 +25,9 @@ target_link_libraries(harness_test
   PRIVATE octet_grading octet_process octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
 target_compile_definitions(harness_test PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false
+  DISTURBED_GRADER="$<TARGET_FILE:disturbed_grader>"
   SEALED_JUDGE="$<TARGET_FILE:sealed_judge>" SEALED_WORKER="$<TARGET_FILE:sealed_worker>")
-add_dependencies(harness_test evil_grader sealed_judge sealed_worker)
+add_dependencies(harness_test disturbed_grader evil_grader sealed_judge sealed_worker)
 add_program_test(harness COMMAND harness_test --gtest_brief=1)
 
 if(CMAKE_BUILD_TYPE STREQUAL Debug)

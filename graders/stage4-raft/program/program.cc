@@ -5,12 +5,14 @@
 #include <gtest/gtest.h>
 #include <poll.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 
 #include <array>
 #include <cstdlib>
 #include <system_error>
 
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
+#include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/sandbox.h"
 #include "graders/stage4-raft/program/hang_watch.h"
@@ -89,7 +91,9 @@ std::string Program::ask(std::string_view request, std::string& printed) {
     if (const auto hang = watch.problem(); !hang.empty()) reject_in_handler(hang, printed);
     // Read once more, in case the program responded and exited right after the first transfer.
     if (!transfer(request, printed) && !child_.is_running() && !transfer(request, printed)) {
-      reject_in_handler(describe_end(stop()), printed);
+      const ExitStatus status = stop();
+      grading::note_unexpected_exit(W_EXITCODE(0, status.signal));
+      reject_in_handler(describe_end(status), printed);
     }
     end = received_.find('\n', searched);
   }

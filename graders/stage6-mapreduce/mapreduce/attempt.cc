@@ -15,6 +15,7 @@
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
+#include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "graders/harness/sandbox/process_limit.h"
 #include "graders/harness/sandbox/sanitizers.h"
@@ -147,6 +148,7 @@ void Attempt::wait() {
   if (!has_ended_) return;
 
   if (WIFSIGNALED(status)) {
+    grading::note_unexpected_exit(status);
     grading::fail_as(FailureKind::crash, "a task must return or throw, but it was killed by " +
                                              grading::signal_name(WTERMSIG(status)) + cite("6a.8"));
   }

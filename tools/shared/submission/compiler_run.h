@@ -1,5 +1,7 @@
 #pragma once
 
+#include <algorithm>
+#include <cstring>
 #include <filesystem>
 #include <string_view>
 
@@ -24,6 +26,12 @@ inline constexpr ExceededLimit limit_messages[] = {
     {"MB of output", "the compiler prints too many errors"},
 };
 
+/// Whether a line of the compiler's output has the C library's message for a lack of resources.
+inline bool mentions_shortage(std::string_view line) {
+  const auto is_in_line = [&](const char* message) { return line.find(message) != line.npos; };
+  return std::ranges::any_of(grading::shortage_errors, is_in_line, strerrordesc_np);
+}
+
 /// One run of a compiler or linker.
 struct CompilerRun {
   CompilerRun(const Command& command, const std::filesystem::path& solution) : errors(solution) {
@@ -34,7 +42,7 @@ struct CompilerRun {
       }
       has_crashed |= line.find("internal compiler error") != std::string_view::npos ||
                      line.find("frontend command failed") != std::string_view::npos;
-      names_shortage |= grading::suggests_disturbance(line);
+      names_shortage |= mentions_shortage(line);
     });
   }
 

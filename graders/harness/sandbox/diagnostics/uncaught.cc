@@ -6,6 +6,7 @@
 #include <exception>
 #include <memory>
 #include <new>
+#include <string_view>
 #include <typeinfo>
 
 #include "graders/harness/sandbox/report.h"
@@ -31,6 +32,16 @@ std::string memory_limit() {
 }
 
 }  // namespace
+
+const std::exception* as_exception(void* object, const std::type_info& type) {
+  const bool is_caught = typeid(std::exception).__do_catch(&type, &object, 1);
+  return is_caught ? static_cast<const std::exception*>(object) : nullptr;
+}
+
+bool is_graders_own(const std::type_info& type) {
+  constexpr std::string_view our_namespace = "N5octet7grading";  // octet::grading, when mangled
+  return std::string_view(type.name()).starts_with(our_namespace);
+}
 
 std::string describe_current_exception() {
   const std::exception_ptr current = std::current_exception();

@@ -2,6 +2,7 @@
 
 #include <stdexcept>
 #include <string>
+#include <typeinfo>
 #include <utility>
 
 namespace octet::grading {
@@ -17,6 +18,12 @@ struct RemoteException : std::runtime_error {
 struct RemoteUnknownException {
   std::string description;
 };
+
+/// Returns a thrown object if a handler for std::exception would catch it, and otherwise null.
+const std::exception* as_exception(void* object, const std::type_info& type);
+
+/// Whether an exception has a type that only the grader throws, such as that of a failed check.
+bool is_graders_own(const std::type_info& type);
 
 /// Describes the current exception, as in "uncaught exception std::out_of_range: vector::at".
 std::string describe_current_exception();

@@ -1,29 +1,30 @@
 #pragma once
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstring>
 #include <fstream>
 #include <string>
-#include <string_view>
 
-/// Heuristics for recognizing transient machine faults in a failed test or compilation.
+/// Signs that a transient machine fault has disturbed a test or a compilation. Because a solution
+/// can fake all of them, they justify a retry but never "no result".
 namespace octet::grading {
 
 /// How many times we try a step before accepting a failure that looks transient.
 inline constexpr int max_attempts = 3;
 
-/// Whether an error message mentions resource exhaustion, a kill, or a program that failed to
-/// start. Because a solution can fake all of these, they justify a retry but never "no result".
-inline bool suggests_disturbance(std::string_view message) {
-  constexpr std::array errors{EAGAIN, EDQUOT, EIO, EMFILE, ENFILE, ENOBUFS, ENOMEM, ENOSPC};
-  constexpr std::array endings{"SIGKILL", "SIGTERM", "SIGINT",    "SIGHUP",
-                               "SIGSTOP", "SIGBUS",  "exit(125)", "exit(127)"};
-  const auto is_named = [&](const char* words) { return message.find(words) != message.npos; };
-  return std::ranges::any_of(errors, is_named, strerrordesc_np) ||
-         std::ranges::any_of(endings, is_named);
-}
+/// The errors with which a system call reports that the machine lacks a resource.
+inline constexpr std::array shortage_errors{EAGAIN, EDQUOT,  EIO,    EMFILE,
+                                            ENFILE, ENOBUFS, ENOMEM, ENOSPC};
+
+/// Whether a process may have been killed from outside or failed to start, given its wait status.
+bool suggests_disturbance(int status);
+
+/// Each of these tells the report, if there is one, about a sign of a disturbance.
+void note_system_error(int error);
+void note_unexpected_exit(int status);
+
+/// From now on, we also note every exception in this process that a shortage may have caused.
+void watch_for_shortages();
 
 /// Returns the kernel's count of OOM kills, or 0 if unavailable.
 inline long oom_kills() {

@@ -101,6 +101,7 @@ std::string WorkerProcess::stop_current() {
 
 void WorkerProcess::stop() {
   current_worker = nullptr;
+  import_disturbance();
   if (status_) return;
   kill(pid_, is_wrapped_ ? SIGTERM : SIGKILL);  // a jail kills its contents before exiting
   waitpid(pid_, nullptr, 0);
@@ -192,7 +193,13 @@ void WorkerProcess::wait_or_exit() {
   grading::import_prints(prints());
 }
 
+void WorkerProcess::import_disturbance() const {
+  Report* const ours = grading::report();
+  if (ours != nullptr && worker_report_->may_be_disturbed) ours->may_be_disturbed = true;
+}
+
 int WorkerProcess::import_exit_status(int status) {
+  import_disturbance();
   if (Report* const ours = grading::report()) {
     ours->has_worker_ended = true;
     ours->uncaught.set(std::string(worker_report_->uncaught.get()));

@@ -83,6 +83,7 @@ class WorkerProcess {
   explicit WorkerProcess(const std::vector<std::string>& command);
 
   void stop();
+  void import_disturbance() const;
   bool has_ended();
   void find_process();
   void share_a_cpu();

@@ -5,8 +5,6 @@ namespace octet::grading {
 /// From now on, records in the report where this thread, or its copy in a fork, last threw a
 /// std::exception. We have to do so at the throw, because the stack is gone by the time an
 /// exception is caught.
-///
-/// A sanitizer can replace our hook, in which case nothing is recorded.
 void record_throws();
 
 }  // namespace octet::grading
