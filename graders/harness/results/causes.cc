@@ -12,7 +12,10 @@ std::string cause_of(const TestResult& result) {
   const Outcome& outcome = result.outcome;
   if (!outcome.hung_function.empty()) return outcome.hung_function;
   if (!outcome.trace.empty()) return outcome.trace.front();
-  if (!outcome.violation.rule().empty()) return outcome.violation.rule();
+
+  // Doing something wrong and not doing it at all are different mistakes, even under one rule.
+  if (const std::string rule = outcome.violation.rule(); !rule.empty())
+    return outcome.violation.is_timeout ? rule + " timed out" : rule;
 
   if (!outcome.missing_code.empty()) return outcome.missing_code;
 

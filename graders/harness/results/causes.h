@@ -9,7 +9,7 @@ namespace octet::grading {
 using Failures = std::vector<const TestResult*>;
 
 /// Groups failures that probably share a cause, because they hang or crash at the same place, break
-/// the same rule, or fail the same check.
+/// the same rule in the same way, or fail the same check.
 ///
 /// Given `failures` in stage order, both the groups and their members are sorted simplest first,
 /// meaning by earliest part and then by shortest run.

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
+#include <map>
 #include <span>
 
 namespace octet::grading {
@@ -101,17 +103,16 @@ std::string other_causes(const Results& results, std::span<const Failures> cause
   std::string text =
       "\nFix that first. These tests fail in other ways, perhaps for the same mistake:\n";
 
-  Failures without_rule;
+  std::vector<std::string> rules;
+  std::map<std::string, Failures> by_rule;
   for (const Failures& cause : causes) {
     const std::string rule = cause.front()->outcome.violation.rule();
-    if (rule.empty()) {
-      without_rule.insert(without_rule.end(), cause.begin(), cause.end());
-    } else {
-      text += test_names("    rule " + rule + ":", cause);
-    }
+    if (!rule.empty() && !by_rule.contains(rule)) rules.push_back(rule);
+    std::ranges::copy(cause, std::back_inserter(by_rule[rule]));
   }
 
-  return text + test_names("   ", without_rule) +
+  for (const std::string& rule : rules) text += test_names("    rule " + rule + ":", by_rule[rule]);
+  return text + test_names("   ", by_rule[""]) +
          fmt::format("    see one: {}\n", rerun_command(results, *causes.front().front()));
 }
 

@@ -164,6 +164,15 @@ TEST(Scorecard, TheSimplestFailureStandsForItsCause) {
   EXPECT_LE(std::ranges::count(text, '\n'), 60) << text;
 }
 
+TEST(Scorecard, AMissedDeadlineHasItsOwnReportEvenUnderTheSameRule) {
+  Outcome late = breaking("7a.1", 6);
+  late.violation.is_timeout = true;
+
+  const std::string text = scorecard_of({late, breaking("7a.1", 3)});
+  EXPECT_NE(text.find("FAILED A.T1"), std::string::npos) << text;
+  EXPECT_NE(text.find("FAILED A.T2"), std::string::npos) << text;
+}
+
 TEST(Scorecard, FailuresOfOneCheckHaveOneCauseWhateverTheySay) {
   const auto failure = [](const char* text, const char* location) {
     Outcome outcome{.messages = {text}};
