@@ -94,12 +94,14 @@ std::string how_to_give_up(const Project& project, const StageFolder& stage, con
       const bool is_required = each.on_main_path || each.id == group.front().id;
       return is_required && !plan::is_done(project, each);
     };
-    if (std::ranges::none_of(group, is_unfinished)) continue;
 
     std::vector<Part> edited = group;
     std::erase_if(edited,
                   [&](const Part& each) { return !contains(all_edited, each.id, &Part::id); });
-    text += advice_about(stage, edited);
+    text += std::ranges::any_of(group, is_unfinished)
+                ? advice_about(stage, edited)
+                : fmt::format("Not borrowing {}, which you have written.\n",
+                              fmt::join(ids_of(edited), ", "));
   }
   return text;
 }
