@@ -154,7 +154,8 @@ Cycle find_cycle(const Trace& trace, const Stall& stall) {
 
   const auto best = std::ranges::min_element(alike, {}, [&](const auto& each) {
     const NodeId peer = trace.events[each.second.front() - 1].peer;
-    return std::pair(order_of_mention(trace, peer), -std::ssize(each.second));
+    const bool has_stopped = !go_on(trace, each.second);
+    return std::tuple(has_stopped, order_of_mention(trace, peer), -std::ssize(each.second));
   });
   return cycle_through(trace, best->second, stall.progress);
 }

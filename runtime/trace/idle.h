@@ -21,7 +21,7 @@ struct Cycle {
 };
 
 /// Returns the exchange that the stuck node has repeated most often since its last progress, or no
-/// steps if nothing repeats. An exchange with a node that the violation mentions is preferred.
+/// steps if nothing repeats. We prefer one that goes on to the end, then one with a mentioned node.
 Cycle find_cycle(const Trace& trace, const Stall& stall);
 
 /// Returns one round of what a node keeps trying in vain, such as an election, or no steps if there

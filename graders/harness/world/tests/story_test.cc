@@ -68,6 +68,27 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
             "node 2 ends with n 0\n");
 }
 
+TEST(Story, OfATimeoutShowsACycleThatGoesOnRatherThanOneThatHasStopped) {
+  const NodeId crashed = 3;
+  const std::string state = R"({"n":0})";
+  trace::Trace run{.violation = mention(1) + " waits for " + mention(crashed), .nodes = {1, 2, 3}};
+  for (const NodeId id : run.nodes)
+    run.events.push_back({.kind = start, .node = id, .state = state});
+
+  for (int second = 1; second <= 50; ++second) {
+    run.events.push_back({.kind = deliver,
+                          .at = std::chrono::seconds(second),
+                          .node = 1,
+                          .peer = second <= 10 ? crashed : NodeId(2),
+                          .name = "Heartbeat",
+                          .state = state});
+  }
+
+  std::string text;
+  for (const StoryLine& line : story_of(run, {}, /*is_timeout=*/true)) text += line.text + '\n';
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "occurs 40 times:\nnode 1 gets Heartbeat from 2", text);
+}
+
 TEST(Story, DoesNotCallTheStateBeforeAnExceptionFinal) {
   const trace::Trace run{.violation = mention(1),
                          .nodes = {1},
