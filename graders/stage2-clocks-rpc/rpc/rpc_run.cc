@@ -163,7 +163,11 @@ void RpcRun::end_in_trace(const CallRecord& call) {
 }
 
 void RpcRun::record_violation(Violation violation) {
-  if (violation_.empty()) violation_ = std::move(violation);
+  if (!violation_.empty() || violation.empty()) return;
+  violation_ = std::move(violation);
+
+  // The application may respond to this output before the world gets to check its invariants.
+  if (world_.latest_step() > 0) violation_.witnesses = {world_.latest_step()};
 }
 
 /// Describes the violation when an output's tag matches no open call.
