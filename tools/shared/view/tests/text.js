@@ -23,6 +23,19 @@ check('a nested field is not mistaken for the outer one of the same name', () =>
   assertEqual(detailedSummary(payload, names), 'Append: term 3, entries.term 1, size 2');
 });
 
+check('a long list makes room for the fields after it', () => {
+  const entry = { term: 1, command: 'x'.repeat(100) };
+  const content = JSON.stringify({ term: 3, entries: [entry, entry], leader_commit: 8 });
+  const summary = detailedSummary({ name: 'Append', content }, names);
+  assertEqual(summary, 'Append: term 3, 2 entries, leader_commit 8');
+});
+
+check('a long value makes room for the fields after it', () => {
+  const content = JSON.stringify({ command: 'x'.repeat(300), leader_commit: 8 });
+  const summary = detailedSummary({ name: 'Append', content }, names);
+  assertEqual(summary, `Append: "${'x'.repeat(30)}…, leader_commit 8`);
+});
+
 check('a random id is exact in the full text, and absent from a summary', () => {
   const payload = { name: 'Write', content: '{"actor":4565693514163747263,"leader_commit":3}' };
   assertEqual(fullText(payload), 'Write {actor: 4565693514163747263, leader_commit: 3}');

@@ -12,7 +12,7 @@ import { withTags } from '../text/prose.js';
 import { taggedSentence } from '../text/sentences.js';
 import { classNames, span } from '../util/dom.js';
 
-const maxSentenceLength = 240;
+const maxSentenceLength = 280;
 
 /**
  * Returns the children of the caption's paragraph: a badge, if there is one, and the text.

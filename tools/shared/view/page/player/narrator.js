@@ -12,7 +12,7 @@ import { plainWords } from '../topics/vocabulary.js';
 import { isAboutDisks } from './stops.js';
 
 /** The lengths of labels, in characters. */
-const room = { packet: 30, note: 36, focusInTour: 56, focus: 150 };
+const room = { packet: 30, note: 36, focusInTour: 56, focus: 240 };
 
 /** @type {Partial<Record<EventKind, string>>} */
 const notePrefixes = { fire: 'timer', input: 'input', emit: 'output', persist: 'writes' };

@@ -12,6 +12,7 @@ import { binaryPlaceholder } from './format.js';
  * @property {string} [field] the name with which the text of a number begins
  * @property {boolean} [isNumeric] numbers are the first to go when a label must be short
  * @property {boolean} [isNoise] binary data or a random id, which tells a reader nothing
+ * @property {Phrase} [list] stands for the list that has this phrase, as in '2 entries'
  */
 
 const fieldsWithNodeIds = [
@@ -63,17 +64,27 @@ export function phrasesOf(value, names, name = '') {
     return isTypeInVariant ? [{ text: name }, ...phrases] : phrases;
   }
 
-  if (items && items.length > maxListedObjects && items[0].fields) {
-    return [{ text: `${items.length} ${name}` }];
-  }
-
   // A list of numbers stays in one piece.
   if (items && !items.every(({ text }) => startsWithDigit(text))) {
-    return items.flatMap((item) => phrasesOf(item, names, name));
+    return phrasesOfItems(items, names, name);
   }
 
   const phrase = singlePhrase(value, names, name);
   return phrase ? [phrase] : [];
+}
+
+/**
+ * @param {Json[]} items
+ * @param {Names} names
+ * @param {string} name
+ * @returns {Phrase[]}
+ */
+function phrasesOfItems(items, names, name) {
+  const list = { text: `${items.length} ${name}` };
+  if (items.length > maxListedObjects && items[0].fields) return [list];
+
+  const phrases = items.flatMap((item) => phrasesOf(item, names, name));
+  return items.length > 1 ? phrases.map((phrase) => ({ ...phrase, list })) : phrases;
 }
 
 /**

@@ -4,6 +4,7 @@
 /** @import {Phrase} from './phrases.js' */
 import { formatJson, printable } from '../json/format.js';
 import { parseJson } from '../json/parse.js';
+import { unique } from '../util/lists.js';
 import { binaryPlaceholder, clipped } from './format.js';
 import { phrasesOf } from './phrases.js';
 
@@ -17,6 +18,10 @@ import { phrasesOf } from './phrases.js';
 /** A short summary keeps all phrases if they have at most this many characters together. */
 const maxUnabridgedLength = 30;
 const maxShortPhrases = 4;
+
+/** If a detailed summary's phrases are longer than this together, we abbreviate their values. */
+const maxDetailedLength = 130;
+const maxAbbreviatedPhraseLength = 32;
 
 /**
  * Whether there is more to the payload than its type.
@@ -41,7 +46,7 @@ export function fullText(payload) {
  * @param {Names} names
  */
 export function detailedSummary(payload, names) {
-  return joinPhrases(payload, meaningfulPhrases(payload, names));
+  return joinPhrases(payload, detailedPhrases(payload, names));
 }
 
 /**
@@ -51,7 +56,7 @@ export function detailedSummary(payload, names) {
  */
 export function parenthesizedSummary(payload, names) {
   const name = printable(payload.name);
-  const phrases = meaningfulPhrases(payload, names);
+  const phrases = detailedPhrases(payload, names);
   return phrases.length > 0 ? `${name} (${commaSeparated(phrases)})` : name;
 }
 
@@ -122,6 +127,23 @@ function phrasesIn(payload, names) {
  */
 function meaningfulPhrases(payload, names) {
   return phrasesIn(payload, names).filter(({ isNoise }) => !isNoise);
+}
+
+/**
+ * Any field may be the one that explains a bug, so a long content loses the items of its lists and
+ * the ends of its long values, rather than its last fields.
+ * @param {Payload} payload
+ * @param {Names} names
+ * @returns {Phrase[]}
+ */
+function detailedPhrases(payload, names) {
+  const all = meaningfulPhrases(payload, names);
+  if (commaSeparated(all).length <= maxDetailedLength) return all;
+
+  const withoutItems = unique(all.map((phrase) => phrase.list ?? phrase));
+  return withoutItems.map(({ text, field = '' }) => ({
+    text: clipped(text, field.length + maxAbbreviatedPhraseLength),
+  }));
 }
 
 /**
