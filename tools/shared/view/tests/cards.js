@@ -133,8 +133,12 @@ check('the board blames a server that drops a committed entry, and not the leade
   assertIncludes(board, 'committed, but gone from S2');
 });
 
-check('a client shows the call that has ended last, however many have begun since', () => {
-  const display = displayWith({ topic: 'rpc' }, { 7: 'client' });
+/**
+ * Returns the end of a run in which client 7 has made five calls, followed by these events.
+ * @param {Display} display
+ * @param {...Partial<RunEvent>} ending
+ */
+function afterFiveCalls(display, ...ending) {
   /** @type {Partial<RunEvent>[]} */
   const calls = [1, 2, 3, 4, 5].map((tag) => ({
     kind: 'input',
@@ -142,13 +146,44 @@ check('a client shows the call that has ended last, however many have begun sinc
     name: 'Call',
     content: { tag, body: `call ${tag}` },
   }));
-  const end = endOf(
-    display,
-    [7],
-    [...calls, { kind: 'emit', node: 7, name: 'Returned', content: { tag: 1, result: 'x' } }],
-  );
+  return endOf(display, [7], [...calls, ...ending]);
+}
 
+/** @type {(name: string, tag: number) => Partial<RunEvent>} */
+const outcome = (name, tag) => ({ kind: 'emit', node: 7, name, content: { tag, result: 'x' } });
+
+check('a client shows the call that has ended last, however many have begun since', () => {
+  const display = displayWith({ topic: 'rpc' }, { 7: 'client' });
+  const end = afterFiveCalls(display, outcome('Returned', 1));
   assertIncludes(cardText(display, end), 'call 1 | returned "x"');
+});
+
+/**
+ * Returns the tag of the overdue call, if the verdict names client 7.
+ * @param {...Partial<RunEvent>} ending
+ */
+function overdueTagAfter(...ending) {
+  const display = displayWith({ topic: 'rpc' }, {}, { cited: new Citations({ nodes: [7] }) });
+  return display.part.topic.overdueRequest?.(afterFiveCalls(display, ...ending))?.input.content.tag;
+}
+
+check('the oldest open call is overdue, even if an older one has timed out', () => {
+  assertEqual(overdueTagAfter(outcome('Unknown', 1), outcome('Returned', 2)), 3);
+});
+
+check('once all calls have ended, the oldest one without a result is overdue', () => {
+  const timeouts = [5, 2, 3, 4].map((tag) => outcome('Unknown', tag));
+  assertEqual(overdueTagAfter(outcome('Returned', 1), ...timeouts), 2);
+});
+
+check('a call that is lost in a crash is not overdue', () => {
+  assertEqual(overdueTagAfter({ kind: 'crash', node: 7 }), undefined);
+});
+
+check('a client shows the overdue call, however many have begun since', () => {
+  const cited = new Citations({ overdueInput: 0 });
+  const display = displayWith({ topic: 'rpc' }, { 7: 'client' }, { cited });
+  assertIncludes(cardText(display, afterFiveCalls(display)), 'call 1 | waiting');
 });
 
 check('the deliveries of a member that lags still line up with the others', () => {

@@ -9,9 +9,11 @@ export class Citations {
    * @param {string[]} [cited.values] strings, without their quotes
    * @param {number[]} [cited.indexes] positions in a replicated log
    * @param {number} [cited.failure] the index of the event that violates a safety rule
+   * @param {number} [cited.overdueInput] the index of the input of a request that is overdue
    */
-  constructor({ nodes = [], values = [], indexes = [], failure = -1 } = {}) {
+  constructor({ nodes = [], values = [], indexes = [], failure = -1, overdueInput = -1 } = {}) {
     this.failure = failure;
+    this.overdueInput = overdueInput;
     this.nodes = nodes;
     this.values = values.filter((value) => value !== '');
     this.indexes = indexes;
@@ -21,7 +23,7 @@ export class Citations {
    * Collects what the run's verdict mentions, which is nothing if the run has passed.
    * @param {Run} run
    */
-  static of({ head, witnesses, failure }) {
+  static of({ head, witnesses, failure, overdueInput }) {
     if (!head.violation) return new Citations();
 
     const indexes = witnesses.map(({ content }) => content?.index ?? content?.offset);
@@ -32,6 +34,7 @@ export class Citations {
       values: head.violation_values,
       indexes: indexes.filter(Number.isInteger),
       failure: hasWrongEvent ? failure?.index : undefined,
+      overdueInput: overdueInput?.index,
     });
   }
 

@@ -32,6 +32,7 @@ export function witnessKind(run, event) {
  */
 function kindOfFailure(run, failure) {
   const { head, events, operations } = run;
+  if (run.overdueInput) return 'Unanswered call';
   if (failure === unansweredInput(head, events, operations)) return 'Unanswered call';
 
   // If the test has marked nothing, we don't know that this event is the wrong one.
@@ -67,8 +68,11 @@ export function startOfStall(head, events, operations) {
     .at(-1);
 }
 
-/** @param {TraceHead} head */
-function lacksWitnessOfStall({ kind, witnesses }) {
+/**
+ * Whether the test has waited in vain, and marked no event.
+ * @param {TraceHead} head
+ */
+export function lacksWitnessOfStall({ kind, witnesses }) {
   return kind === 'progress' && witnesses.length === 0;
 }
 

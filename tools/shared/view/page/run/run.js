@@ -42,6 +42,8 @@ export class Run {
     this.witnesses = unique(present([...head.witnesses.map(eventWithNumber), decisive]));
     /** @type {RunEvent | undefined} the event that decides a failed run, or else the last one */
     this.failure = decisive ?? events.at(-1);
+    /** @type {RunEvent | undefined} the input of the request that the test has waited for */
+    this.overdueInput = undefined;
     this.internalEvents = new Set(data.internal.map(eventWithNumber));
 
     /** @type {Lane[]} */
@@ -76,6 +78,16 @@ export class Run {
       const from = to.cause;
       return from && isClientEvent(from) !== isClientEvent(to) ? [{ from, to }] : [];
     });
+  }
+
+  /**
+   * Attributes a stall to one request. The decisive event is then its end, or else its input.
+   * @param {{input: RunEvent, end: RunEvent | undefined}} request may have copies of the events
+   */
+  blame({ input, end }) {
+    this.overdueInput = this.events[input.index];
+    this.failure = this.events[(end ?? input).index];
+    this.witnesses = [this.failure];
   }
 
   /**

@@ -54,8 +54,7 @@ export function sortedByActivity(requests) {
 }
 
 /**
- * Keeps the requests that have begun or ended most recently, and those whose values are quoted by
- * a verdict.
+ * Keeps the requests that have begun or ended most recently, and those to which a verdict refers.
  * @param {Moment} at
  * @param {Request[]} requests
  * @param {number} count
@@ -63,7 +62,7 @@ export function sortedByActivity(requests) {
 export function recentRequests(at, requests, count) {
   /** @param {Request} request */
   const isCited = ({ input, end }) =>
-    at.cited.quotes(input.content) || at.cited.quotes(end?.content);
+    input.index === at.cited.overdueInput || at.cited.quotes([input.content, end?.content]);
 
   const byActivity = sortedByActivity(requests);
   const newest = byActivity.at(-1);

@@ -4,6 +4,7 @@
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {Names} from '../text/names.js' */
 /** @import {Moment} from './moment.js' */
+/** @import {Request} from './requests.js' */
 /** @import {Rows} from './rows.js' */
 
 /**
@@ -14,6 +15,8 @@
  *   uses other messages than ours
  * @property {(end: Moment) => string} [nounOf] what a test's report calls this node
  * @property {(failure: Moment) => RunEvent[]} [evidence] the events that explain a failure
+ * @property {(end: Moment) => Request | undefined} [overdueRequest] the request for which a test
+ *   has waited in vain, if the verdict names only its node
  * @property {SandboxTask} [sandbox]
  * @property {TourSettings} [tour]
  */

@@ -4,6 +4,8 @@
 /** @import {RunData} from '../run/recording.js' */
 import { createDisplay } from '../display.js';
 import { Citations } from '../run/citations.js';
+import { noNode } from '../run/events.js';
+import { lacksWitnessOfStall } from '../run/failure.js';
 import { Run } from '../run/run.js';
 import { Simplifier } from '../run/simplify.js';
 import { readTrace } from '../run/trace.js';
@@ -30,7 +32,10 @@ export function loadRuns(recordedRuns, part) {
       simplifier.apply(trace, data);
       simplifications.push(...simplifier.notes);
     }
-    return new Run(trace, data);
+
+    const run = new Run(trace, data);
+    if (run.head.is_timeout && lacksWitnessOfStall(run.head)) blameOverdueRequest(run, part);
+    return run;
   });
 
   const [first] = runs;
@@ -52,11 +57,29 @@ export function loadRuns(recordedRuns, part) {
 function nounsOf(run, part) {
   if (run.isTour) return run.head.nodes.map((id) => [id, part.nounOf(id)]);
 
-  // The topic needs a display, which can't have any names yet.
-  const display = createDisplay({ part, page: 'trace', names: new Names(new Map()) });
+  return endOf(run, part)
+    .ofEachNode()
+    .map((end) => [end.id, unlessFieldsDiffer(() => part.topic.nounOf?.(end)) ?? part.commonNoun]);
+}
 
-  return run.head.nodes.map((id) => {
-    const end = new Moment(run.log, display, run.events.length - 1, id);
-    return [id, unlessFieldsDiffer(() => part.topic.nounOf?.(end)) ?? part.commonNoun];
-  });
+/**
+ * The last change to a stalled node may concern any of its requests, so we ask the topic which one
+ * the test has been waiting for.
+ * @param {Run} run
+ * @param {Part} part
+ */
+function blameOverdueRequest(run, part) {
+  const request = unlessFieldsDiffer(() => part.topic.overdueRequest?.(endOf(run, part)));
+  if (request) run.blame(request);
+}
+
+/**
+ * Returns the end of a run for a topic to examine, while the nodes have no names yet.
+ * @param {Run} run
+ * @param {Part} part
+ */
+function endOf(run, part) {
+  const names = new Names(new Map());
+  const display = createDisplay({ part, page: 'trace', names, cited: Citations.of(run) });
+  return new Moment(run.log, display, run.events.length - 1, noNode);
 }

@@ -5,7 +5,7 @@
 /** @import {Request} from '../requests.js' */
 /** @import {Progress, Topic} from '../topic.js' */
 import { countOf, quoted } from '../../text/format.js';
-import { range, unique } from '../../util/lists.js';
+import { present, range, unique } from '../../util/lists.js';
 import { unlessFieldsDiffer } from '../moment.js';
 import { bestOf, between } from '../progress.js';
 import {
@@ -40,6 +40,7 @@ export const rpc = {
     covers: ['outputs', 'open', 'executing'],
   },
   evidence,
+  overdueRequest,
 
   sandbox: {
     steps: [
@@ -167,21 +168,39 @@ function executionRows(at, { showsResults = true } = {}) {
 }
 
 /**
- * Returns the bodies of the call that has ended last, and of the executions that a verdict quotes.
+ * The tests first wait for every call to end, and then expect results. Either check reports the
+ * oldest call that fails it.
+ * @param {Moment} runEnd
+ */
+function overdueRequest(runEnd) {
+  const calls = runEnd.cited.nodes.flatMap((id) => callsAt(runEnd.of(id)));
+  const open = calls.find(({ end }) => !end);
+  return open ?? calls.find(({ end }) => end?.kind === 'emit' && end.name !== 'Returned');
+}
+
+/**
+ * Returns the call that is overdue, or else the one that has ended last.
+ * @param {Moment} at
+ */
+function followedCall(at) {
+  const calls = at.ofEachNode().flatMap(callsAt);
+  const overdue = calls.find(({ input }) => input.index === at.cited.overdueInput);
+  return overdue ?? sortedByActivity(calls.filter(({ end }) => end)).at(-1);
+}
+
+/**
+ * Returns the bodies of the latest executions that a verdict quotes, and of the followed call. They
+ * all fit on a card.
  * @param {Moment} at
  */
 function relevantBodies(at) {
-  const ended = at
-    .ofEachNode()
-    .flatMap(callsAt)
-    .filter(({ end }) => end);
-  const last = sortedByActivity(ended).at(-1);
-
   const executions = at.ofEachNode().flatMap(executionsAt);
   const citedExecutions = executions.filter(({ input, end }) =>
     at.cited.quotes([input.content, end?.content]),
   );
-  return [...citedExecutions.map(({ input }) => input.content.body), last?.input.content.body];
+
+  const requests = present([...citedExecutions, followedCall(at)]);
+  return requests.slice(-maxShownCalls).map(({ input }) => input.content.body);
 }
 
 /** @param {Moment} at */
@@ -200,9 +219,15 @@ function serverRowsInTour(at) {
 
 /** @param {Moment} failure */
 function evidence(failure) {
+  // An overdue call may have been executed after the decisive event.
+  const isOverdue = failure.cited.overdueInput >= 0;
+  const nodes = (isOverdue ? failure.whole : failure).ofEachNode();
+  const requests = nodes.flatMap((at) => [...callsAt(at), ...executionsAt(at)]);
+
+  // If the list is too long, the page keeps its end.
   const bodies = relevantBodies(failure);
-  const requests = failure.ofEachNode().flatMap((at) => [...callsAt(at), ...executionsAt(at)]);
-  return requests.filter(({ input }) => bodies.includes(input.content.body)).flatMap(eventsOf);
+  const related = requests.filter(({ input }) => bodies.includes(input.content.body));
+  return present([...related, followedCall(failure)]).flatMap(eventsOf);
 }
 
 /**
