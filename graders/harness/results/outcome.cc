@@ -325,7 +325,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, step
                                    steps_after_failure, printed, trace_file, events, fingerprint,
                                    hung_function, seconds, cpu_seconds, work, violation, exhausted,
                                    audit, no_result, suspects_memory, can_be_played, story,
-                                   can_shrink, later_violations, missing_code, setup)
+                                   can_shrink, later_violations, missing_code, setup,
+                                   may_be_disturbed)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

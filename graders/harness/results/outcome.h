@@ -22,6 +22,7 @@ inline constexpr const char* audited_property = "a node depends only on its own 
 struct Outcome {
   bool passed = false;
   bool no_result = false;                     // a machine fault prevented a verdict
+  bool may_be_disturbed = false;              // set only by run_test_once(), whose caller can retry
   std::vector<FailureMessage> messages = {};  // reasons for the failure
   std::vector<std::string> trace = {};        // stack trace of a crash, innermost frame first
   std::vector<std::string> steps = {};        // the lines of log_step(), without numbers

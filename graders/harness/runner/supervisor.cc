@@ -223,7 +223,9 @@ Outcome run_test(TestInvocation invocation, const Limits& limits) try {
 }
 
 Outcome run_test_once(const TestInvocation& invocation, const Limits& limits) try {
-  return run_test_process(invocation, limits).outcome;
+  TestRun run = run_test_process(invocation, limits);
+  run.outcome.may_be_disturbed = may_be_disturbed(run, limits);
+  return run.outcome;
 } catch (const std::runtime_error& fault) {
   return no_result(fault.what());
 }

@@ -14,6 +14,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/runner/supervisor.h"
+#include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/replay_clock.h"
 
 namespace octet::grading {
@@ -129,6 +130,8 @@ std::optional<Auditor::Difference> Auditor::repeat_all(
     note_machine_fault(ending);
     return std::nullopt;
   }
+
+  if (replay.may_be_disturbed) note_disturbance();
   if (replay.events == 0) fail(fmt::format("the solution did not start for the audit: {}", ending));
 
   // The replay counts steps across all incarnations, so find the one in which it stopped.

@@ -13,10 +13,6 @@
 namespace octet::grading {
 namespace {
 
-void note_disturbance() {
-  if (report() != nullptr) report()->may_be_disturbed = true;
-}
-
 void note_cause_of_throw(void* object, const std::type_info& type) {
   const int latest_error = errno;
   if (is_graders_own(type)) return;
@@ -39,6 +35,10 @@ bool suggests_disturbance(int status) {
   constexpr int jail_has_failed = 125;
   constexpr int program_did_not_start = 127;
   return WEXITSTATUS(status) == jail_has_failed || WEXITSTATUS(status) == program_did_not_start;
+}
+
+void note_disturbance() {
+  if (report() != nullptr) report()->may_be_disturbed = true;
 }
 
 void note_system_error(int error) {

@@ -19,7 +19,10 @@ inline constexpr std::array shortage_errors{EAGAIN, EDQUOT,  EIO,    EMFILE,
 /// Whether a process may have been killed from outside or failed to start, given its wait status.
 bool suggests_disturbance(int status);
 
-/// Each of these tells the report, if there is one, about a sign of a disturbance.
+/// Tells the report, if there is one, that the test deserves another attempt should it fail.
+void note_disturbance();
+
+/// These call note_disturbance() if the machine may have caused the error or the exit.
 void note_system_error(int error);
 void note_unexpected_exit(int status);
 

@@ -17,6 +17,7 @@
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/kernel/process_tree.h"
 #include "graders/harness/sandbox/diagnostics/prints.h"
+#include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/sandbox.h"
 #include "graders/harness/sandbox/test_process.h"
 
@@ -137,6 +138,7 @@ WorkerProcess::WorkerProcess(const std::vector<std::string>& command,
 
 void WorkerProcess::wait_until_ready() {
   wait_or_exit();
+  is_ready_ = true;
   find_process();
 }
 
@@ -194,8 +196,7 @@ void WorkerProcess::wait_or_exit() {
 }
 
 void WorkerProcess::import_disturbance() const {
-  Report* const ours = grading::report();
-  if (ours != nullptr && worker_report_->may_be_disturbed) ours->may_be_disturbed = true;
+  if (worker_report_->may_be_disturbed) grading::note_disturbance();
 }
 
 int WorkerProcess::import_exit_status(int status) {
@@ -215,6 +216,7 @@ int WorkerProcess::import_exit_status(int status) {
 }
 
 void WorkerProcess::propagate_exit() {
+  if (!is_ready_) grading::note_disturbance();
   grading::import_prints(prints());
   const int status = import_exit_status(*status_);
   if (WIFSIGNALED(status)) raise(WTERMSIG(status));

@@ -97,6 +97,7 @@ class WorkerProcess {
   grading::Report* worker_report_;  // writable by the worker at any time
   bool is_wrapped_;                 // started via another program, such as a jail
   bool is_watched_ = false;         // whether our supervisor monitors this worker
+  bool is_ready_ = false;
   pid_t pid_ = -1;
   pid_t solution_pid_ = -1;
   std::uint32_t exchanges_ = 0;
