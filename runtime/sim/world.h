@@ -244,6 +244,7 @@ class World {
   /// The clients that have called a node.
   std::vector<trace::ClientId> clients() const { return {clients_.begin(), clients_.end()}; }
   bool is_up(NodeId id) const { return host(id).is_up(); }
+  bool is_cut(NodeId from, NodeId to) const { return network_.is_cut(from, to); }
 
   /// Returns the view() of a node, which must be up. Throws std::bad_any_cast if View is wrong.
   template <class View>

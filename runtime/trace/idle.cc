@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <string_view>
 #include <tuple>
 #include <utility>
@@ -89,6 +90,19 @@ Cycle cycle_through(const Trace& trace, const Steps& repetitions, std::uint64_t 
   return {.steps = steps, .count = repetitions.size(), .first = repetitions.front()};
 }
 
+/// Returns how often the rarest step of a round occurs after `since`. The others can be more
+/// frequent, for example because the network duplicates messages.
+std::size_t count_rounds(const Trace& trace, const Steps& round, std::uint64_t since) {
+  std::size_t fewest = trace.events.size();
+  for (const std::uint64_t step : round) {
+    const StepKey key = key_of(trace.events[step - 1]);
+    const auto is_alike = [&](const Event& event) { return key_of(event) == key; };
+    const auto count = std::ranges::count_if(std::span(trace.events).subspan(since), is_alike);
+    fewest = std::min(fewest, static_cast<std::size_t>(count));
+  }
+  return fewest;
+}
+
 /// Whether these steps have kept their pace up to the end of the run.
 bool go_on(const Trace& trace, const Steps& steps) {
   if (steps.size() < min_rounds) return false;
@@ -157,7 +171,10 @@ Cycle find_cycle(const Trace& trace, const Stall& stall) {
     const bool has_stopped = !go_on(trace, each.second);
     return std::tuple(has_stopped, order_of_mention(trace, peer), -std::ssize(each.second));
   });
-  return cycle_through(trace, best->second, stall.progress);
+
+  Cycle cycle = cycle_through(trace, best->second, stall.progress);
+  cycle.count = count_rounds(trace, cycle.steps, stall.progress);
+  return cycle;
 }
 
 Cycle find_repeated_attempt(const Trace& trace) {

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <span>
 #include <string_view>
 #include <tuple>
+
+#include "runtime/contains.h"
 
 namespace octet::trace {
 namespace {
@@ -72,6 +75,11 @@ bool is_last_of_its_type(const Trace& trace, std::uint64_t number) {
   });
 }
 
+bool is_between_mentioned_nodes(const Trace& trace, const Event& send) {
+  const std::vector<NodeId>& mentioned = trace.violation.mentions.nodes;
+  return contains(mentioned, send.node) && contains(mentioned, send.peer);
+}
+
 }  // namespace
 
 std::vector<std::uint64_t> lasting_losses(const Trace& trace, NodeId node, std::uint64_t since) {
@@ -91,6 +99,10 @@ std::vector<std::uint64_t> lasting_losses(const Trace& trace, NodeId node, std::
   Sends found = with_missing_values(trace, sends);
   for (const auto& [series, lost] : last_losses) {
     if (lost > std::max(since, last_arrivals[series])) found.push_back(lost);
+  }
+  for (const std::uint64_t number : sends | std::views::reverse) {
+    if (number <= since || !is_between_mentioned_nodes(trace, trace.events[number - 1])) continue;
+    if (is_last_of_its_type(trace, number)) found.push_back(number);
   }
   if (found.empty() && sends.size() == 1 && is_last_of_its_type(trace, sends.front())) return sends;
 

@@ -91,6 +91,30 @@ std::uint64_t next_step_sending(const trace::Trace& trace, std::uint64_t step,
   return next == trace.events.end() ? 0 : next->cause;
 }
 
+/// Returns the IDs of the messages of which no copy has arrived because of a fault.
+std::set<std::uint64_t> lost_messages(const trace::Trace& trace) {
+  std::set<std::uint64_t> lost;
+  for (const trace::Event& event : trace.events) {
+    if (event.kind == EventKind::lose) lost.insert(event.id);
+  }
+  for (const trace::Event& event : trace.events) {
+    if (event.kind == EventKind::deliver) lost.erase(event.id);
+  }
+  return lost;
+}
+
+/// Returns the first input that a node gets after its `output`, or 0 if it restarts before that.
+std::uint64_t input_after(const trace::Trace& trace, std::uint64_t output) {
+  const NodeId node = trace.events[output - 1].node;
+  for (std::uint64_t number = output + 1; number <= trace.events.size(); ++number) {
+    const trace::Event& event = trace.events[number - 1];
+    if (event.node != node) continue;
+    if (event.kind == EventKind::start) return 0;
+    if (event.kind == EventKind::input) return number;
+  }
+  return 0;
+}
+
 /// Messages are of the same sort if they have the same type and agree on whether a flag is false.
 struct Sort {
   bool is_refusal;
@@ -130,19 +154,29 @@ std::vector<Lead> history_of_value(const trace::Trace& trace) {
 
   // Without the braces, we also find the fields in a message that lists them among its own.
   const std::string fields = value->substr(1, value->size() - 2);
+  const std::set<std::uint64_t> lost = lost_messages(trace);
+
   std::vector<Lead> leads;
   std::set<std::string_view> types;
   for (std::uint64_t number = trace.events.size(); number > 0; --number) {
     const trace::Event& event = trace.events[number - 1];
-    const bool is_shown = event.kind <= EventKind::input || event.kind == EventKind::emit;
+    const bool is_lost = event.kind == EventKind::send && lost.contains(event.id);
+    const bool is_shown =
+        event.kind <= EventKind::input || event.kind == EventKind::emit || is_lost;
     if (!is_shown || !has_field(event.json, fields) || !types.insert(event.name).second) continue;
 
-    leads.push_back({number});
+    leads.push_back({number, is_lost ? " (lost)" : ""});
     if (types.size() == max_types) break;
   }
 
   if (leads.empty()) return {};
   const trace::Event& last = trace.events[leads.front().event - 1];
+  if (last.kind == EventKind::emit) {
+    if (const std::uint64_t input = input_after(trace, leads.front().event); input > 0)
+      leads.push_back({input});
+    return leads;
+  }
+
   const std::uint64_t sender = trace::sending_step(trace, leads.front().event);
   if (sender == 0) return leads;
 

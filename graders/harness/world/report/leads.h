@@ -19,9 +19,10 @@ struct Lead {
 /// out, and the last expiry of a timer that is normally reset or canceled in time.
 std::vector<Lead> leads_for_deadline(const trace::Trace& trace);
 
-/// Returns the last step of each type that contains a struct which the violation is about
-/// (about.h). If the last of all is a delivery, we add the step that sent the message and the one
-/// that sent the next of its type, which may have superseded it.
+/// Returns the last step or lost message of each type that contains a struct which the violation is
+/// about (about.h). If the last of all is a delivery, we add the step that sent the message and the
+/// one that sent the next of its type, which may have superseded it. If it is an output, we add the
+/// node's next input, which is usually the application's response.
 std::vector<Lead> history_of_value(const trace::Trace& trace);
 
 /// For a step in which a timer fires, returns the step that set it and the node's last message

@@ -10,6 +10,7 @@
 #include <set>
 #include <string_view>
 
+#include "runtime/text/count_of.h"
 #include "runtime/trace/idle.h"
 #include "runtime/trace/stall.h"
 
@@ -139,7 +140,7 @@ Routine standstill_of(const trace::Trace& trace, const trace::Stall& stall) {
   const trace::Cycle cycle = trace::find_cycle(trace, stall);
   Routine routine{.sentence = describe_standstill(trace, stall), .round = round_of(cycle)};
   if (cycle.count > 0)
-    routine.sentence += fmt::format("; this kind of cycle occurs {} times:", cycle.count);
+    routine.sentence += "; this kind of cycle occurs " + count_of(cycle.count, "time") + ':';
   return routine;
 }
 

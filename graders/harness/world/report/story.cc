@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -322,7 +323,17 @@ class Story {
     // In a long run, the events that share a value with the failure are our only reliable guide.
     const bool is_essential = reason == decisive || (reason == origin && !is_shrunk());
     const int rank = reason + (is_essential ? 0 : rank_step * counts_[reason]++);
-    lines_.emplace(number, StoryLine{rank, when(at(number).at), text});
+    const std::string time = predates_trace(number) ? "earlier" : when(at(number).at);
+    lines_.emplace(number, StoryLine{rank, time, text});
+  }
+
+  /// A trace that begins late opens with a note, followed by the faults that are still in effect.
+  bool predates_trace(std::uint64_t number) const {
+    const trace::Event& first = trace_.events.front();
+    const bool begins_late = first.kind == EventKind::note && first.at > Duration();
+    return begins_late && at(number).at == first.at &&
+           contains(std::array{EventKind::crash, EventKind::pause, EventKind::cut},
+                    at(number).kind);
   }
 
   std::string when(Duration time) const {

@@ -25,6 +25,12 @@ std::string best_lines(trace::Events events, const trace::Event& violation) {
   return story.at(0).text + '\n' + story.at(1).text + '\n' + story.at(2).text;
 }
 
+std::string story_of_timeout(const trace::Trace& run) {
+  std::string text;
+  for (const StoryLine& line : story_of(run, {}, /*is_timeout=*/true)) text += line.text + '\n';
+  return text;
+}
+
 TEST(Story, OfABadRecoveryShowsWhatSetTheStateAndWhatWasWritten) {
   EXPECT_EQ(best_lines(
                 {{.kind = start, .node = 1, .state = R"({"term":0})"},
@@ -57,15 +63,61 @@ TEST(Story, OfATimeoutShowsOneRoundOfTheCycle) {
         {.kind = deliver, .node = 2, .peer = 1, .id = id, .name = "Ask", .state = state});
   }
 
-  std::string text;
-  for (const StoryLine& line : story_of(run, {}, /*is_timeout=*/true)) text += line.text + '\n';
-  EXPECT_EQ(text,
+  EXPECT_EQ(story_of_timeout(run),
             "node 2 shows no progress after 0.000 s, sends nothing, and has no timer; this kind of "
             "cycle occurs 50 times:\n"
             "node 1's Retry fires\n  sends Ask to 2\n"
             "node 2 gets Ask from 1 again\n"
             "node 1 ends with n 0\n"
             "node 2 ends with n 0\n");
+}
+
+TEST(Story, OfATimeoutDoesNotCountDuplicatesAsRounds) {
+  const std::string state = R"({"n":0})";
+  trace::Trace run{.violation = mention(2), .nodes = {1, 2}};
+  trace::Events& events = run.events;
+  for (const NodeId id : run.nodes) events.push_back({.kind = start, .node = id, .state = state});
+
+  for (std::uint64_t id = 1; id <= 50; ++id) {
+    events.push_back({.kind = fire, .node = 1, .name = "Retry", .state = state});
+    events.push_back(
+        {.kind = send, .node = 1, .peer = 2, .id = id, .cause = events.size(), .name = "Ask"});
+
+    const trace::Event copy{
+        .kind = deliver, .node = 2, .peer = 1, .id = id, .name = "Ask", .state = state};
+    events.insert(events.end(), 2, copy);
+  }
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "occurs 50 times", story_of_timeout(run));
+}
+
+TEST(Story, OfATimeoutShowsTheLostMessageWithTheAwaitedValue) {
+  const Description task("a task is late", {.values = {R"({"task":7})"}});
+  const trace::Trace run{
+      .violation = task,
+      .nodes = {1, 2},
+      .events = {
+          {.kind = start, .node = 1},
+          {.kind = send, .node = 1, .peer = 2, .id = 1, .name = "Assign", .json = R"({"task":7})"},
+          {.kind = lose, .node = 1, .peer = 2, .id = 1}}};
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "node 1 sends Assign to 2 (lost): task 7",
+                      story_of_timeout(run));
+}
+
+TEST(Story, DoesNotDateAFaultThatIsOlderThanTheTrace) {
+  constexpr std::chrono::seconds begin{100};
+  const trace::Trace run{.violation = mention(1),
+                         .nodes = {1, 2},
+                         .events = {{.kind = note, .at = begin, .text = "the end of a long run"},
+                                    {.kind = crash, .at = begin, .node = 2},
+                                    {.kind = crash, .at = 2 * begin, .node = 1}}};
+
+  std::string text;
+  for (const StoryLine& line : story_of(run, {}, /*is_timeout=*/true))
+    text += line.when + ": " + line.text + '\n';
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "earlier: node 2 crashes\n200.000 s: node 1 crashes",
+                      text);
 }
 
 TEST(Story, OfATimeoutShowsACycleThatGoesOnRatherThanOneThatHasStopped) {
@@ -84,9 +136,8 @@ TEST(Story, OfATimeoutShowsACycleThatGoesOnRatherThanOneThatHasStopped) {
                           .state = state});
   }
 
-  std::string text;
-  for (const StoryLine& line : story_of(run, {}, /*is_timeout=*/true)) text += line.text + '\n';
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "occurs 40 times:\nnode 1 gets Heartbeat from 2", text);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "occurs 40 times:\nnode 1 gets Heartbeat from 2",
+                      story_of_timeout(run));
 }
 
 TEST(Story, DoesNotCallTheStateBeforeAnExceptionFinal) {
