@@ -72,8 +72,10 @@ NodeId Cluster::id_of_worker(std::size_t index) const {
 NodeId Cluster::add_worker() {
   const NodeId id = id_of_worker(workers_.size());
   workers_.push_back(id);
-  idle_since_[id] = world_.now();
-  world_.add(id, [config = config_] { return grading::audited<make_worker>(config); });
+  world_.add(id, [this, id] {
+    idle_since_[id] = world_.now();  // a restart ends any attempt
+    return grading::audited<make_worker>(config_);
+  });
   world_.listen<WorkerOutput>(id, [this, id](const WorkerOutput& output) {
     if (const auto* what = std::get_if<Execute>(&output)) {
       execute(id, *what);
@@ -375,9 +377,13 @@ void Cluster::expect_released() {
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;
     if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) continue;
-    fail(describe("the job has been over for {}, but {} still waits for work",
+
+    const Running* const current = running(worker);
+    const std::string activity =
+        current == nullptr ? "" : "\n  it is still executing " + to_string(current->what.task);
+    fail(describe("the job has been over for {}, but {} hasn't reported Released",
                   codec::duration_text(within), to_string(worker)) +
-         grading::about({coordinator}) + cite("6b.8").as_timeout());
+         grading::about({coordinator}) + cite("6b.8").as_timeout() + activity);
   }
 }
 

@@ -172,6 +172,7 @@ class Cluster {
   Description missing_input(const Task& task, NodeId worker) const;
   Description longest_pause() const;
   std::optional<NodeId> long_idle_worker() const;
+  bool is_available(NodeId worker) const;
   Duration idle_time(NodeId worker) const;
   Description unfinished_work() const;
   [[noreturn]] void fail_late(const Description& expected) const;

@@ -121,10 +121,16 @@ Description Cluster::missing_input(const Task& task, NodeId worker) const {
 std::optional<NodeId> Cluster::long_idle_worker() const {
   const Duration longest_wait = 2 * load_.worker_timeout;  // for a heartbeat and for locality
   for (const NodeId worker : workers_) {
-    if (!world_.is_up(worker) || running_.contains(worker)) continue;
+    if (!is_available(worker) || running(worker) != nullptr) continue;
     if (idle_time(worker) > longest_wait) return worker;
   }
   return std::nullopt;
+}
+
+/// Whether the worker is running and can exchange messages with the coordinator.
+bool Cluster::is_available(NodeId worker) const {
+  return world_.is_up(worker) && !world_.is_cut(worker, coordinator) &&
+         !world_.is_cut(coordinator, worker);
 }
 
 Duration Cluster::idle_time(NodeId worker) const {
@@ -137,7 +143,7 @@ Cluster::Obstacle Cluster::explain_slow_progress() const {
   Duration busy = busy_time_;
   std::int64_t workers_up = 0;
   for (const NodeId worker : workers_) {
-    if (world_.is_up(worker)) ++workers_up;
+    if (is_available(worker)) ++workers_up;
     if (const Running* current = running(worker)) busy += world_.now() - current->since;
   }
 
@@ -164,7 +170,7 @@ Cluster::Obstacle Cluster::explain_slow_progress() const {
 Description Cluster::longest_pause() const {
   std::optional<Pause> longest = longest_pause_;
   for (const NodeId worker : workers_) {
-    if (!world_.is_up(worker) || running(worker) != nullptr) continue;
+    if (!is_available(worker) || running(worker) != nullptr) continue;
     if (!longest || idle_time(worker) > longest->time) longest = {worker, idle_time(worker)};
   }
   if (!longest) return "";

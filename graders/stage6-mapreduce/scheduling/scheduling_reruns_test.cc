@@ -36,34 +36,42 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
   });
 }
 
-/// Two reduce attempts report a crashed worker only after its map tasks have been rerun elsewhere.
+enum class Crash : std::uint8_t { permanent, with_restart };
+
+/// Two reduce attempts report a crashed worker only after its map tasks have been rerun.
+void report_a_loss_late(World& world, Crash crash) {
+  Cluster cluster(world, {.workers = 7, .maps = 14, .reduces = 120, .worker_timeout = 4s});
+  cluster.start_job();
+  cluster.wait_for_maps();
+
+  cluster.stall_failed_fetches(/*count=*/2);
+  world.run_for(10s);
+  world.crash(cluster.workers()[1]);
+  if (crash == Crash::with_restart) world.restart(cluster.workers()[1]);
+  world.run_for(2 * cluster.recovery_time());
+
+  const std::vector<std::size_t> before = cluster.map_attempts();
+  const bool has_recovered = cluster.lost_outputs().empty();
+
+  cluster.time_out_stalled_fetches();
+  world.run_until([&] { return has_recovered && cluster.map_attempts() != before; }, 10s);
+  for (std::size_t map = 0; has_recovered && map < before.size(); ++map) {
+    if (cluster.map_attempts()[map] == before[map]) continue;
+    fail(describe("map task {} already has a new output, but it was rerun after a reduce task "
+                  "failed to fetch the old one",
+                  map) +
+         cite("6b.10"));
+  }
+  cluster.expect_done(/*faults=*/1);
+}
+
 GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
             "a report about an output that has since been replaced reruns no map task" +
                 cite("6b.10")) {
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.workers = 7, .maps = 14, .reduces = 120, .worker_timeout = 4s});
-    cluster.start_job();
-    cluster.wait_for_maps();
+  simulate({.options = limited, .runs = 3}, report_a_loss_late, Crash::permanent);
 
-    cluster.stall_failed_fetches(/*count=*/2);
-    world.run_for(10s);
-    world.crash(cluster.workers()[1]);
-    world.run_for(2 * cluster.recovery_time());
-
-    const std::vector<std::size_t> before = cluster.map_attempts();
-    const bool has_recovered = cluster.lost_outputs().empty();
-
-    cluster.time_out_stalled_fetches();
-    world.run_until([&] { return has_recovered && cluster.map_attempts() != before; }, 10s);
-    for (std::size_t map = 0; has_recovered && map < before.size(); ++map) {
-      if (cluster.map_attempts()[map] == before[map]) continue;
-      fail(describe("map task {} already has a new output, but it was rerun after a reduce task "
-                    "failed to fetch the old one",
-                    map) +
-           cite("6b.10"));
-    }
-    cluster.expect_done(/*faults=*/1);
-  });
+  // A worker that comes back may produce the new output itself, so its ID doesn't identify one.
+  simulate({.options = limited, .runs = 6}, report_a_loss_late, Crash::with_restart);
 }
 
 }  // namespace
