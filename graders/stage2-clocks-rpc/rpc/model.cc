@@ -99,7 +99,7 @@ class DistinctDraws final : public grading::NodeWrapper {
   }
   std::any view() const override { return incarnation_; }
   Shown show(List list, std::string_view bytes) const override {
-    if (list == List::record && bytes == restart_marker) return {"OneMoreLife", "{}"};
+    if (list == List::record && bytes == restart_marker) return {"MarkerAddedByTheTest", "{}"};
     return node_->show(list, bytes);
   }
 

@@ -102,7 +102,7 @@ std::string crash_hint(const TestResult& test) {
   constexpr std::string_view nudge =
       "What does your code take for granted there? Check whether the unexpected value came with "
       "the input,\nwhich may be invalid, late or a duplicate, or was left behind by an earlier "
-      "event.\n";
+      "event. If a timer has fired,\nask whether its purpose still exists.\n";
 
   const std::string frame = own_frame(test);
   if (!frame.empty()) {
