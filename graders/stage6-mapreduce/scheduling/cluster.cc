@@ -214,7 +214,9 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
   }
 
   if (unreachable.map_tasks.empty()) return;
-  if (fetches_to_stall_ == 0) {
+
+  const bool is_own_output = current->what.sources[unreachable.map_tasks.front()] == worker;
+  if (fetches_to_stall_ == 0 || is_own_output) {
     answer(worker, unreachable);
     return;
   }

@@ -84,6 +84,7 @@ class Cluster {
     inject_failures(task, std::numeric_limits<std::uint32_t>::max());
   }
   /// Makes the next `count` failed fetches block their attempts, like connections to a dead host.
+  /// A worker that misses an output on its own disk still notices at once.
   void stall_failed_fetches(std::size_t count) { fetches_to_stall_ = count; }
   /// Ends the stalled attempts with Unreachable.
   void time_out_stalled_fetches();

@@ -38,16 +38,19 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
 
 enum class Crash : std::uint8_t { permanent, with_restart };
 
-/// Two reduce attempts report a crashed worker only after its map tasks have been rerun.
-void report_a_loss_late(World& world, Crash crash) {
+/// Some reduce attempts report a crashed worker only after its map tasks have been rerun.
+void report_a_loss_late(World& world, Crash crash, std::size_t late_reports) {
   Cluster cluster(world, {.workers = 7, .maps = 14, .reduces = 120, .worker_timeout = 4s});
   cluster.start_job();
   cluster.wait_for_maps();
 
-  cluster.stall_failed_fetches(/*count=*/2);
+  cluster.stall_failed_fetches(late_reports);
   world.run_for(10s);
   world.crash(cluster.workers()[1]);
-  if (crash == Crash::with_restart) world.restart(cluster.workers()[1]);
+  if (crash == Crash::with_restart) {
+    world.run_for(2s);  // too short for the timeout, but long enough for other attempts to begin
+    world.restart(cluster.workers()[1]);
+  }
   world.run_for(2 * cluster.recovery_time());
 
   const std::vector<std::size_t> before = cluster.map_attempts();
@@ -68,10 +71,13 @@ void report_a_loss_late(World& world, Crash crash) {
 GRADED_TEST(Scheduling, ALateReportOfALoss, 1,
             "a report about an output that has since been replaced reruns no map task" +
                 cite("6b.10")) {
-  simulate({.options = limited, .runs = 3}, report_a_loss_late, Crash::permanent);
+  simulate({.options = limited, .runs = 3}, report_a_loss_late, Crash::permanent,
+           /*late_reports=*/2U);
 
-  // A worker that comes back may produce the new output itself, so its ID doesn't identify one.
-  simulate({.options = limited, .runs = 6}, report_a_loss_late, Crash::with_restart);
+  // While the others wait, the restarted worker redoes its own tasks. The new outputs thus have
+  // the same location as the old ones.
+  simulate({.options = limited, .runs = 3}, report_a_loss_late, Crash::with_restart,
+           /*late_reports=*/6U);
 }
 
 }  // namespace
