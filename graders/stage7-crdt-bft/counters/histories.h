@@ -10,6 +10,7 @@
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/counters/replicas.h"
+#include "graders/stage7-crdt-bft/counters/shrink.h"
 
 namespace octet::crdt::model {
 
@@ -67,16 +68,18 @@ void run_all_histories(const std::vector<typename Type::Operation>& updates, con
       if (length > 1 && history % all_steps >= all_updates) continue;
 
       Replicas<Type> replicas(ids);
-      for (std::size_t i = 0; i < length; ++i, history /= all_steps) {
-        const std::size_t step = history % all_steps;
-        const std::size_t site = step % size;
-        if (step < all_updates) {
-          replicas.update(site, updates[step / size]);
-        } else {
-          const std::size_t distance = 1 + (step - all_updates) / size;
-          replicas.merge((site + distance) % size, replicas.save(site));
+      shrink_on_failure(replicas, [&] {
+        for (std::size_t i = 0; i < length; ++i, history /= all_steps) {
+          const std::size_t step = history % all_steps;
+          const std::size_t site = step % size;
+          if (step < all_updates) {
+            replicas.update(site, updates[step / size]);
+          } else {
+            const std::size_t distance = 1 + (step - all_updates) / size;
+            replicas.merge((site + distance) % size, replicas.save(site));
+          }
         }
-      }
+      });
     }
   }
 }
@@ -93,24 +96,26 @@ void run_random_histories(std::size_t runs) {
     Type type;
 
     const std::size_t steps = 5 + run / 4;  // short runs come first, as they are easier to read
-    for (std::size_t step = 0; step < steps; ++step) {
-      const std::size_t site = random.below(3);
-      // Of 100 steps, 45 are updates, 20 send a state, 31 merge one, and 4 are crashes.
-      const std::uint64_t what = random.below(100);
-      if (what < 45) {
-        replicas.update(site, type.random(random));
-      } else if (what < 65 || replicas.states() == 0) {
-        replicas.save(site);
-      } else if (what < 96) {
-        replicas.merge(site, random.below(replicas.states()));
-      } else {
-        replicas.restore(site, random.below(replicas.states()), ids.next());
+    shrink_on_failure(replicas, [&] {
+      for (std::size_t step = 0; step < steps; ++step) {
+        const std::size_t site = random.below(3);
+        // Of 100 steps, 45 are updates, 20 send a state, 31 merge one, and 4 are crashes.
+        const std::uint64_t what = random.below(100);
+        if (what < 45) {
+          replicas.update(site, type.random(random));
+        } else if (what < 65 || replicas.states() == 0) {
+          replicas.save(site);
+        } else if (what < 96) {
+          replicas.merge(site, random.below(replicas.states()));
+        } else {
+          replicas.restore(site, random.below(replicas.states()), ids.next());
+        }
       }
-    }
 
-    replicas.exchange();
-    for (const std::size_t site : {ann, bob, cem}) replicas.update(site, type.random(random));
-    replicas.exchange();
+      replicas.exchange();
+      for (const std::size_t site : {ann, bob, cem}) replicas.update(site, type.random(random));
+      replicas.exchange();
+    });
   }
 }
 
@@ -126,25 +131,27 @@ void run_drawn_histories(std::size_t runs) {
     Type type;
 
     const std::uint64_t crash_interval = log_uniform(random, 63);
-    for (std::uint64_t left = 2 + log_uniform(random, 100); left > 0; --left) {
-      const std::size_t writer = random.below(3);
-      replicas.update(writer, type.random(random));
-      const std::size_t latest = replicas.save(writer);
+    shrink_on_failure(replicas, [&] {
+      for (std::uint64_t left = 2 + log_uniform(random, 100); left > 0; --left) {
+        const std::size_t writer = random.below(3);
+        replicas.update(writer, type.random(random));
+        const std::size_t latest = replicas.save(writer);
 
-      // Recent states are much more likely than old ones.
-      const auto draw_state = [&] { return latest + 1 - log_uniform(random, latest + 1); };
-      if (grading::one_in(random, crash_interval)) {
-        replicas.restore(writer, grading::one_in(random, 8) ? draw_state() : latest, ids.next());
+        // Recent states are much more likely than old ones.
+        const auto draw_state = [&] { return latest + 1 - log_uniform(random, latest + 1); };
+        if (grading::one_in(random, crash_interval)) {
+          replicas.restore(writer, grading::one_in(random, 8) ? draw_state() : latest, ids.next());
+        }
+
+        for (std::uint64_t merges = random.below(3); merges > 0; --merges) {
+          const std::size_t reader = random.below(3);
+          replicas.merge(reader, draw_state());
+          replicas.expect_surviving_updates(reader);
+        }
       }
 
-      for (std::uint64_t merges = random.below(3); merges > 0; --merges) {
-        const std::size_t reader = random.below(3);
-        replicas.merge(reader, draw_state());
-        replicas.expect_surviving_updates(reader);
-      }
-    }
-
-    replicas.exchange();
+      replicas.exchange();
+    });
   }
 }
 
@@ -158,21 +165,23 @@ void run_final_updates(const std::vector<typename Type::Operation>& updates) {
     Replicas<Type> replicas({random.next(), random.next(), random.next()});
     typename Replicas<Type>::Value value;
 
-    for (int round = 0; round < 3; ++round) {
-      std::vector<typename Type::Operation> last;
-      for (const std::size_t site : {ann, bob, cem}) {
-        for (std::uint64_t left = random.below(4); left > 0; --left) {
-          const auto& update = updates[random.below(updates.size())];
-          replicas.update(site, update);
-          if (left == 1) last.push_back(update);
+    shrink_on_failure(replicas, [&] {
+      for (int round = 0; round < 3; ++round) {
+        std::vector<typename Type::Operation> last;
+        for (const std::size_t site : {ann, bob, cem}) {
+          for (std::uint64_t left = random.below(4); left > 0; --left) {
+            const auto& update = updates[random.below(updates.size())];
+            replicas.update(site, update);
+            if (left == 1) last.push_back(update);
+          }
         }
-      }
 
-      if (last.empty()) continue;
-      value = Type::allowed_values(value, last).front();
-      replicas.exchange();
-      replicas.expect(value);
-    }
+        if (last.empty()) continue;
+        value = Type::allowed_values(value, last).front();
+        replicas.exchange();
+        replicas.expect(value);
+      }
+    });
   }
 }
 

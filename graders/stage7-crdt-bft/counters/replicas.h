@@ -5,15 +5,18 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <exception>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/stage7-crdt-bft/counters/difference.h"
 #include "runtime/codec/shown.h"
 #include "stage7-crdt-bft/api/solution.h"
 
@@ -22,6 +25,8 @@ namespace octet::crdt::model {
 inline constexpr std::size_t ann = 0;
 inline constexpr std::size_t bob = 1;
 inline constexpr std::size_t cem = 2;
+
+enum class Action : std::uint8_t { update, save, merge, merge_current, restore };
 
 /// Drives one replica per site, failing the test as soon as a step violates either property:
 ///
@@ -46,7 +51,21 @@ class Replicas {
   using Replica = decltype(Type::make(ReplicaId{}));
   using Value = decltype(Type::query(*std::declval<Replica>()));
 
-  explicit Replicas(const std::vector<ReplicaId>& ids) : first_ids_(ids) {
+  /// Records one call, so that shrink.h can repeat it.
+  struct Step {
+    Action action;
+    std::size_t site = 0;
+    Operation what = {};     // for update
+    std::size_t state = 0;   // for save, merge and restore
+    std::size_t sender = 0;  // for merge_current
+    ReplicaId id = 0;        // for restore
+  };
+  struct History {
+    std::vector<ReplicaId> ids;  // of each site's first replica
+    std::vector<Step> steps = {};
+  };
+
+  explicit Replicas(const std::vector<ReplicaId>& ids) : history_{ids} {
     const std::vector<std::string> names = {"Ann", "Bob", "Cem"};
     for (std::size_t i = 0; i < ids.size(); ++i) sites_.push_back({names.at(i), ids[i]});
     for (const Site& site : sites_) expect_convergence(site);
@@ -54,21 +73,15 @@ class Replicas {
   /// Logs the trace only on failure, because a test runs thousands of histories.
   ~Replicas() {
     if (std::uncaught_exceptions() == 0) return;
-    for (const std::string& line : trace_) grading::log_step(line);
-
-    // The ids come last so that they are never cut off. Large ones can be the cause of a failure.
-    std::vector<std::string> ids;
-    for (std::size_t i = 0; i < sites_.size(); ++i) {
-      ids.push_back(fmt::format("{} {}", sites_[i].name, first_ids_[i]));
-    }
-    grading::log_step(fmt::format("(initial replica ids: {})", fmt::join(ids, ", ")));
+    for (const std::string& line : replacement_.value_or(lines())) grading::log_step(line);
   }
 
   void update(std::size_t site, const Operation& what) {
     Site& actor = sites_.at(site);
     const Shown shown = codec::shown(what);
-    trace_.push_back(
-        fmt::format("{} shows {}, and does {}{}", actor.name, text(actor), shown.name, shown.json));
+    history_.steps.push_back({.action = Action::update, .site = site, .what = what});
+    narrate(actor, fmt::format("does {}{}", shown.name, shown.json));
+    ++actor.version;
 
     updates_.push_back({what, actor.seen});
     actor.seen.insert(updates_.size() - 1);
@@ -79,9 +92,13 @@ class Replicas {
   /// Snapshots a replica's state and returns a handle for merge() or restore().
   std::size_t save(std::size_t site) {
     const Site& actor = sites_.at(site);
-    trace_.push_back(
-        fmt::format("{} shows {}, and sends state {}", actor.name, text(actor), states_.size()));
-    states_.push_back({actor.replica->state(), actor.seen});
+    history_.steps.push_back({.action = Action::save, .site = site, .state = states_.size()});
+    narrate(actor, fmt::format("sends state {}", states_.size()));
+    states_.push_back({.bytes = actor.replica->state(),
+                       .seen = actor.seen,
+                       .sender = site,
+                       .version = actor.version,
+                       .line = trace_.size() - 1});
 
     if (states_.back().bytes.empty()) {
       grading::fail(
@@ -89,25 +106,27 @@ class Replicas {
                       actor.name) +
           Type::rule());
     }
+
+    trace_.back().is_shown = false;  // until the state is merged late
     return states_.size() - 1;
   }
 
   void merge(std::size_t site, std::size_t state) {
-    Site& actor = sites_.at(site);
-    trace_.push_back(
-        fmt::format("{} shows {}, and merges state {}", actor.name, text(actor), state));
-
-    actor.replica->merge(states_.at(state).bytes);
-    actor.seen.insert(states_[state].seen.begin(), states_[state].seen.end());
-    observe(actor);
+    history_.steps.push_back({.action = Action::merge, .site = site, .state = state});
+    deliver(sites_.at(site), state);
   }
 
   /// Simulates a crash by replacing the site's replica with a new one that merges `state`.
   void restore(std::size_t site, std::size_t state, ReplicaId id) {
-    sites_.at(site) = {sites_.at(site).name, id};
+    history_.steps.push_back({.action = Action::restore, .site = site, .state = state, .id = id});
+    Site& actor = sites_.at(site);
+    actor.replica = Type::make(id);
+    actor.seen.clear();
+    ++actor.version;
     has_restored_ = true;
-    trace_.push_back(fmt::format("{} crashes, and has a new replica {}", sites_[site].name, id));
-    merge(site, state);
+
+    trace_.push_back({fmt::format("{} crashes, and has a new replica {}", actor.name, id)});
+    deliver(actor, state);
   }
 
   /// Merges every site's state into every site.
@@ -143,6 +162,26 @@ class Replicas {
   }
 
   std::size_t states() const { return states_.size(); }
+  const History& history() const { return history_; }
+
+  /// Returns the trace of the steps so far.
+  std::vector<std::string> lines() const {
+    std::vector<std::string> lines;
+    for (const Line& line : trace_) {
+      if (line.is_shown) lines.push_back(line.text);
+    }
+
+    // The ids come last so that they are never cut off. Large ones can be the cause of a failure.
+    std::vector<std::string> ids;
+    for (std::size_t i = 0; i < sites_.size(); ++i) {
+      ids.push_back(fmt::format("{} {}", sites_[i].name, history_.ids[i]));
+    }
+    lines.push_back(fmt::format("(initial replica ids: {})", fmt::join(ids, ", ")));
+    return lines;
+  }
+
+  /// Makes a failure log these lines in place of the trace.
+  void log_instead(std::vector<std::string> lines) { replacement_ = std::move(lines); }
 
  private:
   /// Indexes into updates_.
@@ -157,13 +196,40 @@ class Replicas {
     std::string name;
     Replica replica;
     Updates seen = {};
+    std::size_t version = 0;  // counts the steps that may have changed the state
   };
   struct State {
     Bytes bytes;
     Updates seen;
+    std::size_t sender = 0;
+    std::size_t version = 0;  // the sender's, when it sent this state
+    std::size_t line = 0;     // index into trace_
+  };
+  struct Line {
+    std::string text;
+    bool is_shown = true;
   };
 
-  static std::string text(const Site& site) { return codec::to_json(Type::query(*site.replica)); }
+  void narrate(const Site& actor, const std::string& action) {
+    const std::string value = codec::to_json(Type::query(*actor.replica));
+    trace_.push_back({fmt::format("{} shows {}, and {}", actor.name, value, action)});
+  }
+
+  void deliver(Site& actor, std::size_t number) {
+    const State& state = states_.at(number);
+    const Site& sender = sites_[state.sender];
+    if (sender.version == state.version) {
+      narrate(actor, fmt::format("merges {}'s current state", sender.name));
+    } else {
+      trace_[state.line].is_shown = true;
+      narrate(actor, fmt::format("merges {}'s state {}", sender.name, number));
+    }
+    ++actor.version;
+
+    actor.replica->merge(state.bytes);
+    actor.seen.insert(state.seen.begin(), state.seen.end());
+    observe(actor);
+  }
 
   /// Returns the rules to cite in a failure. In both 7a and 7b, rule 1 is about local updates, rule
   /// 5 about convergence and rule 6 about backups.
@@ -215,8 +281,9 @@ class Replicas {
 
     std::vector<std::string> texts;
     for (const Value& value : expected) texts.push_back(codec::to_json(value));
-    grading::fail(fmt::format("{} must show {}, but shows {}", site.name, fmt::join(texts, " or "),
-                              codec::to_json(shown)) +
+    grading::fail(fmt::format("{} must show {}, but shows {}{}", site.name,
+                              fmt::join(texts, " or "), codec::to_json(shown),
+                              difference(expected.front(), shown)) +
                   rules(site));
   }
 
@@ -227,13 +294,15 @@ class Replicas {
 
     grading::fail(
         fmt::format("{} has seen the same updates as {} had earlier, so it must also show {}, but "
-                    "it shows {}",
-                    site.name, name, codec::to_json(before), codec::to_json(shown)) +
+                    "it shows {}{}",
+                    site.name, name, codec::to_json(before), codec::to_json(shown),
+                    difference(before, shown)) +
         rules(site));
   }
 
-  std::vector<ReplicaId> first_ids_;
-  std::vector<std::string> trace_;
+  History history_;
+  std::vector<Line> trace_;
+  std::optional<std::vector<std::string>> replacement_;
   std::vector<Site> sites_;
   std::vector<Update> updates_;
   std::vector<State> states_;
