@@ -3,85 +3,21 @@
 #include <algorithm>
 #include <chrono>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "graders/harness/cost.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
+#include "graders/stage8-capstone/health/breaker_fixture.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/count_of.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::grader {
 namespace {
 
 using namespace std::chrono_literals;
-
-/// Drives a circuit breaker using a manually advanced clock.
-class BreakerFixture {
- public:
-  explicit BreakerFixture(BreakerConfig config = {}) : breaker_(make_breaker(config)) {
-    grading::log_step(fmt::format("a new breaker has min_requests = {} and a window of {} ms",
-                                  config.min_requests, config.window / 1ms));
-  }
-
-  /// Admits and finishes one request per character: '+' is a success, '-' a failure, and '4' a
-  /// client error.
-  void run(const std::string& results) {
-    grading::log_step(fmt::format("at {} s, requests succeed (+), fail (-) or get a 404 (4): {}",
-                                  (now - begin) / 1s, results));
-    for (const char result : results) finish(must_admit(), result);
-  }
-
-  Ticket must_admit() {
-    const auto ticket = breaker_->admit(now);
-    require(ticket.has_value(), cite("8b.5"),
-            "the breaker is closed and must admit the request, but it rejects it");
-    return *ticket;
-  }
-
-  void finish(Ticket ticket, char result) {
-    breaker_->finished(ticket,
-                       result == '+'   ? Outcome::success
-                       : result == '-' ? Outcome::failure
-                                       : Outcome::client_error,
-                       now);
-  }
-
-  /// Like finish(), but shows the result in the log.
-  void finish_trial(Ticket ticket, char result) {
-    grading::log_step(fmt::format("a trial with ticket {} ends: {}", ticket.number, result));
-    finish(ticket, result);
-  }
-
-  void wait(std::chrono::seconds time) {
-    grading::log_step(fmt::format("{} s pass", time.count()));
-    now += time;
-  }
-
-  /// Offers 100 simultaneous requests and returns the tickets issued.
-  std::vector<Ticket> admit_100() {
-    std::vector<Ticket> tickets;
-    for (int i = 0; i < 100; ++i) {
-      if (const auto ticket = breaker_->admit(now)) tickets.push_back(*ticket);
-    }
-    return tickets;
-  }
-
-  std::vector<Ticket> expect_admitted(std::size_t count, const Violation& why) {
-    std::vector<Ticket> tickets = admit_100();
-    grading::log_step(
-        fmt::format("100 requests arrive, and admit() lets {} through", tickets.size()));
-    if (tickets.size() == count) return tickets;
-    grading::fail(why + fmt::format("; of 100 requests {} must be admitted, but {} are", count,
-                                    tickets.size()));
-  }
-
-  static constexpr Clock::time_point begin = Clock::time_point(1h);
-  Clock::time_point now = begin;
-
- private:
-  std::unique_ptr<AnyBreaker> breaker_;
-};
 
 GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 4,
             "the breaker opens once enough requests have failed, and no earlier" + cite("8b.5")) {
@@ -120,6 +56,8 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 4,
 void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
   BreakerFixture fixture(
       {.window = window, .open_time = window});  // the next request finds it open
+  grading::log_step(
+      "100 requests arrive per window, of which the first 337 succeed and the rest fail");
   for (int i = 0; i < 337; ++i, fixture.now += window / 100) {
     fixture.finish(fixture.must_admit(), '+');
   }
@@ -148,7 +86,7 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1,
   for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
   const Ticket slow = idle.must_admit();
 
-  idle.wait(20s);
+  idle.now += 20s;
   grading::log_step("a request that was admitted 20 s ago fails");
   idle.finish(slow, '-');
   idle.run("-");
@@ -184,20 +122,20 @@ GRADED_TEST(
         cite("8b.6")) {
   BreakerFixture fixture;
   fixture.run("----------");
-  fixture.wait(4s);
+  fixture.now += 4s;
   fixture.expect_admitted(0, "open_time is 5 s, and 4 s have passed" + cite("8b.6"));
 
-  fixture.wait(2s);
+  fixture.now += 2s;
   std::vector<Ticket> trials =
       fixture.expect_admitted(2, "open_time is over, and trial_requests is 2" + cite("8b.6"));
   fixture.finish_trial(trials[0], '+');
-  fixture.wait(10s);
+  fixture.now += 10s;
   fixture.expect_admitted(0, "one of the two trials is still in flight" + cite("8b.6"));
   fixture.finish_trial(trials[1], '-');
-  fixture.wait(4s);
+  fixture.now += 4s;
   fixture.expect_admitted(0, "a trial failed 4 s ago, and open_time is 5 s" + cite("8b.6"));
 
-  fixture.wait(2s);
+  fixture.now += 2s;
   trials = fixture.expect_admitted(2, "another open_time is over" + cite("8b.6"));
   fixture.finish_trial(trials[0], '+');
   fixture.expect_admitted(0, "only one of the two new trials has succeeded" + cite("8b.6"));
@@ -214,61 +152,68 @@ GRADED_TEST(Breaker, AClientErrorFreesATrial, 1,
 
   trial.now += 6s;
   for (int i = 0; i < 10; ++i) {
-    for (const Ticket ticket : trial.admit_100()) trial.finish(ticket, '4');
+    for (const Ticket ticket : trial.admit_100()) trial.finish_trial(ticket, '4');
   }
   trial.expect_admitted(
       2, "all trial requests were client errors, so the host must be tried again" + cite("8b.6"));
 }
 
 /// Repeatedly opens and closes a breaker that should trip when `threshold` out of `min_requests`
-/// results are failures. Before each check, we finish a request from an earlier state, which must
-/// have no effect.
-void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
+/// results are failures. If `has_stale_results`, we finish a request from an earlier state before
+/// each check, which must have no effect.
+void play_rounds(const BreakerConfig& config, std::size_t threshold, bool has_stale_results) {
   // A breaker that counts in buckets may be off by a tenth of the window in either direction.
   const Clock::duration surely_within_window = config.window * 89 / 100;
   const Clock::duration surely_beyond_window = config.window * 111 / 100;
 
   BreakerFixture fixture(config);
   Random random(grading::seed(), "breaker");
-  std::vector<Ticket> old;
+  std::vector<std::pair<Ticket, const char*>> old;  // each with the kind of its request
 
   const auto expect = [&](std::size_t count, const Violation& why) {
     if (!old.empty()) {
       std::swap(old[random.below(old.size())], old.back());
       const char result = "+-4"[random.below(3)];
-      grading::log_step(
-          fmt::format("a request from before the last state change ends: {}", result));
-      fixture.finish(old.back(), result);
+      const auto [ticket, kind] = old.back();
+      if (has_stale_results) fixture.finish_stale(ticket, kind, result);
       old.pop_back();
     }
-    return fixture.expect_admitted(count, why);
+    return fixture.expect_admitted_quietly(count, why);
   };
 
   for (int round = 0; round < 20; ++round) {
     // 1. Report min_requests results within 89% of a window, with either just enough failures to
     //    trip or one too few. In the latter case, let the results expire.
     const bool opens = random.below(3) != 0;
+    const std::size_t failures = opens ? threshold : threshold - 1;
     std::vector<char> results(config.min_requests, '+');
-    std::fill_n(results.begin(), opens ? threshold : threshold - 1, '-');
+    std::fill_n(results.begin(), failures, '-');
     grading::shuffle(results, random);
+
     std::vector<Ticket> slow = expect(100, "the breaker is closed" + cite("8b.5", "8b.6", "8b.7"));
     fixture.run({results.begin(), results.end() - 1});
     fixture.now += surely_within_window;
-    expect(100, "the breaker has seen one result fewer than min_requests" +
+    expect(100, fmt::format("the window must hold {}, and min_requests is {}",
+                            count_of(results.size() - 1, "result"), results.size()) +
                     cite("8b.5", "8b.6", "8b.7"));
-    fixture.run({results.back()});
+    fixture.finish(fixture.must_admit(), results.back());
+    fixture.log(fmt::format("a request {}; {} of {} have failed, so it must {}",
+                            verb_of(results.back()), failures, results.size(),
+                            opens ? "open" : "stay closed"));
     if (!opens) fixture.now += surely_beyond_window;
 
-    for (bool is_open = opens; is_open;) {
+    const char* kind = "request";  // of those in `slow`
+    for (bool is_open = opens; is_open; kind = "trial") {
       // 2. While open, the breaker rejects everything until open_time has passed.
       slow.resize(std::min<std::size_t>(slow.size(), 20));
-      old.insert(old.end(), slow.begin(), slow.end());
-      expect(0, "the failure threshold was reached, or a trial request failed" +
-                    cite("8b.5", "8b.6", "8b.7"));
+      for (const Ticket ticket : slow) old.emplace_back(ticket, kind);
+      expect(0, "the breaker has just had to open" + cite("8b.5", "8b.6", "8b.7"));
       fixture.now += config.open_time - 1ms;
       expect(0, "1 ms of open_time is left" + cite("8b.6", "8b.7"));
       fixture.now += 2ms + random.below(2) * 1h;
       slow = expect(config.trial_requests, "open_time is over" + cite("8b.6", "8b.7"));
+      fixture.log(
+          fmt::format("open_time is over, and it admits {}", count_of(slow.size(), "trial")));
 
       // 3. Finish the trials one by one. A failure reopens the breaker and repeats step 2.
       for (is_open = false; !is_open && !slow.empty(); slow.pop_back()) {
@@ -276,13 +221,31 @@ void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
         expect(0, "the breaker is half-open and its trial requests have not all finished" +
                       cite("8b.6", "8b.7"));
         if (random.below(3) == 0) {
-          fixture.finish(slow.back(), '4');
+          fixture.finish_trial(slow.back(), '4', ", so another must take its place");
           slow.back() = expect(1, "a trial has ended with a client error" + cite("8b.6"))[0];
         }
+
         is_open = random.below(2UL * config.trial_requests) == 0;
-        fixture.finish(slow.back(), is_open ? '-' : '+');
+        if (is_open) {
+          fixture.finish_trial(slow.back(), '-', ", so it must reopen");
+        } else {
+          fixture.finish_trial(slow.back(), '+',
+                               slow.size() == 1 ? ", so it must close and forget results" : "");
+        }
       }
     }
+  }
+}
+
+/// Plays the rounds without stale results first, so that a report mentions those only if they
+/// matter.
+void expect_rounds(const BreakerConfig& config, std::size_t threshold) {
+  play_rounds(config, threshold, /*has_stale_results=*/false);
+  try {
+    play_rounds(config, threshold, /*has_stale_results=*/true);
+  } catch (const grading::Failed& failed) {
+    grading::fail(failed.violation +
+                  "\nThe same steps pass without the stale results, which must be ignored.");
   }
 }
 
@@ -293,7 +256,7 @@ GRADED_TEST(Breaker, HalfOpen, 4,
   BreakerFixture fixture({.trial_requests = count});
   fixture.run("----------");
 
-  fixture.wait(6s);
+  fixture.now += 6s;
   std::vector<Ticket> trials = fixture.expect_admitted(count, "open_time is over" + cite("8b.6"));
 
   fixture.finish_trial(trials[0], '+');
@@ -301,7 +264,7 @@ GRADED_TEST(Breaker, HalfOpen, 4,
   fixture.expect_admitted(
       0, "a trial request has failed, so the breaker is open again" + cite("8b.6"));
 
-  fixture.wait(6s);
+  fixture.now += 6s;
   const Ticket late = trials[2];
   trials = fixture.expect_admitted(count, "another open_time is over" + cite("8b.6"));
 

@@ -1,13 +1,13 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/stage8-capstone/health/weight_of.h"
-#include "graders/stage8-capstone/require.h"
 
 namespace octet::service::grader {
 namespace {
@@ -17,6 +17,8 @@ using namespace std::chrono_literals;
 /// Repeatedly ejects and restores host 7, interleaving events that must not affect its health.
 struct FlappingHost {
   void run(int rounds) {
+    grading::log_step(
+        fmt::format("a new Health has fall = {} and rise = {}", config.fall, config.rise));
     health->set_hosts(hosts);
     for (int round = 0; round < rounds; ++round) {
       const bool by_checks = random.below(2) == 0;
@@ -80,7 +82,11 @@ struct FlappingHost {
   }
 
   void expect_healthy(bool is_healthy) {
-    grading::log_step("the list is set again, host 2 has results, and host 7 a client error");
+    if (is_healthy != was_healthy) {
+      grading::log_step(is_healthy ? "(host 7 must now be back)" : "(host 7 must now be out)");
+    }
+    was_healthy = is_healthy;
+
     now += random.below(2) * 1h;
     grading::shuffle(hosts, random);
     for (Host& host : hosts) host.weight = 1 + static_cast<std::uint32_t>(random.below(3));
@@ -91,10 +97,20 @@ struct FlappingHost {
     health->checked(2, other_number += 1ULL << 32, random.below(2) == 0, now);
     if (has_late_results && !is_new) check(number - 1, random.below(2) == 0);
 
-    require((weight_of(*health, 7, now) > 0) == is_healthy,
-            cite(has_late_results ? "8b.2" : "8b.1"),
-            "fall is {} and rise is {}, so host 7 must be {} now, but usable() {} it", config.fall,
-            config.rise, is_healthy ? "healthy" : "out", is_healthy ? "omits" : "includes");
+    if ((weight_of(*health, 7, now) > 0) != is_healthy) report_wrong_health(is_healthy);
+  }
+
+  [[noreturn]] void report_wrong_health(bool is_healthy) const {
+    // These events appear only once, so that the results for host 7 fit on the screen.
+    grading::log_step(
+        "(before each call of usable(), the list was set again, host 2 had results, and host 7 had "
+        "a client error)");
+
+    const Citation rule = cite(has_late_results ? "8b.2" : "8b.1");
+    const std::string why = fmt::format("fall is {} and rise is {}, so host 7 must be {} now",
+                                        config.fall, config.rise, is_healthy ? "healthy" : "out");
+    grading::fail(is_healthy ? unused_host(*health, 7, now, why, rule)
+                             : why + ", but usable() includes it" + rule);
   }
 
   HealthConfig config;
@@ -105,6 +121,7 @@ struct FlappingHost {
   Clock::time_point now = start;
   std::uint64_t number = 0;
   std::uint64_t other_number = 0;
+  bool was_healthy = true;
   bool is_new = true;  // no check of host 7 has arrived since it joined
 };
 

@@ -56,8 +56,10 @@ class WatchedHost {
   }
 
   void expect_up(const char* why) const {
-    require(weight_of(*health_, 7) > 0, cite("8b.1"),
-            "{}, so host 7 must be up, but usable() omits it", why);
+    if (weight_of(*health_, 7) == 0) {
+      grading::fail(unused_host(*health_, 7, start, fmt::format("{}, so host 7 must be up", why),
+                                cite("8b.1")));
+    }
     require(weight_of(*health_, 7) == 100 * weight_, cite("8b.4"),
             "host 7 has weight {}, so usable() must report {} hundredths, but it reports {}",
             weight_, 100 * weight_, weight_of(*health_, 7));
@@ -66,8 +68,10 @@ class WatchedHost {
   void expect_out(const char* why) const {
     require(weight_of(*health_, 7) == 0, cite("8b.1"),
             "{}, so host 7 must be out, but usable() includes it", why);
-    require(weight_of(*health_, 2) > 0, cite("8b.1"),
-            "only host 7 has failed, but usable() omits host 2");
+    if (weight_of(*health_, 2) == 0) {
+      grading::fail(unused_host(*health_, 2, start, "only host 7 has failed, so host 2 must be up",
+                                cite("8b.1")));
+    }
   }
 
  private:
@@ -186,6 +190,9 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
   for (const Host& host : hosts) health->checked(host.id, 1, host.id.value < size, start);
 
   hosts.resize(size);  // removed hosts must not affect the percentage
+  grading::log_step(
+      fmt::format("a new Health has {} hosts, of which {} fail and then leave the list",
+                  size + removed_hosts, removed_hosts));
   health->set_hosts(hosts);
 
   // Four passes over the hosts, which eject and restore them in turn.
@@ -193,6 +200,9 @@ void expect_panic_threshold(std::uint32_t size, std::uint32_t percent, std::uint
     const std::uint32_t index = step % size;
     const bool recovers = step / size % 2 == 1;
     health->checked(index, 2 + step, recovers, start);
+    grading::log_step(fmt::format(
+        "a check of host {} {}", index,
+        recovers ? "passes, so it is back and begins a slow start" : "fails, so it is out"));
     const std::uint32_t healthy = recovers ? index + 1 : size - index - 1;
 
     for (const auto& [id, weight] : hosts) {
@@ -231,6 +241,7 @@ GRADED_TEST(Health, PanicThreshold, 4,
 void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
   const auto health = make_health({.fall = 1, .rise = 1, .slow_start = time});
   const std::uint32_t full = 100 * weight;
+  grading::log_step(fmt::format("a new Health has slow_start = {} ms", time / 1ms));
 
   // A host starts with at most a third of its weight, and has between a quarter and three quarters
   // halfway through (8b.4).
@@ -247,6 +258,8 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
     health->set_hosts({{.id = 7, .weight = weight}, {.id = 2}});
     health->checked(7, ++number, /*passed=*/false, now);
     now += time / 10;
+    grading::log_step(
+        "host 7 goes out and comes back, then passes more checks as the list is set again");
 
     for (int step = 0; step <= steps; ++step, now += time / ramp_steps) {
       health->checked(7, ++number, /*passed=*/true, now);
