@@ -1,11 +1,13 @@
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
 #include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/count_of.h"
 
 namespace octet::service::grader {
 namespace {
@@ -32,6 +34,46 @@ std::vector<Host> change_hosts(AnyBalancer& balancer, std::uint32_t unit, Random
   balancer.set_hosts(hosts);
   std::erase_if(hosts, [](const Host& host) { return host.weight == 0; });
   return hosts;
+}
+
+std::string describe_list(const std::vector<Host>& hosts) {
+  std::vector<std::string> entries;
+  for (const Host& host : hosts)
+    entries.push_back(fmt::format("{}:{}", host.id.value, host.weight));
+  return fmt::format("[{}] (host:weight)", fmt::join(entries, ", "));
+}
+
+void pick_from_changing_lists(Algorithm algorithm) {
+  const auto balancer = make_balancer(algorithm, {});
+  require(!balancer->pick(client(0)), cite("8a.1"),
+          "pick() returned a host, although the host list is empty");
+
+  std::vector<Host> hosts = equal_hosts(5);
+  list_hosts(*balancer, hosts);
+  pick_many(*balancer, hosts, /*count=*/20);
+
+  const Host gone = hosts[1];
+  hosts.erase(hosts.begin() + 1);  // the removed host can still have requests in progress
+  hosts[2].weight = 0;
+  list_hosts(*balancer, hosts);
+  pick_many(*balancer, hosts, /*count=*/20);
+  grading::log_step(fmt::format("a request to host {} finishes", gone.id.value));
+  balancer->finished(gone.id);
+  pick_many(*balancer, hosts, /*count=*/20);
+
+  hosts.push_back(gone);
+  list_hosts(*balancer, hosts);
+  require(pick_many(*balancer, hosts, /*count=*/200).contains(gone.id), cite("8a.1"),
+          "host {} is back in the list, but gets none of 200 requests", gone.id.value);
+
+  list_hosts(*balancer, {});
+  require(!balancer->pick(client(0)), cite("8a.1"),
+          "pick() returned a host, although all hosts were removed");
+
+  for (Host& host : hosts) host.weight = 0;
+  list_hosts(*balancer, hosts);
+  require(!balancer->pick(client(0)), cite("8a.1"),
+          "pick() returned a host, although every host's weight is 0");
 }
 
 }  // namespace
@@ -110,36 +152,38 @@ std::string to_string(const Picks& picks) {
   return text.empty() ? "no host" : text;
 }
 
+std::unique_ptr<AnyBalancer> new_balancer(Algorithm algorithm, std::uint64_t seed) {
+  grading::log_step(fmt::format("a new balancer has the seed {}", seed));
+  return make_balancer(algorithm, {.seed = seed});
+}
+
+void list_hosts(AnyBalancer& balancer, const std::vector<Host>& hosts) {
+  grading::log_step("set_hosts() lists " + describe_list(hosts));
+  balancer.set_hosts(hosts);
+}
+
 void expect_only_listed_hosts(Algorithm algorithm) {
-  const auto balancer = make_balancer(algorithm, {});
-  require(!balancer->pick(client(0)), cite("8a.1"),
-          "pick() returned a host, although the host list is empty");
+  // If this scenario passes, its steps would only distract from a later failure of the same test.
+  std::vector<std::string> steps;
+  try {
+    const grading::LogRedirect redirect([&](const std::string& step) { steps.push_back(step); });
+    pick_from_changing_lists(algorithm);
+  } catch (...) {
+    for (const std::string& step : steps) grading::log_step(step);
+    throw;
+  }
+}
 
-  std::vector<Host> hosts = equal_hosts(5);
-  balancer->set_hosts(hosts);
-  pick_many(*balancer, hosts, /*count=*/20);
-
-  const Host gone = hosts[1];
-  hosts.erase(hosts.begin() + 1);  // the removed host can still have requests in progress
-  hosts[2].weight = 0;
-  balancer->set_hosts(hosts);
-  pick_many(*balancer, hosts, /*count=*/20);
-  balancer->finished(gone.id);
-  pick_many(*balancer, hosts, /*count=*/20);
-
-  hosts.push_back(gone);
-  balancer->set_hosts(hosts);
-  require(pick_many(*balancer, hosts, /*count=*/200).contains(gone.id), cite("8a.1"),
-          "host {} is back in the list, but gets none of 200 requests", gone.id.value);
-
-  balancer->set_hosts({});
-  require(!balancer->pick(client(0)), cite("8a.1"),
-          "pick() returned a host, although all hosts were removed");
-
-  for (Host& host : hosts) host.weight = 0;
-  balancer->set_hosts(hosts);
-  require(!balancer->pick(client(0)), cite("8a.1"),
-          "pick() returned a host, although every host's weight is 0");
+void Choice::fail(const Violation& violation, grading::CallSite site) const {
+  grading::log_step(fmt::format("a new balancer starts and finishes requests, with {} to the list",
+                                count_of(list_changes, "change")));
+  for (const Host& host : hosts) {
+    if (!once_absent.contains(host.id)) continue;
+    grading::log_step(fmt::format(
+        "host {} leaves or is drained with requests in progress, and returns", host.id.value));
+  }
+  grading::log_step("the hosts with a weight are now " + describe_list(hosts));
+  grading::fail(violation, site);
 }
 
 std::vector<Host> Choice::less_loaded_hosts() {
@@ -162,6 +206,8 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
   Picks in_progress;
   std::vector<NodeId> requests;
   std::vector<Choice> choices;
+  std::size_t list_changes = 0;
+  std::set<NodeId> once_absent;
 
   // The list stays fixed at first. Requests start slightly more often than they finish, so the load
   // grows over time.
@@ -172,6 +218,11 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
   for (std::size_t step = 0; step < steps; ++step) {
     if (step >= first_change && step % steps_per_change == 0) {
       hosts = change_hosts(*balancer, unit, random);
+      ++list_changes;
+      for (const auto& [host, count] : in_progress) {
+        if (count > 0 && std::ranges::find(hosts, host, &Host::id) == hosts.end())
+          once_absent.insert(host);
+      }
     }
 
     if (!requests.empty() && random.below(100) < finish_percent) {
@@ -184,7 +235,11 @@ std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit)
 
     requests.push_back(pick_one(*balancer, hosts, client(step % 2)));
     const Host chosen = *std::ranges::find(hosts, requests.back(), &Host::id);
-    choices.push_back({.chosen = chosen, .hosts = hosts, .in_progress = in_progress});
+    choices.push_back({.chosen = chosen,
+                       .hosts = hosts,
+                       .in_progress = in_progress,
+                       .list_changes = list_changes,
+                       .once_absent = once_absent});
     ++in_progress[requests.back()];
   }
   return choices;

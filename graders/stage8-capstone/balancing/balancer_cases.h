@@ -2,9 +2,12 @@
 
 #include <cstddef>
 #include <map>
+#include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "graders/harness/graded_test.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::grader {
@@ -41,6 +44,13 @@ std::vector<NodeId> hosts_of_clients(AnyBalancer& balancer, const std::vector<Ho
 /// Formats `picks` as "host 7: 3, host 12: 1".
 std::string to_string(const Picks& picks);
 
+/// Like make_balancer(), but marks in the log where the steps of this balancer begin.
+std::unique_ptr<AnyBalancer> new_balancer(Algorithm algorithm,
+                                          std::uint64_t seed = grading::seed());
+
+/// Calls set_hosts() and logs the list.
+void list_hosts(AnyBalancer& balancer, const std::vector<Host>& hosts);
+
 /// Checks that requests never go to unlisted, removed or zero-weight hosts (8a.1).
 void expect_only_listed_hosts(Algorithm algorithm);
 
@@ -49,6 +59,11 @@ struct Choice {
   Host chosen;
   std::vector<Host> hosts;  // excludes hosts of weight 0
   Picks in_progress;        // includes hosts that have left the list
+  std::size_t list_changes = 0;
+  std::set<NodeId> once_absent;  // hosts that were unlisted or drained with requests in progress
+
+  /// Fails the test, and logs what has happened to the list.
+  [[noreturn]] void fail(const Violation& violation, grading::CallSite site = {}) const;
 
   /// Returns the hosts that are less loaded than `chosen`, both with and without counting the new
   /// request.

@@ -112,11 +112,13 @@ GRADED_TEST(BoundedHash, BoundsHoldAsHostsChange, 1,
     for (const Host& host : choice.hosts) weights += host.weight;
 
     const std::size_t load = choice.in_progress[choice.chosen.id];
-    require(100 * load * weights <= max_load_percent * requests * choice.chosen.weight,
-            cite("8a.7"),
+    if (100 * load * weights <= max_load_percent * requests * choice.chosen.weight) continue;
+    choice.fail(
+        fmt::format(
             "host {} has weight {} out of {} and {} of the {} requests in progress, which is over "
             "its bound of 125%, but it got the next request too",
-            choice.chosen.id.value, choice.chosen.weight, weights, load, requests - 1);
+            choice.chosen.id.value, choice.chosen.weight, weights, load, requests - 1) +
+        cite("8a.7"));
   }
 }
 

@@ -13,11 +13,11 @@ void expect_the_least_loaded(std::uint32_t unit) {
     const Host& chosen = choice.chosen;
     const std::vector<Host> better = choice.less_loaded_hosts();
     if (better.empty()) continue;
-    grading::fail(fmt::format("host {} of weight {} is less loaded than host {} of weight {}, "
-                              "which gets the next request; the requests in progress are {}",
-                              better[0].id.value, better[0].weight, chosen.id.value, chosen.weight,
-                              to_string(choice.in_progress)) +
-                  cite("8a.5"));
+    choice.fail(fmt::format("host {} of weight {} is less loaded than host {} of weight {}, "
+                            "which gets the next request; the requests in progress are {}",
+                            better[0].id.value, better[0].weight, chosen.id.value, chosen.weight,
+                            to_string(choice.in_progress)) +
+                cite("8a.5"));
   }
 }
 

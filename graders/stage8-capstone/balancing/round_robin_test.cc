@@ -38,16 +38,16 @@ GRADED_TEST(RoundRobin, HostsTakeTurns, 2,
             "any n consecutive requests reach each of n hosts once" + cite("8a.1", "8a.2")) {
   expect_only_listed_hosts(Algorithm::round_robin);
   for (const std::size_t size : {1, 2, 3, 7}) {
-    const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
+    const auto balancer = new_balancer(Algorithm::round_robin);
     const std::vector<Host> hosts = renumbered(equal_hosts(size));
-    balancer->set_hosts(hosts);
+    list_hosts(*balancer, hosts);
     // This many requests overflow a 16-bit counter.
     expect_round_robin(*balancer, hosts, /*requests=*/70'000);
   }
 
-  const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
+  const auto balancer = new_balancer(Algorithm::round_robin);
   std::vector<Host> hosts = hosts_of({5, 0, 0, 1, 300});  // nonzero weights are all equivalent
-  balancer->set_hosts(hosts);
+  list_hosts(*balancer, hosts);
   std::erase_if(hosts, [](const Host& host) { return host.weight == 0; });
   expect_round_robin(*balancer, hosts, /*requests=*/30);
 }
@@ -57,13 +57,13 @@ GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 2,
   // A cursor that starts at one of these seeds soon overflows its type.
   for (const std::uint64_t seed : {std::uint64_t{INT32_MAX} - 5, std::uint64_t{UINT32_MAX} - 5,
                                    std::uint64_t{INT64_MAX} - 5, UINT64_MAX - 5, UINT64_MAX}) {
-    const auto balancer = make_balancer(Algorithm::round_robin, {.seed = seed});
+    const auto balancer = new_balancer(Algorithm::round_robin, seed);
     std::vector<Host> hosts = renumbered(equal_hosts(7));
-    balancer->set_hosts(hosts);
+    list_hosts(*balancer, hosts);
     expect_round_robin(*balancer, hosts, /*requests=*/20);
     for (const std::size_t size : {3, 5, 1, 2}) {  // shrinking can leave a cursor past the end
       hosts = renumbered(equal_hosts(size));
-      balancer->set_hosts(hosts);
+      list_hosts(*balancer, hosts);
       expect_round_robin(*balancer, hosts, /*requests=*/12);
     }
   }
@@ -71,7 +71,7 @@ GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 2,
 
 GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 2,
             "the rotation continues when the same list is set again" + cite("8a.2")) {
-  const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
+  const auto balancer = new_balancer(Algorithm::round_robin);
   std::vector<Host> hosts = renumbered(equal_hosts(4));
   for (const std::uint32_t growth : {0, 1}) {
     Picks picks;

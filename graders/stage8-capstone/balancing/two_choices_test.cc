@@ -11,10 +11,12 @@ GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 4,
   expect_only_listed_hosts(Algorithm::two_choices);
   for (const std::uint32_t unit : {1, 1'000, 1'000'000'000}) {
     for (Choice& choice : choices_under_churn(Algorithm::two_choices, unit)) {
-      require(choice.less_loaded_hosts().size() + 1 < choice.hosts.size(), cite("8a.6"),
-              "host {} is the busiest one in the list for its weight, but it gets the next "
-              "request; the requests in progress are {}",
-              choice.chosen.id.value, to_string(choice.in_progress));
+      if (choice.less_loaded_hosts().size() + 1 < choice.hosts.size()) continue;
+      choice.fail(
+          fmt::format("host {} is the busiest one in the list for its weight, but it gets the next "
+                      "request; the requests in progress are {}",
+                      choice.chosen.id.value, to_string(choice.in_progress)) +
+          cite("8a.6"));
     }
   }
 }

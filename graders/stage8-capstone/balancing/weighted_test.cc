@@ -37,8 +37,8 @@ GRADED_TEST(Weighted, SharesAreExact, 3,
                                                     {100, 1},
                                                     {7, 0, 3, 2, 5}}) {
     const std::vector<Host> hosts = renumbered(hosts_of(weights));
-    const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
-    balancer->set_hosts(hosts);
+    const auto balancer = new_balancer(Algorithm::weighted);
+    list_hosts(*balancer, hosts);
     for (int round = 0; round < 5; ++round) {
       expect_exact_shares(pick_many(*balancer, hosts, total_weight(hosts)), hosts, /*rounds=*/1);
     }
@@ -48,8 +48,8 @@ GRADED_TEST(Weighted, SharesAreExact, 3,
 
   // The first weight doesn't fit in 16 bits.
   const std::vector<Host> heavy = hosts_of({70'001, 300, 1});
-  const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
-  balancer->set_hosts(heavy);
+  const auto balancer = new_balancer(Algorithm::weighted);
+  list_hosts(*balancer, heavy);
   expect_exact_shares(pick_many(*balancer, heavy, total_weight(heavy)), heavy, /*rounds=*/1);
 }
 
@@ -59,13 +59,13 @@ GRADED_TEST(Weighted, NewWeightsTakeEffect, 1,
   // Shares may be off by the turns that were due when the weights changed (8a.3).
   constexpr std::size_t tolerance = 10;
 
-  const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
+  const auto balancer = new_balancer(Algorithm::weighted);
   const std::vector<std::vector<std::uint32_t>> lists{{900, 900, 900}, {5, 1, 1, 3}, {5, 900, 900},
                                                       {5, 1, 1, 3},    {1, 3, 5, 1}, {1, 0, 5, 1},
                                                       {4, 3, 0, 1},    {7},          {2, 3, 4}};
   for (const std::vector<std::uint32_t>& weights : lists) {
     const std::vector<Host> hosts = renumbered(hosts_of(weights));
-    balancer->set_hosts(hosts);
+    list_hosts(*balancer, hosts);
     constexpr std::size_t requests = 1'003;  // not a multiple of any total weight above
     Picks picks = pick_many(*balancer, hosts, requests);
 
@@ -88,8 +88,8 @@ GRADED_TEST(Weighted, TurnsAreSpread, 2,
   for (const std::vector<std::uint32_t>& weights :
        {std::vector<std::uint32_t>{4, 3, 2}, {7, 5, 3, 2}, {200, 100}}) {
     const std::vector<Host> hosts = renumbered(hosts_of(weights));
-    const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
-    balancer->set_hosts(hosts);
+    const auto balancer = new_balancer(Algorithm::weighted);
+    list_hosts(*balancer, hosts);
 
     Picks picks;
     for (std::size_t i = 1; i <= 10UL * total_weight(hosts); ++i) {
@@ -111,7 +111,7 @@ GRADED_TEST(
     "a host with a low weight gets its share even if the list is set again before each request" +
         cite("8a.4")) {
   const std::vector<Host> hosts = renumbered(hosts_of({5, 1, 1}));
-  const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
+  const auto balancer = new_balancer(Algorithm::weighted);
   Picks picks;
   for (int i = 0; i < 700; ++i) {
     balancer->set_hosts(with_a_drained_host(hosts));
