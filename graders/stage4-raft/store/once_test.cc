@@ -139,10 +139,44 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
   });
 }
 
-GRADED_TEST(
-    Once, RetryAtANewLeader, 3,
-    "a call that the old leader executed takes effect once when the client retries at the new one" +
-        cite("4d.3")) {
+/// Keeps `leader` from committing until the next heal(). It still hears from clients, and its
+/// followers still receive its entries.
+void drop_acknowledgments(World& world, const KvCluster& cluster, NodeId leader) {
+  world.drop([&cluster, leader](const Envelope& message) {
+    return message.to == leader && contains(cluster.servers(), message.from);
+  });
+}
+
+/// Gets two copies of a call into the log before either is applied. Since different leaders propose
+/// them, neither leader can recognize a duplicate when the request arrives.
+void retry_before_the_call_is_applied(World& world) {
+  KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
+  const NodeId client = cluster.clients().front();
+  cluster.execute(client, Put{"x", "a"});
+
+  // 1. The leader replicates the call, but crashes before it can commit.
+  const NodeId old = cluster.wait_for_leader();
+  drop_acknowledgments(world, cluster, old);
+  const std::size_t call = cluster.call(client, Append{"x", "b"});
+  world.run_for(2 * cluster.raft().heartbeat_interval);
+  world.crash(old);
+
+  // 2. Its successor inherits the entry, and can't commit until the client has tried every server.
+  drop_acknowledgments(world, cluster, cluster.wait_for_leader());
+  constexpr int retries = 4;
+  world.run_for(retries * cluster.client_config(client).retry_interval);
+
+  world.heal();
+  cluster.wait_until_done(call);
+  cluster.expect_value(client, "x", "ab");
+}
+
+GRADED_TEST(Once, RetryAtANewLeader, 3,
+            "a call that is retried at a new leader takes effect once, whether or not the old "
+            "leader had executed it" +
+                cite("4d.3")) {
+  simulate({.options = limited, .runs = 3}, retry_before_the_call_is_applied);
+
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited}, [=](World& world) {
       KvCluster cluster(world, size, /*clients=*/2);
