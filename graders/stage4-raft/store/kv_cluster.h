@@ -108,6 +108,7 @@ class KvCluster {
   void on_output(NodeId client, const ClientOutput& output);
   void end(std::size_t call, const ClientOutput& how);
   std::uint32_t free_lane(NodeId client) const;
+  std::string explain_number(std::size_t call) const;
   std::string explain_lanes(const std::string& key) const;
 
   sim::World& world_;
