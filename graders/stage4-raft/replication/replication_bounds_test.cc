@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <string>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage4-raft/basic_rules.h"
 
 /// Limits on replication traffic, which allow at least three times what our solution uses (4b.7).
@@ -97,9 +98,11 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
   });
 }
 
-/// Proposes for five seconds while one follower is unreachable or slow to reply, and returns the
+/// Proposes for five seconds while one follower is unreachable or slow to reply, and checks the
 /// traffic sent to that follower.
-Traffic sent_to_a_slow_follower(World& world, Cluster& cluster, bool is_down) {
+void propose_with_a_slow_follower(World& world, bool is_down) {
+  constexpr std::uint64_t max_bytes = 2'000;
+  Cluster cluster(world, /*size=*/3, with_max_bytes(max_bytes));
   const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId slow = cluster.others({leader}).back();
 
@@ -109,47 +112,44 @@ Traffic sent_to_a_slow_follower(World& world, Cluster& cluster, bool is_down) {
     world.delay(sent_by(slow), 2s);
   }
 
-  const auto traffic = measure_including_lost(world, {slow});
-  for (int i = 0; i < 100; ++i) {
-    cluster.propose(leader, std::string(200, 'x') + std::to_string(i));
-    world.run_for(50ms);
+  constexpr std::uint64_t beats = 50;
+  constexpr std::uint64_t commands = 100;
+  constexpr std::uint64_t command_bytes = 200;
+  const auto sent = measure_including_lost(world, {slow});
+  for (std::uint64_t i = 0; i < commands; ++i) {
+    cluster.propose(leader, std::string(command_bytes, 'x') + std::to_string(i));
+    world.run_for(cluster.heartbeats(beats) / commands);
   }
 
-  const Traffic sent = *traffic;
+  const Description to_the_follower =
+      grading::about({slow, leader}) +
+      describe(" to {}, which {}, during {} heartbeat intervals with {} commands", name(slow),
+               is_down ? "is unreachable" : "replies late", beats, commands);
+
+  // 4b.7 requires a message in every other interval.
+  ASSERT_GE(sent->messages, beats / 2)
+      << "the leader sent too few messages" << to_the_follower << cite("4b.7").as_timeout();
+  ASSERT_LE(sent->messages, allowed_factor * (beats + commands))
+      << "too many messages were sent" << to_the_follower << cite("4b.7");
+
+  constexpr std::uint64_t full_message = max_bytes + max_bytes / command_bytes * overhead;
+  constexpr std::uint64_t new_bytes = commands * (command_bytes + overhead);
+  ASSERT_LE(sent->bytes, allowed_factor * (beats * full_message + new_bytes))
+      << "too many bytes were sent" << to_the_follower << " of " << command_bytes << " bytes each"
+      << cite("4b.7");
+
   world.heal();
   cluster.expect_agreement();
-  return sent;
+  EXPECT_GE(cluster.committed().size(), commands)
+      << "commands are lost, although the leader always reached a majority" << cite("4b.6");
 }
 
 GRADED_TEST(Replication, ASlowFollowerIsNotFlooded, 1,
-            "a slow or crashed follower is sent at most three messages per heartbeat or command" +
+            "a slow or crashed follower still gets heartbeats, but at most three messages per "
+            "heartbeat or command" +
                 cite("4b.7")) {
   for (const bool is_down : {true, false}) {
-    simulate({.options = limited}, [&](World& world) {
-      constexpr std::uint64_t max_bytes = 2'000;
-      Cluster cluster(world, /*size=*/3, with_max_bytes(max_bytes));
-      const Traffic sent = sent_to_a_slow_follower(world, cluster, is_down);
-
-      // These describe the five seconds in sent_to_a_slow_follower().
-      constexpr std::uint64_t beats = 50;
-      constexpr std::uint64_t commands = 100;
-      constexpr std::uint64_t command_bytes = 200;
-
-      // 4b.7 requires a message in every other interval.
-      EXPECT_GE(sent.messages, beats / 2)
-          << "the leader stopped sending to a server that does not respond in time" << cite("4b.7");
-      EXPECT_LE(sent.messages, allowed_factor * (beats + commands))
-          << "a slow or unreachable follower was sent too many messages during " << beats
-          << " heartbeats, with " << commands << " commands" << cite("4b.7");
-
-      constexpr std::uint64_t full_message = max_bytes + max_bytes / command_bytes * overhead;
-      constexpr std::uint64_t new_bytes = commands * (command_bytes + overhead);
-      EXPECT_LE(sent.bytes, allowed_factor * (beats * full_message + new_bytes))
-          << "a slow or unreachable follower was sent too many bytes during " << beats
-          << " heartbeats, with " << commands << " commands of 200 bytes" << cite("4b.7");
-      EXPECT_GE(cluster.committed().size(), commands)
-          << "commands are lost, although the leader always reached a majority" << cite("4b.6");
-    });
+    simulate({.options = limited}, propose_with_a_slow_follower, is_down);
   }
 }
 
