@@ -2,7 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <ranges>
+#include <optional>
+#include <span>
 
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
@@ -45,31 +46,70 @@ SlotMap of_one_owner(std::uint32_t partitions, std::uint32_t replicas, NodeId ow
           .owners = std::vector<NodeId>(std::size_t{partitions} * replicas, owner)};
 }
 
-/// Checks that members differ by at most one, both in total slots and in replicas of each
-/// partition.
-void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members) {
-  std::vector<std::size_t> shares;
-  for (const NodeId id : members) shares.push_back(owned_by(map, id));
-  const auto [least, most] = std::ranges::minmax(shares);
-  EXPECT_LE(most, least + 1) << "shares must differ by at most one slot, but members "
-                             << to_string(members) << " own " << grader::to_string(map)
-                             << cite("3b.6");
-
-  for (std::size_t first = 0, partition = 0; first < map.owners.size();
-       first += map.replicas, ++partition) {
-    std::map<NodeId, std::size_t> replicas;
-    for (const NodeId id : members) replicas[id] = 0;
-    for (std::size_t i = first; i < first + map.replicas; ++i) {
-      ASSERT_TRUE(replicas.contains(map.owners[i]))
-          << "slot " << i << " must belong to one of " << to_string(members) << cite("3b.6");
-      ++replicas[map.owners[i]];
-    }
-
-    const auto [fewest, many] = std::ranges::minmax(std::views::values(replicas));
-    EXPECT_LE(many, fewest + 1) << "the replicas of partition " << partition
-                                << " must be spread evenly over " << to_string(members)
-                                << ", but the map is " << grader::to_string(map) << cite("3b.6");
+/// Formats the owners of one partition's replicas, such as "[21 4]".
+std::string owners_of(const SlotMap& map, std::size_t partition) {
+  std::string text;
+  for (std::size_t i = 0; i < map.replicas; ++i) {
+    text +=
+        fmt::format("{}{}", i == 0 ? "" : " ", map.owners.at(partition * map.replicas + i).value);
   }
+  return "[" + text + "]";
+}
+
+std::string owners_by_partition(const SlotMap& map) {
+  std::string text;
+  for (std::size_t partition = 0; partition < map.owners.size() / map.replicas; ++partition) {
+    text += (partition == 0 ? "" : " ") + owners_of(map, partition);
+  }
+  return text;
+}
+
+/// Says how the map violates equal shares, if it does. Members may differ by at most one, both in
+/// total slots and in replicas of each partition.
+std::optional<std::string> imbalance(const SlotMap& map, const std::vector<NodeId>& members) {
+  for (std::size_t slot = 0; slot < map.owners.size(); ++slot) {
+    if (std::ranges::find(members, map.owners[slot]) != members.end()) continue;
+    return fmt::format("slot {} must belong to a member, but its owner is {}", slot,
+                       map.owners[slot].value);
+  }
+
+  const auto share = [&](NodeId id) { return owned_by(map, id); };
+  const auto [emptiest, fullest] = std::ranges::minmax(members, {}, share);
+  if (share(fullest) > share(emptiest) + 1) {
+    return fmt::format(
+        "shares must differ by at most one slot, but member {} gets {} and member {} gets {}",
+        fullest.value, share(fullest), emptiest.value, share(emptiest));
+  }
+
+  for (std::size_t partition = 0; partition < map.owners.size() / map.replicas; ++partition) {
+    const auto owners = std::span(map.owners).subspan(partition * map.replicas, map.replicas);
+    const auto replicas = [&](NodeId id) { return std::ranges::count(owners, id); };
+    const auto [fewest, most] = std::ranges::minmax(members, {}, replicas);
+    if (replicas(most) <= replicas(fewest) + 1) continue;
+    return fmt::format(
+        "replicas must be spread evenly, but partition {} goes to {}, while member {} gets {} of "
+        "its replicas",
+        partition, owners_of(map, partition), fewest.value, replicas(fewest));
+  }
+  return std::nullopt;
+}
+
+/// Checks the shares in `planned`, which plan() has returned for `now` and `members`.
+void expect_equal_shares(const SlotMap& now, const std::vector<NodeId>& members,
+                         const SlotMap& planned) {
+  ASSERT_EQ(planned.replicas, now.replicas)
+      << "a plan must keep the number of replicas" << cite("3b.6");
+  ASSERT_EQ(planned.owners.size(), now.owners.size())
+      << "a plan must keep the number of slots" << cite("3b.6");
+
+  const std::optional<std::string> problem = imbalance(planned, members);
+  ASSERT_TRUE(!problem)
+      << *problem << cite("3b.6")
+      << fmt::format(
+             "\nmembers = {}, replicas = {}; each [...] lists the owners of a partition"
+             "\ninput:  {}\nresult: {}",
+             to_string(members), now.replicas, owners_by_partition(now),
+             owners_by_partition(planned));
 }
 
 void expect_same_plan(const SlotMap& now, std::vector<NodeId> members, const SlotMap& planned) {
@@ -92,12 +132,9 @@ GRADED_TEST(Plan, SharesAreEqual, 3,
       const SlotMap next = plan(map, members);
       ASSERT_EQ(number(next.epoch), number(map.epoch) + 1)
           << "a plan must increase the epoch by one" << cite("3b.6");
-      ASSERT_EQ(next.replicas, map.replicas)
-          << "a plan must keep the number of replicas" << cite("3b.6");
-      ASSERT_EQ(next.owners.size(), map.owners.size())
-          << "a plan must keep the number of slots" << cite("3b.6");
 
-      expect_equal_shares(next, members);
+      expect_equal_shares(map, members, next);
+      if (testing::Test::HasFailure()) return;
       expect_same_plan(map, members, next);
       map = next;
     }
@@ -106,7 +143,8 @@ GRADED_TEST(Plan, SharesAreEqual, 3,
   }
   for (const SlotMap& map : {of_one_owner(/*partitions=*/2, /*replicas=*/1, /*owner=*/3),
                              of_one_owner(/*partitions=*/100, /*replicas=*/3, /*owner=*/3)}) {
-    expect_equal_shares(plan(map, {8, 5, 9, 3}), {8, 5, 9, 3});
+    const std::vector<NodeId> members = {8, 5, 9, 3};
+    expect_equal_shares(map, members, plan(map, members));
   }
 }
 
@@ -150,7 +188,7 @@ GRADED_TEST(Plan, FewSlotsMove, 2,
       }
 
       const SlotMap next = plan(map, members);
-      expect_equal_shares(next, members);
+      expect_equal_shares(map, members, next);
       const std::size_t fewest = fewest_moves(map, members);
       // With several replicas, one slot might have to move to make room for another (3b.6).
       const std::size_t max_moves = replicas == 1 ? fewest : 2 * fewest;
@@ -207,7 +245,7 @@ void plan_from_any_map(Random& random) {
   EXPECT_TRUE(replicas > 1 || moved(map, next) == fewest_moves(map, members))
       << "plan() must move the minimum number of slots when members " << to_string(members)
       << " take over " << grader::to_string(map) << cite("3b.6");
-  expect_equal_shares(next, members);
+  expect_equal_shares(map, members, next);
   expect_same_plan(map, members, next);
   EXPECT_EQ(plan(next, members), changed(next, {}))
       << "only the epoch may change if the members stay the same" << cite("3b.6");
