@@ -142,7 +142,8 @@ GRADED_TEST(Shards, ValuesExpire, 2,
 /// Setting the wall clock a day ahead catches solutions that expire values using the monotonic
 /// clock.
 GRADED_TEST(Shards, APutSetsTheExpiryTime, 1,
-            "each Put replaces the expiry time, which is measured by the wall clock" +
+            "each Put replaces the expiry time, which is measured by the wall clock and survives a "
+            "restart" +
                 cite("3b.3")) {
   simulate(once, [](World& world) {
     SingleServer ask(world);
@@ -154,10 +155,13 @@ GRADED_TEST(Shards, APutSetsTheExpiryTime, 1,
     ask(alice, 4, Put{"shorter", "a", begin + 1h});
 
     world.run_for(2h);
+    ask.expect(bob, 1, Get{"longer"}, Found{"a", 2},
+               "the latest Put determines when the value expires");
+
     world.crash(6);
     world.restart(6);
     ask.expect(alice, 5, Get{"longer"}, Found{"a", 2},
-               "the latest Put determines when the value expires");
+               "the server returned that just before its crash, and a restart must not change it");
     ask(alice, 6, Append{"shorter", ""});
     ask.expect(alice, 7, Get{"shorter"}, Found{"", 3}, "it had expired before the Append");
 

@@ -284,9 +284,20 @@ void expect_harmless_duplicates(World& world, ShardCluster& cluster, const SlotM
                  "an acknowledged write must survive a move" + cite("3b.1"));
 }
 
+/// Server 21 can delete its copy only if server 4 responds to a transfer that it already has.
+void lose_the_first_acknowledgment(World& world) {
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, /*slots=*/1));
+  const SlotMap next = reassigned(cluster.initial_map(), {4});
+  cluster.announce(next);
+  cluster.wait_until_serving(4);
+
+  world.cut_one_way(4, 21).run_for(50ms).heal();
+  cluster.wait_until_settled(next);
+}
+
 GRADED_TEST(Shards, ADuplicateTransfer, 1,
-            "a server that has handed a slot back ignores a duplicate of the original transfer" +
-                cite("3b.2")) {
+            "a duplicate of a transfer is acknowledged, but not installed" + cite("3b.2", "3b.4")) {
+  simulate(once, lose_the_first_acknowledgment);
   simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, /*slots=*/2));
     const SlotMap map = move_there_and_back(world, cluster);
