@@ -4,6 +4,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/count_of.h"
 
 namespace octet::service::grader {
 namespace {
@@ -46,6 +47,11 @@ LoadedServer::Period LoadedServer::run_bursts(std::int64_t timeouts, std::int64_
     run_until(now_ + setup_.timeout);
   }
   return {first, first + timeouts};
+}
+
+void LoadedServer::set_service_time(Duration time) {
+  if (time != service_time_) speed_changes_.push_back({now_, service_time_});
+  service_time_ = time;
 }
 
 void LoadedServer::drain() {
@@ -175,6 +181,23 @@ void LoadedServer::expect_goodput(Period period, std::int64_t percent, const Cit
   }
 }
 
+/// Describes the service time during `period`, and its latest change before then, which may be too
+/// far back for the chart.
+std::string LoadedServer::describe_speed(Period period) const {
+  const auto text = [](Duration time) {
+    const double ms = 1'000 * in_seconds(time);
+    return ms < 100 ? fmt::format("{:.3g} ms", ms) : fmt::format("{:.0f} ms", ms);
+  };
+  const auto next =
+      std::ranges::upper_bound(speed_changes_, period.first * setup_.timeout, {}, &SpeedChange::at);
+  const Duration current = next == speed_changes_.end() ? service_time_ : next->old_service_time;
+  if (next == speed_changes_.begin()) return text(current);
+
+  const SpeedChange& latest = *std::prev(next);
+  return fmt::format("{}, but {} until {} earlier", text(current), text(latest.old_service_time),
+                     count_of(period.first - latest.at / setup_.timeout, "timeout"));
+}
+
 void LoadedServer::fail_with_chart(const Violation& problem, Period period) const {
   const Series all = count_by_arrival([](const Request&) { return true; });
   const Series good = count_by_arrival([&](const Request& each) { return is_served(each); });
@@ -190,17 +213,17 @@ void LoadedServer::fail_with_chart(const Violation& problem, Period period) cons
   };
   const std::int64_t peak = std::ranges::max(shown(all));
 
-  grading::fail(
-      problem +
-      fmt::format("\nworkers: {}; service time: {:.3g} ms; one column: a timeout of {} ms\n",
-                  setup_.workers, 1'000 * in_seconds(service_time_), in_ms(setup_.timeout)) +
-      chart_row("offered", shown(all), peak, "") + chart_row("goodput", shown(good), peak, "") +
-      chart_row("backlog", shown(backlog_), " waiting") +
-      shaded_row("", period.last - first, period.first - first, period.last - first,
-                 "rule broken") +
-      fmt::format("of {} requests there, {} were rejected and {} were finished too late",
-                  in_period(all), in_period(all) - in_period(done),
-                  in_period(done) - in_period(good)));
+  grading::fail(problem +
+                fmt::format("\nworkers: {}; service time: {}; one column: a timeout of {} ms\n",
+                            setup_.workers, describe_speed(period), in_ms(setup_.timeout)) +
+                chart_row("offered", shown(all), peak, "") +
+                chart_row("goodput", shown(good), peak, "") +
+                chart_row("backlog", shown(backlog_), " waiting") +
+                shaded_row("", period.last - first, period.first - first, period.last - first,
+                           "rule broken") +
+                fmt::format("of {} requests there, {} were rejected and {} were finished too late",
+                            in_period(all), in_period(all) - in_period(done),
+                            in_period(done) - in_period(good)));
 }
 
 }  // namespace octet::service::grader

@@ -45,7 +45,7 @@ class LoadedServer {
   Period run_bursts(std::int64_t timeouts, std::int64_t requests);
 
   /// Applies to the requests that workers take from now on.
-  void set_service_time(Duration time) { service_time_ = time; }
+  void set_service_time(Duration time);
 
   /// Runs until no events remain, which is required before checking any expectation.
   void drain();
@@ -67,6 +67,11 @@ class LoadedServer {
     std::optional<Duration> finish = {};
   };
 
+  struct SpeedChange {
+    Duration at;
+    Duration old_service_time;
+  };
+
   void run_until(Duration end);
   void arrive(int attempt);
   void carry_out(const Admissions& admissions);
@@ -76,10 +81,12 @@ class LoadedServer {
 
   bool is_served(const Request& request) const;
   Series count_by_arrival(const std::function<bool(const Request&)>& counts) const;
+  std::string describe_speed(Period period) const;
   [[noreturn]] void fail_with_chart(const Violation& problem, Period period) const;
 
   Setup setup_;
   Duration service_time_;
+  std::vector<SpeedChange> speed_changes_;
   Random random_;
   Clock::time_point origin_;
   std::unique_ptr<AnyAdmission> controller_;
