@@ -67,6 +67,12 @@ void collect_fields(const Json& value, std::map<std::string, std::vector<std::st
   }
 }
 
+/// Quotes a map's key if it would be invisible or ambiguous otherwise.
+std::string key_text(const std::string& key) {
+  const auto is_blank = [](unsigned char c) { return c <= ' '; };
+  return key.empty() || std::ranges::any_of(key, is_blank) ? Json(key).dump() : key;
+}
+
 /// Abbreviates each string, list or map longer than `limit`, but preserves a struct's fields except
 /// at the lowest limit.
 std::string value_text(const Json& value, std::size_t limit, std::string_view clue) {
@@ -91,7 +97,7 @@ std::string value_text(const Json& value, std::size_t limit, std::string_view cl
   for (const auto& [name, inner] : value.items()) {
     if (value.is_object() && !is_struct && text.size() > limit / 2) return "{" + text + ", ...}";
     text += text.empty() ? "" : ", ";
-    text += (value.is_object() ? name + " " : "") + value_text(inner, limit, clue);
+    text += (value.is_object() ? key_text(name) + " " : "") + value_text(inner, limit, clue);
     if (value.is_object() || text.size() <= limit) continue;
 
     text = count_of(value.size(), "item");
@@ -182,8 +188,8 @@ std::string fields_of(std::string_view json, std::size_t room, std::string_view 
     if (!value.is_object() || value.contains("bytes")) text = value_text(value, limit, clue);
     for (const Json fields = text.empty() ? value : Json();
          const auto& [name, inner] : fields.items()) {
-      text +=
-          fmt::format("{}{} {}", text.empty() ? "" : ", ", name, value_text(inner, limit, clue));
+      text += fmt::format("{}{} {}", text.empty() ? "" : ", ", key_text(name),
+                          value_text(inner, limit, clue));
     }
     if (text.size() <= room) break;
   }

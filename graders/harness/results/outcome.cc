@@ -140,7 +140,7 @@ std::vector<FailureMessage> failure_messages(const Report& report, const Sandbox
   // If the process died during shrinking, lead with the original failure.
   if (!report.finished && !report.failure_before_shrinking.empty()) {
     messages.emplace(messages.begin(), report.failure_before_shrinking.get().text);
-    messages.back() = "then, in a run with fewer faults: " + messages.back().text;
+    messages.back() = "then, in a shorter run: " + messages.back().text;
     if (is_too_slow(result, limits)) messages.pop_back();  // shrinking used up the time
   }
   return messages;

@@ -25,6 +25,10 @@ TEST(Fields, EncodedBytesCanStillBeCompared) {
   EXPECT_NE(text, fields_of(condense(R"({"state":"\u0000\u0000b"})", {}), 80));
 }
 
+TEST(Fields, ABlankKeyIsQuoted) {
+  EXPECT_EQ(fields_of(R"({"values":{"":1," ":2,"a":3}})", 80), R"(values {"" 1, " " 2, a 3})");
+}
+
 TEST(Fields, ManyChangesOfAListBecomeARange) {
   EXPECT_EQ(changed_fields(R"({"log":[1],"term":1})", R"({"log":[1,2,2,2],"term":2})"),
             "term 1 -> 2, log[2..4] added");

@@ -104,7 +104,7 @@ TEST(Simulate, EachFailureIsNamed) {
       {"Fails.Crashes", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
       {"Fails.Crashes", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
       {"Fails.CrashesWhileShrinking", "there was a pause"},
-      {"Fails.CrashesWhileShrinking", "then, in a run with fewer faults: killed by SIGSEGV"}};
+      {"Fails.CrashesWhileShrinking", "then, in a shorter run: killed by SIGSEGV"}};
 
   for (const auto& [test, expected] : cases) {
     EXPECT_EQ(whole().tests.at(test)["passed"], false) << test;
