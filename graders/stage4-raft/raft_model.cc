@@ -193,9 +193,9 @@ void expect_goals(const model_checker::Model& model, const model_checker::Result
   if (missed == result.goals.end()) return;
 
   const std::string complaint = fmt::format(
-      "no order of events reaches the goal that {}, and the run below is one attempt. The test "
+      "no order of events {}reaches the goal that {}, and the run below is one attempt. The test "
       "relies on this rule: ",
-      missed->name);
+      result.is_complete() ? "" : "that the search has tried ", missed->name);
   grading::report_unreached_goal(model, complaint + rule);
 }
 

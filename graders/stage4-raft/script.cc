@@ -13,6 +13,74 @@ using model_checker::Snapshot;
 
 namespace {
 
+constexpr std::uint64_t max_states_of_all = 200'000;
+constexpr std::uint64_t max_states_of_a_dialogue = 20'000;
+
+model_checker::Result search_for_goal(const model_checker::Model& model, std::uint64_t max_states) {
+  return grading::model_check(
+      model, {.max_states = max_states, .max_choices = max_choices, .until_goals = true});
+}
+
+/// Two servers that talk to each other while the others stay silent.
+struct Dialogue {
+  NodeId one;
+  NodeId other;
+  std::ptrdiff_t window;  // how many more messages than at first may be in flight between them
+};
+
+/// Restricts `model` to this dialogue. Whatever the other servers had sent before, which is among
+/// the messages `in_flight`, stays in the network.
+model_checker::Model restricted_to(const Dialogue& dialogue, model_checker::Model model,
+                                   const std::vector<Event>& in_flight) {
+  const auto talks = [=](NodeId id) { return id == dialogue.one || id == dialogue.other; };
+
+  const auto is_from_bystander = [=](const auto& message) { return !talks(message.from); };
+  const auto from_bystanders = std::ranges::count_if(in_flight, is_from_bystander);
+  model.prune("a bystander takes part", [=](const Snapshot& at) {
+    return std::ranges::count_if(at.messages(), is_from_bystander) != from_bystanders;
+  });
+
+  const auto at_first = std::ranges::count_if(
+      in_flight, [=](const Event& loss) { return talks(loss.from) && talks(loss.node); });
+  return model.prune("messages pile up", [=](const Snapshot& at) {
+    const auto now = std::ranges::count_if(at.messages(), [=](const auto& message) {
+      return talks(message.from) && talks(message.to);
+    });
+    return now > at_first + dialogue.window;
+  });
+}
+
+/// Returns the dialogues of all pairs, beginning with those that have the fewest states. Wider
+/// windows are for leaders that send several requests at once.
+std::vector<Dialogue> dialogues_among(const std::vector<NodeId>& servers) {
+  std::vector<Dialogue> dialogues;
+  for (const std::ptrdiff_t window : {1, 2, 8}) {
+    for (const NodeId one : servers) {
+      for (const NodeId other : servers) {
+        if (one < other) dialogues.push_back({one, other, window});
+      }
+    }
+  }
+  return dialogues;
+}
+
+/// Searches for a run that reaches the model's goal. A leader that backs up or sends one entry at a
+/// time needs many round trips to a follower, which are too deep to find among everything else that
+/// can happen meanwhile. If we run out of states, we therefore search each dialogue by itself.
+model_checker::Result reach_goal(const model_checker::Model& model,
+                                 const std::vector<Event>& in_flight) {
+  using End = model_checker::Result::End;
+  model_checker::Result broad = search_for_goal(model, max_states_of_all);
+  if (broad.end != End::max_states) return broad;
+
+  for (const Dialogue& dialogue : dialogues_among(model.nodes)) {
+    model_checker::Result deep =
+        search_for_goal(restricted_to(dialogue, model, in_flight), max_states_of_a_dialogue);
+    if (deep.end == End::goals) return deep;
+  }
+  return broad;
+}
+
 Predicate are_rivals_in(std::uint64_t term) {
   return [=](const Snapshot& at) {
     return std::ranges::all_of(grading::first_of(servers_of_size(3), 2), [&](NodeId id) {
@@ -42,8 +110,7 @@ Script& Script::until(const Description& what, const Violation& rule, std::uint6
     return true;
   });
 
-  const auto result = grading::model_check(
-      model, {.max_states = 200'000, .max_choices = max_choices, .until_goals = true});
+  const model_checker::Result result = reach_goal(model, in_flight_);
   expect_goals(model, result, rule);
   prefix_ = result.trace;
   return *this;
