@@ -84,7 +84,15 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
       return is_first;
     });
 
-    cluster.wait_for_leader();
+    if (!world.run_until([&] { return !cluster.leaders().empty(); }, cluster.election_bound())) {
+      grading::fail(
+          describe(
+              "{} wins no election in {}. The test delivers each of its vote requests twice "
+              "and drops the first reply, so it expected {} or {} to grant the same vote again",
+              name(candidate), codec::duration_text(cluster.election_bound()), name(one),
+              name(other)) +
+          cite("4a.3").as(FailureKind::progress));
+    }
   });
   simulate({.options = limited, .runs = 3}, vote_in_a_later_term);
 }
