@@ -164,6 +164,22 @@ GRADED_TEST(Swim, Dissemination, 4,
   expect_probing();
 }
 
+/// Expects everyone to record the departure of `leaver`, and nobody to declare it failed once its
+/// process has exited. A failure appends `context` to its mention of the Leave.
+void leave_and_shut_down(World& world, Group& group, NodeId leaver, const char* context = "") {
+  const Duration left_at = world.now();
+  group.leave(leaver);
+  group.expect_convergence(group.dissemination_time(),
+                           " after " + name(leaver) + " has got Leave" + context + cite("5b.9"));
+
+  world.crash(leaver);
+  world.run_for(group.detection_time());
+  if (const auto failed = group.first_change({leaver, Status::failed}, left_at)) {
+    grading::fail(name(leaver) + " has got Leave" + context + ", but " + name(failed->by) +
+                  " declares it failed" + cite("5b.9").as(FailureKind::safety));
+  }
+}
+
 GRADED_TEST(Swim, GracefulLeave, 2,
             "the others learn that a member has left, and never declare it failed" +
                 cite("5b.9", "5b.10")) {
@@ -174,23 +190,26 @@ GRADED_TEST(Swim, GracefulLeave, 2,
         const NodeId leaver = group.ids()[index];
 
         // 1. A member that has left may shut down without being declared failed.
-        group.leave(leaver);
-        group.expect_convergence(group.dissemination_time(),
-                                 " after " + name(leaver) + " has got Leave" + cite("5b.9"));
-        world.crash(leaver);
-        world.run_for(group.detection_time());
-        if (const auto failed = group.first_change({leaver, Status::failed})) {
-          grading::fail(name(leaver) + " has left, but " + name(failed->by) +
-                        " declares it failed" + cite("5b.9").as(FailureKind::safety));
-        }
+        leave_and_shut_down(world, group, leaver);
 
         // 2. It can rejoin.
         group.restart(leaver);
         group.expect_convergence(group.rejoin_time(), " after " + name(leaver) +
                                                           " has left and restarted" + cite("5b.8"));
 
-        // 3. It can leave again right after a restart. Group checks that it doesn't come back to
+        // 3. It can leave after a restart that was too quick for anyone to notice, when its peers
+        // still list it as alive under the higher number that it has forgotten.
+        world.crash(leaver);
+        group.restart(leaver);
+        group.expect_convergence(group.rejoin_time(),
+                                 " after the restart of " + name(leaver) + cite("5b.8"));
+        leave_and_shut_down(world, group, leaver, " following a quick restart");
+
+        // 4. It can leave again right after a restart. Group checks that it doesn't come back to
         // life.
+        group.restart(leaver);
+        group.expect_convergence(group.rejoin_time(),
+                                 " after the restart of " + name(leaver) + cite("5b.8"));
         world.crash(leaver);
         world.restart(leaver);
         group.leave(leaver);  // before learning of its earlier incarnation
