@@ -237,6 +237,8 @@ Violation Group::check_transition(NodeId at, const SwimView& view) {
     const auto [status, number] = current;
     if (id == at || (before.contains(id) && before.at(id) == current)) continue;
 
+    revisions_[{at, id}] = {world_.now(),
+                            before.contains(id) ? std::optional(before.at(id)) : std::nullopt};
     record(at, {id, status});
     if (report_checker_) report_checker_->on_change(at, {id, status});
 

@@ -94,6 +94,16 @@ class Group {
   /// Returns the first time that any member has made this change, at or after `since`.
   std::optional<Change> first_change(const Changed& change, Duration since = {}) const;
   const std::vector<Change>& changes() const { return changes_; }
+
+  /// The latest change to an entry of a view, even if only the incarnation number has changed.
+  struct Revision {
+    Duration at;
+    std::optional<MemberState> replaced;
+  };
+  const Revision& last_revision(NodeId at, NodeId about) const {
+    return revisions_.at({at, about});
+  }
+
   /// Passes every future change to `listener`.
   void listen(std::function<void(NodeId by, const Changed&)> listener) {
     listener_ = std::move(listener);
@@ -118,6 +128,7 @@ class Group {
   std::map<NodeId, std::uint64_t> left_;  // highest incarnation number at the time of leaving
   std::optional<ReportChecker> report_checker_;
   std::vector<Change> changes_;
+  std::map<std::pair<NodeId, NodeId>, Revision> revisions_;  // by member and peer
   std::function<void(NodeId, const Changed&)> listener_;
   /// Last recorded status of each peer, by member and process incarnation.
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Status>> statuses_;

@@ -2,9 +2,17 @@
 
 #include <algorithm>
 
+#include "graders/harness/world/about.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
 
 namespace octet::membership::grader {
+
+/// The fields of the starter's SuspicionTimeout.
+struct SuspicionFields {
+  NodeId member;
+  std::uint64_t incarnation = 0;
+};
 
 TimingChecker::TimingChecker(World& world, Group& group)
     : world_(world),
@@ -95,11 +103,28 @@ void TimingChecker::check_suspicions(NodeId id) {
     const auto suspicion = earlier.try_emplace({peer, state.incarnation}, world_.now()).first;
     observed(id).suspected_since.insert(*suspicion);
     if (world_.now() <= suspicion->second + group_.periods(periods + 1)) continue;
-    world_.fail("a suspicion ends",
-                describe("{} has suspected {} for more than {} periods without declaring it failed",
-                         name(id), name(peer), periods) +
-                    cite("5b.3"));
+    world_.fail("a suspicion ends", overdue_suspicion(id, peer, state.incarnation));
   }
+}
+
+/// Says when the suspicion began, and points the report to its timer. If it has replaced an earlier
+/// suspicion, the timer of that one may be the only one that was ever set.
+Violation TimingChecker::overdue_suspicion(NodeId id, NodeId peer,
+                                           std::uint64_t incarnation) const {
+  const auto& [began, replaced] = group_.last_revision(id, peer);
+  Description text = describe(
+      "{} has suspected {} with incarnation number {} since {}, which is more than {} periods, "
+      "without declaring it failed",
+      name(id), name(peer), incarnation,
+      codec::duration_text(std::chrono::round<std::chrono::milliseconds>(began)),
+      group_.config().suspicion_periods);
+
+  SuspicionFields timer{peer, incarnation};
+  if (replaced && replaced->status == Status::suspect) {
+    text += describe("; this suspicion replaced one with number {}", replaced->incarnation);
+    timer.incarnation = replaced->incarnation;
+  }
+  return grading::about_value(timer) + text + cite("5b.3").as_timeout();
 }
 
 }  // namespace octet::membership::grader

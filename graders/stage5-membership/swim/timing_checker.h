@@ -32,6 +32,7 @@ class TimingChecker {
   void check_every_period();
   void check_probes(NodeId id);
   void check_suspicions(NodeId id);
+  Violation overdue_suspicion(NodeId id, NodeId peer, std::uint64_t incarnation) const;
 
   World& world_;
   const Group& group_;
