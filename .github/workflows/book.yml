@@ -11,7 +11,7 @@ jobs:
     if: github.event.repository.has_pages && github.ref_name == github.event.repository.default_branch
     concurrency: book
     runs-on: ubuntu-latest
-    container: debian:12
+    container: debian:13
     timeout-minutes: 45
     permissions:
       contents: read
@@ -22,7 +22,7 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     outputs:
       address: ${{ steps.deployment.outputs.page_url }}
-      has_sandboxes: ${{ steps.emscripten.outcome == 'success' }}
+      has_sandboxes: ${{ steps.sandboxes.outcome == 'success' }}
     steps:
       - uses: actions/checkout@v4
 
@@ -30,23 +30,13 @@ jobs:
       - name: Build the book of a release
         if: hashFiles('tools/maintainer/sandboxes/build') == ''
         run: ./lab book
-      - name: Install the certificates that micromamba needs
-        if: hashFiles('tools/maintainer/sandboxes/build') != ''
-        run: apt-get update && apt-get install -y ca-certificates
-      - name: Install Emscripten
-        id: emscripten
-        if: hashFiles('tools/maintainer/sandboxes/build') != ''
-        uses: mamba-org/setup-micromamba@v2
-        with:
-          environment-name: emscripten
-          create-args: --channel conda-forge emscripten=4.0.9
-          init-shell: none
-          generate-run-shell: false
       - name: Build the book with its sandboxes
-        if: steps.emscripten.outcome == 'success'
-        run: PATH=$PATH:$EMSCRIPTEN_PREFIX/bin ./lab book --sandboxes
-        env:
-          EMSCRIPTEN_PREFIX: ${{ steps.emscripten.outputs.environment-path }}
+        id: sandboxes
+        if: hashFiles('tools/maintainer/sandboxes/build') != ''
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends emscripten
+          ./lab book --sandboxes
 
       - uses: actions/upload-pages-artifact@v3
         with: {path: build/book}

@@ -19,7 +19,8 @@ jobs:
                 runtime, tools]
     runs-on: ubuntu-latest
     container:
-      image: debian:12
+      # The sandboxes are built with Debian 13's Emscripten.
+      image: ${{ matrix.shard == 'sandboxes' && 'debian:13' || 'debian:12' }}
       options: --privileged --init  # the jail and the hosts need namespaces
     timeout-minutes: 150
     steps:
@@ -27,19 +28,9 @@ jobs:
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}  # some tests clone the repository
       - run: chown -R root .
-      - name: Install Emscripten
-        id: emscripten
-        if: matrix.shard == 'sandboxes'
-        uses: mamba-org/setup-micromamba@v2
-        with:
-          environment-name: emscripten
-          create-args: --channel conda-forge emscripten=4.0.9
-          init-shell: none
-          generate-run-shell: false
-      # The environment comes last on PATH, so that its Clang and Python don't replace Debian's.
-      - run: PATH=$PATH${EMSCRIPTEN_PREFIX:+:$EMSCRIPTEN_PREFIX/bin} .ci/shard ${{ matrix.shard }}
-        env:
-          EMSCRIPTEN_PREFIX: ${{ steps.emscripten.outputs.environment-path }}
+      - if: matrix.shard == 'sandboxes'
+        run: apt-get install -y --no-install-recommends emscripten
+      - run: .ci/shard ${{ matrix.shard }}
 
   # Unlike the other jobs, this one runs outside a container, as an ordinary user with sudo.
   quick-start:
