@@ -108,13 +108,14 @@ std::vector<Host> with_a_drained_host(std::vector<Host> hosts) {
 }
 
 NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Client& client) {
+  static const Citation rule = cite("8a.1");  // built only once, as this is a hot path
+
   const auto host = balancer.pick(client);
-  require(host.has_value(), cite("8a.1"), "pick() returned no host, although hosts are available");
+  require(host.has_value(), rule, "pick() returned no host, although hosts are available");
   const auto known = std::ranges::find(hosts, *host, &Host::id);
-  require(known != hosts.end(), cite("8a.1"), "a request went to host {}, which is not in the list",
+  require(known != hosts.end(), rule, "a request went to host {}, which is not in the list",
           host->value);
-  require(known->weight != 0, cite("8a.1"), "a request went to host {}, whose weight is 0",
-          host->value);
+  require(known->weight != 0, rule, "a request went to host {}, whose weight is 0", host->value);
   return *host;
 }
 

@@ -58,12 +58,12 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 3,
   constexpr double rounding_error = 1e-6;
   // Checking only periods with this many admissions or fewer keeps the test fast.
   constexpr std::size_t max_run = 400;
+  const Citation rule = cite("8f.6").as(FailureKind::safety);
   for (std::size_t begin = 0; begin < admitted.size(); ++begin) {
     for (std::size_t end = begin; end < admitted.size() && end < begin + max_run; ++end) {
       const double seconds = std::chrono::duration<double>(admitted[end] - admitted[begin]).count();
       const auto count = static_cast<double>(end - begin + 1);
-      require(count <= config.burst + config.per_second * seconds + rounding_error,
-              cite("8f.6").as(FailureKind::safety),
+      require(count <= config.burst + config.per_second * seconds + rounding_error, rule,
               "within {:.3f} s, a client is allowed at most {:.1f} requests, but {} were admitted",
               seconds, config.burst + config.per_second * seconds, count);
     }

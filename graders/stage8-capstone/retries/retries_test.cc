@@ -211,6 +211,7 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
                            .first_delay = first_delay,
                            .max_delay = max_delay};
   const auto policy = make_retry_policy(config, grading::seed());
+  const Citation budget_rule = cite("8c.2");
 
   Clock::duration limit = std::min(first_delay, max_delay);
   constexpr std::uint32_t attempts = 70;  // enough doublings to overflow 64 bits
@@ -223,7 +224,7 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
       const auto delay = policy->retry(
           {.number = number, .is_idempotent = was_sent, .was_sent = was_sent, .deadline = later},
           now);
-      require(delay.has_value(), cite("8c.2"),
+      require(delay.has_value(), budget_rule,
               "the budget is large, so the request must be sent again");
       delays.push_back(*delay);
       sum += *delay;
