@@ -8,6 +8,7 @@
 #include "runtime/check.h"
 #include "runtime/model_checker/counterexample.h"
 #include "runtime/model_checker/transitions.h"
+#include "runtime/support/builtin_properties.h"
 
 namespace octet::model_checker {
 namespace {
