@@ -170,7 +170,7 @@ void report_crashes() {
   if (!std::exchange(is_reporting, true)) add_throw_listener(note_throw);
 
   // With a stack of its own, the handler can run even after a stack overflow.
-  static std::array<char, 128 << 10> memory;
+  alignas(std::max_align_t) static std::array<char, 128 << 10> memory;
   const stack_t stack{.ss_sp = memory.data(), .ss_flags = 0, .ss_size = memory.size()};
   sigaltstack(&stack, nullptr);
 
