@@ -1,5 +1,6 @@
 #include "runtime/process/crash_report.h"
 
+#include <dlfcn.h>
 #include <gtest/gtest.h>
 
 #include <csignal>
@@ -7,6 +8,10 @@
 
 namespace octet {
 namespace {
+
+bool is_sanitized() {
+  return dlsym(RTLD_DEFAULT, "__asan_init") != nullptr;
+}
 
 void crash_in_solution();
 void throw_in_solution();
@@ -24,6 +29,8 @@ TEST(CrashReport, NamesTheFileOfASegmentationFault) {
 }
 
 TEST(CrashReport, NamesTheFileOfAnUncaughtException) {
+  if (is_sanitized()) GTEST_SKIP() << "AddressSanitizer replaces our hook for throws";
+
   EXPECT_DEATH(run_reporting(throw_in_solution),
                "threw \"no such member\" at stage0-test/starter/part/node.cc");
 }
@@ -41,6 +48,8 @@ void catch_and_report(void (*function)()) {
 }
 
 TEST(CrashReport, NamesTheFileOfACaughtException) {
+  if (is_sanitized()) GTEST_SKIP() << "AddressSanitizer replaces our hook for throws";
+
   EXPECT_EXIT(catch_and_report(throw_in_solution), testing::ExitedWithCode(0),
               "threw \"no such member\" at stage0-test/starter/part/node.cc");
 }
