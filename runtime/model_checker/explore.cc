@@ -112,7 +112,7 @@ class BreadthFirst {
              .duplicates = budget(model.max_duplicates)}};
   }
 
-  /// Pops a state from the frontier and visits its successors, which are at `level`.
+  /// Pops a state from the frontier and visits its successors. `level` is their search depth.
   std::optional<End> expand(std::size_t level) {
     const Id number = frontier_.pop(state_);
     transitions_.list(state_, enabled_);
@@ -254,7 +254,7 @@ class BreadthFirst {
   Catalog catalog_;
   Transitions transitions_;
   std::size_t start_;      // the level at which every node has started
-  std::size_t unreached_;  // number of goals not yet met
+  std::size_t unreached_;  // number of goals that no visited state satisfies
   Path path_to_root_;
   Visited visited_;
   Frontier frontier_;

@@ -1,4 +1,5 @@
-// The heap might be corrupt by the time that a handler runs, so the handlers don't allocate memory.
+// The signal handlers in this file never allocate memory, because a crash may have corrupted the
+// heap.
 #include "runtime/process/crash_report.h"
 
 #include <execinfo.h>
@@ -41,7 +42,8 @@ struct Throw {
   Stack stack;
 };
 
-/// The latest first. We keep several, since more can be thrown while one is on its way up.
+/// Recent exceptions, newest first. We keep several because code can throw and catch other
+/// exceptions while the first is still propagating.
 thread_local std::array<Throw, 8> recent_throws;
 
 bool is_reporting = false;
@@ -78,7 +80,8 @@ int start_addr2line(const Stack& stack) {
   std::array<const char*, max_frames + 4> command = {"addr2line", "-ie", program.data()};
   std::array<std::array<char, 24>, max_frames> addresses{};
   for (std::size_t i = 0; i < depth; ++i) {
-    // A return address points past the call, which might be on the next line.
+    // A return address points to the instruction after the call, which may belong to the next
+    // source line.
     const std::uintptr_t address = reinterpret_cast<std::uintptr_t>(frames[i]) - 1 - load_address;
     std::snprintf(addresses[i].data(), addresses[i].size(), "%zx", std::size_t{address});
     command[3 + i] = addresses[i].data();
@@ -137,7 +140,7 @@ void on_fatal_signal(int signal) {
                 place.empty() ? "" : " at ", static_cast<int>(place.size()), place.data());
   std::fputs(line.data(), stderr);
 
-  raise(signal);  // SA_RESETHAND has restored the default action
+  raise(signal);  // terminates the process, since SA_RESETHAND removed this handler
 }
 
 [[noreturn]] void on_terminate() {
@@ -203,8 +206,8 @@ std::optional<std::string> report_of(const std::exception& error) {
   return "threw \"" + std::string(error.what()) + "\" at " + place->second;
 }
 
-/// Looks for a path such as "stage4-raft/starter/". The last one counts, because the message of an
-/// exception comes first and might contain anything.
+/// Looks for a path such as "stage4-raft/starter/". We use the last match, because the report
+/// begins with the exception's message, which could contain a path too.
 std::optional<int> stage_in_report(std::string_view report) {
   constexpr std::string_view prefix = "stage";
   for (std::size_t start = 0; (start = report.rfind(prefix)) != report.npos;) {
