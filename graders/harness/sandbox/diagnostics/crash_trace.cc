@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cstddef>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
@@ -70,7 +71,7 @@ void handle(int signal) {
 
 /// Gives signal handlers their own stack, so that they can run even after a stack overflow.
 void install_alternate_stack() {
-  static std::array<char, 128 << 10> memory;
+  alignas(std::max_align_t) static std::array<char, 128 << 10> memory;
   stack_t stack{};
   stack.ss_sp = memory.data();
   stack.ss_size = memory.size();
