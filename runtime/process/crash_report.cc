@@ -1,5 +1,4 @@
-// The signal handlers in this file never allocate memory, because a crash may have corrupted the
-// heap.
+// A crash may have corrupted the heap, so the signal handlers in this file don't allocate memory.
 #include "runtime/process/crash_report.h"
 
 #include <execinfo.h>
@@ -80,8 +79,7 @@ int start_addr2line(const Stack& stack) {
   std::array<const char*, max_frames + 4> command = {"addr2line", "-ie", program.data()};
   std::array<std::array<char, 24>, max_frames> addresses{};
   for (std::size_t i = 0; i < depth; ++i) {
-    // A return address points to the instruction after the call, which may belong to the next
-    // source line.
+    // Subtract 1, because a return address points just past the call, possibly into the next line.
     const std::uintptr_t address = reinterpret_cast<std::uintptr_t>(frames[i]) - 1 - load_address;
     std::snprintf(addresses[i].data(), addresses[i].size(), "%zx", std::size_t{address});
     command[3 + i] = addresses[i].data();

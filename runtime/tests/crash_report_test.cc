@@ -35,7 +35,8 @@ TEST(CrashReport, NamesTheFileOfAnUncaughtException) {
                "threw \"no such member\" at stage0-test/starter/part/node.cc");
 }
 
-/// Prints the report of whatever `function` throws, after another exception has come and gone.
+/// Catches the exception that `function` throws and prints its report. In between, we throw a
+/// second exception, to check that the report still describes the first.
 void catch_and_report(void (*function)()) {
   report_crashes();
   try {
