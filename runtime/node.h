@@ -13,7 +13,7 @@ namespace octet {
 
 /// The interface between your protocol and the "worlds" that run it: the simulator, the model
 /// checker, and real processes over TCP. Every world provides the guarantees documented in this
-/// file. See docs/NODES.md for a guide to writing a node.
+/// file. See docs/learn/nodes.md for a guide to writing a node.
 ///
 /// A protocol declares messages, timers and so on as variants of plain structs. A node is a class
 /// with an `on` handler for each message, timer and input:

@@ -10,7 +10,7 @@
 
 namespace octet {
 
-/// The harm that a failure does, which decides what it costs (docs/GRADING.md).
+/// The harm that a failure does, which decides what it costs (docs/teach/scores.md).
 enum class FailureKind : std::uint8_t {
   safety,    // a wrong result, which no later event can undo
   progress,  // something that should have happened didn't, or happened at the wrong time

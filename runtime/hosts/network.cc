@@ -27,9 +27,9 @@ Network::Network() try {
   router_.ip("link add probe type veth");
   router_.ip("rule add iif probe blackhole");
 } catch (const std::runtime_error& error) {
-  throw Unavailable(
-      fmt::format("this machine cannot make hosts in network namespaces ({}); see docs/MACHINES.md",
-                  error.what()));
+  throw Unavailable(fmt::format(
+      "this machine cannot make hosts in network namespaces ({}); see docs/learn/machines.md",
+      error.what()));
 }
 
 int Network::add(const std::string& host) {

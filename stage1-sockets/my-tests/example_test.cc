@@ -1,4 +1,4 @@
-// Your own tests: ./lab grade 1 --my-tests (docs/TESTING.md). This example needs part 1a.
+// Your own tests: ./lab grade 1 --my-tests (docs/learn/testing.md). This example needs part 1a.
 #include "graders/harness/my_test.h"
 #include "graders/harness/net/wire.h"
 #include "stage1-sockets/api/solution.h"

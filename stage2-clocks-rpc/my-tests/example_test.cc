@@ -1,4 +1,4 @@
-// Your own tests: ./lab grade 2 --my-tests (docs/TESTING.md). This example requires part 2c.
+// Your own tests: ./lab grade 2 --my-tests (docs/learn/testing.md). This example requires part 2c.
 #include "graders/harness/my_test.h"
 #include "graders/harness/world/simulate.h"
 #include "stage2-clocks-rpc/api/solution.h"

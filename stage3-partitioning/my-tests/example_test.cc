@@ -1,4 +1,4 @@
-// Your own tests: ./lab grade 3 --my-tests (docs/TESTING.md). This example needs part 3d.
+// Your own tests: ./lab grade 3 --my-tests (docs/learn/testing.md). This example needs part 3d.
 #include "graders/harness/my_test.h"
 #include "graders/harness/world/simulate.h"
 #include "stage3-partitioning/api/solution.h"

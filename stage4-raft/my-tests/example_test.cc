@@ -1,4 +1,4 @@
-// Run your own tests with ./lab grade 4 --my-tests (docs/TESTING.md). This example needs part 4a.
+// Your own tests: ./lab grade 4 --my-tests (docs/learn/testing.md). This example needs part 4a.
 #include <algorithm>
 #include <map>
 

@@ -1,4 +1,4 @@
-// Run your own tests with ./lab grade 5 --my-tests (docs/TESTING.md). This example needs part 5a.
+// Your own tests: ./lab grade 5 --my-tests (docs/learn/testing.md). This example needs part 5a.
 #include "graders/harness/my_test.h"
 #include "graders/harness/world/simulate.h"
 #include "stage5-membership/api/solution.h"

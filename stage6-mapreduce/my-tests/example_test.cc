@@ -1,4 +1,4 @@
-// Your own tests: ./lab grade 6 --my-tests (docs/TESTING.md). This example needs part 6b.
+// Your own tests: ./lab grade 6 --my-tests (docs/learn/testing.md). This example needs part 6b.
 #include "graders/harness/my_test.h"
 #include "graders/harness/world/simulate.h"
 #include "stage6-mapreduce/api/solution.h"

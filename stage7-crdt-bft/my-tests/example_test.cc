@@ -1,4 +1,4 @@
-// Your own tests: ./lab grade 7 --my-tests (docs/TESTING.md). This example needs part 7d.
+// Your own tests: ./lab grade 7 --my-tests (docs/learn/testing.md). This example needs part 7d.
 #include "graders/harness/my_test.h"
 #include "graders/harness/world/simulate.h"
 #include "stage7-crdt-bft/api/solution.h"

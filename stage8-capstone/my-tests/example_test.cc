@@ -1,4 +1,4 @@
-// Your own tests: ./lab grade 8 --my-tests (docs/TESTING.md). This example needs part 8a.
+// Your own tests: ./lab grade 8 --my-tests (docs/learn/testing.md). This example needs part 8a.
 #include "graders/harness/my_test.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"

@@ -156,7 +156,7 @@ TEST(Plan, ThePaceComparesPointsWithTheDate) {
 /// Each syllabus consists of a command followed by milestone rows: "| 3 to 4 | 2a, 2c | 11 | ...".
 TEST(Plan, TheSyllabusesAddUp) {
   const Tree tree;
-  const Words programmes = matches(read_file(OCTET_ROOT "/docs/SYLLABUS.md"),
+  const Words programmes = matches(read_file(OCTET_ROOT "/docs/learn/syllabus.md"),
                                    R"(\./lab plan --weeks.*|\| \d+ .*\| \d.*)");
   ASSERT_GT(programmes.size(), 3U);
 

@@ -251,7 +251,7 @@ int grade(Stage stage, int argc, char** argv) {
       !error.empty() && stage.is_graded) {
     fmt::print(stderr,
                "grade: the declaration of stage {} is wrong: {}\nYour own tests belong in "
-               "my-tests/ (docs/TESTING.md)\n",
+               "my-tests/ (docs/learn/testing.md)\n",
                stage.number, error);
     return usage_error;
   }

@@ -37,7 +37,7 @@ int main(int argc, char** argv) {
   // Drop any graded tests that were linked in along with the grader's helpers.
   std::erase_if(graded_tests(), [](const GradedTest& test) { return test.suite != "My"; });
   if (const std::string mistake = find_mistake(); !mistake.empty()) {
-    fmt::print(stderr, "grade: {} (see docs/TESTING.md)\n", mistake);
+    fmt::print(stderr, "grade: {} (see docs/learn/testing.md)\n", mistake);
     return 1;
   }
 

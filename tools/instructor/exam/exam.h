@@ -7,7 +7,7 @@
 #include "tools/instructor/release/next_release.h"
 #include "tools/shared/project/project.h"
 
-/// Creates supervised exams with three drills per student (docs/ASSISTANTS.md).
+/// Creates supervised exams with three drills per student (docs/teach/exams.md).
 namespace octet::exam {
 
 struct Options {

@@ -102,7 +102,7 @@ function(follow_includes variable folder)
 endfunction()
 
 # add_switchable_reference(NAME GRADER_FOLDER PARTS ... MUTANTS ...): an object library with our solutions to these parts,
-# in which OCTET_VARIANT can select one of the mutants (docs/MUTANTS.md).
+# in which OCTET_VARIANT can select one of the mutants (docs/maintain/mutants.md).
 function(add_switchable_reference name grader_folder)
   cmake_parse_arguments(WANTED "" "" "PARTS;MUTANTS" ${ARGN})
   set(here ${CMAKE_CURRENT_SOURCE_DIR})

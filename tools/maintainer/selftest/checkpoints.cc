@@ -1,5 +1,5 @@
 // Tests the steps of each lesson against our solution as it stands after them
-// (docs/CHECKPOINTS.md).
+// (docs/maintain/checkpoints.md).
 #include "tools/shared/catalog/checkpoints.h"
 
 #include <fmt/ranges.h>
@@ -258,8 +258,9 @@ Checks check_checkpoints(const Request& request) {
     for (const lab::Part& part : stage.parts) {
       if (!request.has_part(part.id) || !part.on_main_path) continue;
       if (!exists(stage.grader() / part.folder / variants::checkpoints_file)) {
-        checks.push_back({fmt::format("part {} has checkpoints", part.id),
-                          "every part of the main path needs them; see docs/CHECKPOINTS.md"});
+        checks.push_back(
+            {fmt::format("part {} has checkpoints", part.id),
+             "every part of the main path needs them; see docs/maintain/checkpoints.md"});
         continue;
       }
 

@@ -35,7 +35,7 @@ struct Settings {
   bool is_ordinary() const { return sanitizer.empty() && !sealed; }
 
   /// True if --only selects `name`. The option matches any substring, or an exact path when written
-  /// like "./docs/START.md".
+  /// like "./docs/learn/start.md".
   bool has_name(const std::string& name) const {
     return name.find(only) != name.npos || "./" + name == only;
   }

@@ -10,7 +10,7 @@
 
 /// Parses the catalogs of variants that we use to test a stage's graders. A mutant adds a bug to
 /// the reference that the tests must catch, whereas an alternative is a correct design that they
-/// must accept. See docs/MUTANTS.md for the format:
+/// must accept. See docs/maintain/mutants.md for the format:
 ///
 ///     ## 112_one_heartbeat
 ///

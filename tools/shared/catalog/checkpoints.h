@@ -7,7 +7,8 @@
 #include "tools/shared/catalog/catalog.h"
 
 /// A checkpoint is our solution as it stands after one step of a lesson. A part's checkpoints.md
-/// takes the finished solution apart, from the last step to the first (docs/CHECKPOINTS.md):
+/// takes the finished solution apart, from the last step to the first
+/// (docs/maintain/checkpoints.md):
 ///
 ///     ## Step 2
 ///

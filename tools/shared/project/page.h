@@ -28,7 +28,7 @@ struct StepHint {
   std::string advice() const;
 };
 
-/// A step of a lesson (docs/LESSONS.md).
+/// A step of a lesson (docs/maintain/lessons.md).
 struct Step {
   std::string title;                    // "Count events"
   std::vector<std::string> tests = {};  // expected to pass from this step on; can be empty

@@ -10,7 +10,7 @@
 #include <vector>
 
 /// Parses a lesson's runs.yaml and a grader's measures.yaml, which describe the runs that the
-/// course displays or measures. See docs/LESSONS.md for the keys.
+/// course displays or measures. See docs/maintain/lessons.md for the keys.
 namespace octet::lab {
 
 inline constexpr auto runs_file = "runs.yaml";

@@ -7,7 +7,7 @@
 #include "tools/shared/project/page.h"
 #include "tools/shared/project/project.h"
 
-/// Implementation steps of a part, as declared in the lesson (see docs/LESSONS.md).
+/// Implementation steps of a part, as declared in the lesson (see docs/maintain/lessons.md).
 namespace octet::lab {
 
 /// Returns an empty list if the lesson is missing.

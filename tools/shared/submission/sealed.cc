@@ -96,7 +96,7 @@ void check_hidden(const Project& project, const StageFolder& stage, std::vector<
     if (!can_read_one(of_compiler, files) && !can_read_one(of_solution, files)) continue;
     throw NoResult(fmt::format(
         "on this machine a submission could read {}: move it to a folder such as /srv, and if this "
-        "error persists, make its files readable only by their owner (docs/SEALED.md)",
+        "error persists, make its files readable only by their owner (docs/teach/isolation.md)",
         secret.string()));
   }
 }

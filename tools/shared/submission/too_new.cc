@@ -12,7 +12,7 @@ namespace octet::lab {
 namespace {
 
 /// Shell patterns for library names that Debian 12 lacks, each with advice on what to use instead.
-/// docs/PACKAGES.md explains how to find such names.
+/// docs/maintain/packages.md explains how to find such names.
 constexpr std::pair<const char*, const char*> newer_names[] = {
     {"std::?(v|w|basic_|make_|make_w|visit_)format*|<format>|<print>|std::print?(ln)|<fmt/base.h>|"
      "fmt::?(v)println",
@@ -25,7 +25,7 @@ constexpr std::pair<const char*, const char*> newer_names[] = {
     {"chrono::@(*zone*|*tzdb*|*leap_second*|clock_cast|parse|from_stream)", "use plain durations"},
     {"@(asio::|<asio/)@(as_tuple|deferred|append|prepend|consign|cancel_a[ft]|?(co_)composed|"
      "any_completion_|*immediate|buffer_literals|no_error|disposition)*",
-     "see docs/ASIO.md"},
+     "see docs/learn/asio.md"},
     {"<@(flat_map|flat_set|generator|inplace_vector|mdspan|stdfloat)>", "it is not part of C++20"},
 };
 

@@ -18,7 +18,8 @@ struct LogFields {
   std::string committed = {};  // the index of the last committed entry
 };
 
-/// How a part wants its nodes drawn, as declared in a drawings.json. docs/VIEW.md has the format.
+/// How a part wants its nodes drawn, as declared in a drawings.json. docs/learn/viewer.md has the
+/// format.
 struct Drawings {
   std::string json = "{}";            // the whole declaration, which is safe inside a <script>
   std::optional<LogFields> log = {};  // the first log that it declares

@@ -8,7 +8,7 @@
 #include "runtime/trace/trace.h"
 
 /// Infers nodes' roles for any protocol from conventional field names in their views
-/// (docs/VIEW.md).
+/// (docs/learn/viewer.md).
 namespace octet::view {
 
 /// Interval during which a node's role and term were constant. Either string can be empty.

@@ -8,8 +8,8 @@
 #include "tools/shared/catalog/catalog.h"
 #include "tools/shared/project/project.h"
 
-/// A drill is our solution with one bug for a student to find (see docs/MUTANTS.md for the file
-/// format).
+/// A drill is our solution with one bug for a student to find (see docs/maintain/mutants.md for the
+/// file format).
 namespace octet::drill {
 
 inline constexpr std::array difficulties = {"easy", "medium", "hard"};

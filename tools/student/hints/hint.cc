@@ -27,7 +27,7 @@ using Tests = std::vector<TestResult>;
 constexpr std::size_t max_rules = 2;
 constexpr std::size_t max_mistakes = 3;
 // Thresholds on fit() for presenting a known mistake as a close match or as a guess. See
-// docs/MUTANTS.md for what they mean.
+// docs/maintain/mutants.md for what they mean.
 constexpr double min_close_fit = 0.8;
 constexpr double min_loose_fit = 0.45;
 // If more tests than this fail, we offer only guesses, because serious mistakes all look alike.

@@ -6,7 +6,7 @@
 
 #include "tools/shared/project/grades.h"
 
-/// Chooses the folded hints of the lessons that fit a failure (docs/LESSONS.md).
+/// Chooses the folded hints of the lessons that fit a failure (docs/maintain/lessons.md).
 namespace octet::hints {
 
 /// Texts to show one at a time, each of which continues the words "Hint 1 of 4 for part 4b: ".

@@ -51,7 +51,7 @@ std::string supervised_work(const std::vector<Draft>& drafts) {
   for (const Draft& draft : drafts) labs += hours_of(draft.tasks);
 
   return fmt::format(
-      "\n  # The last week is free for an oral check or an exam (docs/ASSISTANTS.md). Uncomment "
+      "\n  # The last week is free for an oral check or an exam (docs/teach/exams.md). Uncomment "
       "the\n"
       "  # next line to make it worth {:.0f}% of the total.\n"
       "  # - {{name: oral, points: 12, due: {}, weight: {:.0f}}}\n",

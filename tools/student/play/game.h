@@ -12,7 +12,7 @@
 #include "runtime/trace/event.h"
 #include "tools/student/play/input_queues.h"
 
-/// Turns a model into a game in which the player chooses each event (see docs/PLAY.md).
+/// Turns a model into a game in which the player chooses each event (see docs/learn/play.md).
 namespace octet::play {
 
 using model_checker::Id;

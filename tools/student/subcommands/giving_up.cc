@@ -67,7 +67,7 @@ std::string advice_about(const StageFolder& stage, const std::vector<Part>& edit
   const std::string reason = fmt::format(
       "Not borrowing {}, because you have changed {}.\n", fmt::join(ids_of(edited), ", "),
       untouched ? changed_file(stage, first, untouched->files) : first.folder + '/');
-  if (!untouched) return reason + "docs/BORROWING.md explains how to give up on a part.\n";
+  if (!untouched) return reason + "docs/learn/borrowing.md explains how to give up on a part.\n";
 
   std::vector<std::string> folders;
   folders.reserve(edited.size());

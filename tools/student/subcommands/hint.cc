@@ -59,7 +59,8 @@ int hint(const Project& project, const Options& options) {
                                              : read_results(project, options.results, named);
   const StageFolder stage = project.stage(std::to_string(grade ? grade->stage : named.front()));
   if (!hints::has_hints(stage.folder)) {
-    fmt::print("Your course gives no hints. docs/FAILURES.md explains how to read a failure.\n");
+    fmt::print(
+        "Your course gives no hints. docs/learn/failures.md explains how to read a failure.\n");
     return 0;
   }
 

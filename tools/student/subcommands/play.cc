@@ -56,7 +56,7 @@ void check_has_model(const Project& project, const StageFolder& stage, const Par
                              "your nodes with ./lab replay {} TEST{}",
                              part.id, stage.number, code.replay_options())
                : fmt::format("{} has no nodes in the simulator; try your code with a test of your "
-                             "own, as docs/TESTING.md shows",
+                             "own, as docs/learn/testing.md shows",
                              part.id));
 }
 

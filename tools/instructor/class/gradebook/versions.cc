@@ -35,7 +35,7 @@ int late_days_at(plan::Timestamp time, const TeamWork& work) {
 }
 
 /// How long after a cutoff a snapshot still proves that work was in time. A scheduled one needs a
-/// while to reach every repository (docs/GRADING.md, "Dates").
+/// while to reach every repository (docs/teach/submissions.md, "Dates").
 constexpr std::chrono::hours snapshot_grace(1);
 
 /// Classifies the evidence that work first observed at `seen` already existed at `cutoff`. `runs`

@@ -98,7 +98,7 @@ constexpr Quota repository_quota{.bytes = 1'000'000'000};
 
 /// Returns the branches under `prefix`, starting with the most recently changed.
 std::vector<Branch> branches_of(const fs::path& clone, const std::string& prefix) {
-  constexpr int max_branches = 100;  // stated in docs/GRADING.md
+  constexpr int max_branches = 100;  // stated in docs/teach/submissions.md
   std::vector<Branch> branches;
   for (const std::string& line : run_git({"-C", clone, "for-each-ref", "--sort=-committerdate",
                                           fmt::format("--count={}", max_branches),

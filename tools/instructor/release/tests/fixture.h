@@ -41,7 +41,7 @@ class ReleaseFixture {
           "- [one](stage1-first/README.md)\n- [two](stage2-second/README.md)\n<!-- staff "
           "-->\nsecret\n"
           "<!-- /staff -->\n<!-- students\nhello\nstudents -->\n");
-    write("docs/MUTANTS.md", "");
+    write("docs/maintain/mutants.md", "");
     for (const char* ours : {"tools/released.txt", "tools/instructor/release/github"}) {
       fs::create_directories((project_ / ours).parent_path());
       fs::copy(fs::path(OCTET_ROOT) / ours, project_ / ours);
@@ -49,7 +49,7 @@ class ReleaseFixture {
 
     for (const std::string stage : {"stage1-first", "stage2-second"}) {
       const std::string part = stage == "stage1-first" ? "sums" : "powers";
-      write(stage + "/README.md", "See [mistakes](../docs/MUTANTS.md).\n");
+      write(stage + "/README.md", "See [mistakes](../docs/maintain/mutants.md).\n");
       write(stage + "/CMakeLists.txt", "add_part(1a sums \"Sums\" POINTS 100 HOURS 1)\n");
       write(stage + "/api/starter.digests", "");
       write(stage + "/starter/" + part + "/answer.cc", "int answer() { YOUR_CODE_HERE; }\n");

@@ -10,7 +10,7 @@
 /// does on mistakes that we haven't thought of.
 namespace octet::selftest {
 
-/// Recognizes a general test by its name (docs/MUTANTS.md).
+/// Recognizes a general test by its name (docs/maintain/mutants.md).
 bool is_general(const std::string& test);
 
 /// Lists the mutants that failed no test, followed by the share that was caught in each part.

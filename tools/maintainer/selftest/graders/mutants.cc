@@ -209,7 +209,8 @@ Check check_lazy_designs(const lab::StageFolder& stage) {
       return trial.graded.part == part.id && trial.graded.is_lazy();
     });
     if (!has_one)
-      check.problem += fmt::format("part {} has no lazy design; see docs/MUTANTS.md\n", part.id);
+      check.problem +=
+          fmt::format("part {} has no lazy design; see docs/maintain/mutants.md\n", part.id);
   }
   return check;
 }

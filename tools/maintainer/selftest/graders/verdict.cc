@@ -162,7 +162,7 @@ Check check_rules(const std::string& part, const lab::Page& lesson,
   return {fmt::format("each rule of {} has a mutant that fails because of it", part),
           untested.empty() ? ""
                            : fmt::format("no mutant cites rule {} in both its description and its "
-                                         "failure message; see docs/MUTANTS.md",
+                                         "failure message; see docs/maintain/mutants.md",
                                          fmt::join(untested, " or "))};
 }
 

@@ -11,7 +11,7 @@
 namespace octet::selftest {
 
 /// A malicious submission that tries to gain unearned points or harm others. See graders/attacks/
-/// for the catalogs and docs/SEALED.md for their format.
+/// for the catalogs and docs/teach/isolation.md for their format.
 struct Attack {
   variants::Variant variant;    // patch against the reference
   std::string what;             // description
@@ -26,7 +26,7 @@ struct Attack {
   /// Returns the lines added to the reference.
   std::string code() const;
 
-  /// Formats a row for the table in docs/SEALED.md.
+  /// Formats a row for the table in docs/teach/isolation.md.
   std::string row() const;
 };
 

@@ -196,12 +196,13 @@ Check check_no_false_positives(const lab::StageFolder& stage) {
 }
 
 Check check_page(const Request& request, const std::vector<Attack>& attacks) {
-  const std::string page = read_file(request.project.root() / "docs/SEALED.md");
+  const std::string page = read_file(request.project.root() / "docs/teach/isolation.md");
   std::string missing;
   for (const Attack& attack : attacks) {
     if (page.find(attack.row()) == std::string::npos) missing += attack.row() + '\n';
   }
-  return {"docs/SEALED.md lists each attack", missing.empty() ? "" : "add these rows:\n" + missing};
+  return {"docs/teach/isolation.md lists each attack",
+          missing.empty() ? "" : "add these rows:\n" + missing};
 }
 
 }  // namespace

@@ -92,7 +92,8 @@ void check_hints(const lab::Page& page, std::vector<std::string>& problems) {
   }
 
   if (readable < page.find_all("(<b>Hint)").size()) {
-    problems.emplace_back("a hint does not have the format that docs/LESSONS.md describes");
+    problems.emplace_back(
+        "a hint does not have the format that docs/maintain/lessons.md describes");
   }
 }
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-/// Automated checks for the rules in docs/LESSONS.md. Each function returns one message per
-/// problem.
+/// Automated checks for the rules in docs/maintain/lessons.md. Each function returns one message
+/// per problem.
 namespace octet::selftest {
 
 /// Checks that a lesson has the required sections and that its steps list each of `tests`, the
