@@ -13,6 +13,11 @@ optimize(octet_runtime)  # hot: traces format every state as text
 add_library(octet_text_table STATIC terminal/text_table.cc)
 target_link_libraries(octet_text_table PUBLIC fmt::fmt octet_runtime PRIVATE octet_strict)
 
+# Writes whole files atomically and durably.
+add_library(octet_files STATIC storage/replace_file.cc)
+target_include_directories(octet_files PUBLIC ${CMAKE_SOURCE_DIR})
+target_link_libraries(octet_files PRIVATE octet_strict)
+
 # Child processes.
 add_library(octet_process STATIC process/child_process.cc)
 target_include_directories(octet_process PUBLIC ${CMAKE_SOURCE_DIR})
