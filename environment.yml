@@ -1,4 +1,4 @@
-# The compiler and the libraries for a Linux without root (docs/SETUP.md).
+# The compiler and the libraries for a Linux without root (docs/learn/setup.md).
 # Whatever a solution can use has the version of Debian 12, so that the same code compiles here and in class.
 channels:
   - conda-forge

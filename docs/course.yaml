@@ -1,6 +1,6 @@
 # A course. ./lab plan, release and grade-class read course.yaml in the current folder.
 # Students never get this file, only a page with its deadlines, weights and late policy.
-# A first term needs only the keys below; docs/GRADING.md lists the optional ones.
+# A first term needs only the keys below; docs/teach/course-file.md lists the optional ones.
 
 timezone: AoE  # of all dates: yours, such as Europe/Berlin, or Anywhere on Earth (UTC-12)
 
@@ -78,6 +78,6 @@ assignments:
     due: 2027-05-02
     weight: 16
 
-  # The last week is free for an oral check or an exam (docs/ASSISTANTS.md). Uncomment the
+  # The last week is free for an oral check or an exam (docs/teach/exams.md). Uncomment the
   # next line to make it worth 40% of the total.
   # - {name: oral, points: 12, due: 2027-05-09, weight: 87}

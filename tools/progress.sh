@@ -97,7 +97,7 @@ require_writable_folders() {
     fi
 
     if [[ $reason =~ space|[Qq]uota ]]; then
-      advice='free up some space, or use a scratch disk (docs/SETUP.md)'
+      advice='free up some space, or use a scratch disk (docs/learn/setup.md)'
     elif [ -L "$folder" ]; then
       advice="it is a link to $(readlink "$folder"), so restore that folder or delete the link"
     else
@@ -116,7 +116,7 @@ failed() {
 
   require_writable_folders
   if grep -qE 'No space left|[Qq]uota exceeded' "$log"; then
-    stop "the disk or your quota is full; the build needs 3 GB, which can be on a scratch disk (docs/SETUP.md)" "$no_result"
+    stop "the disk or your quota is full; the build needs 3 GB, which can be on a scratch disk (docs/learn/setup.md)" "$no_result"
   fi
   if grep -qE 'Killed|code=137|out of memory|memory exhausted|Cannot allocate memory' "$log"; then
     stop "the build seems to have run out of memory; it needs 1 GB, which ./lab doctor can check" "$no_result"

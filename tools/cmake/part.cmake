@@ -14,7 +14,7 @@
 # POINTS 16    its tests share these in proportion to their weights; a stage is worth the sum of its core parts
 # HOURS 9      the time that we expect a student to need, in whole hours; ./lab plan schedules the part by it
 # SUITES ...   its test suites, in the order in which a student meets them
-# SAFETY 1 2   its safety rules, whose violation caps the score (docs/GRADING.md); it inherits those of the parts it builds on.
+# SAFETY 1 2   its safety rules, whose violation caps the score (docs/teach/scores.md); it inherits those of the parts it builds on.
 #              A test's name, or a pattern like Hints.*, adds the rules that its claim cites, but only in that test
 # COST 7       its rules that limit messages, memory or another cost; all remaining rules demand progress
 # MAIN_PATH    it is on the main path through the course; every other part is an elective

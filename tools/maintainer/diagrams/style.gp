@@ -1,4 +1,4 @@
-# What every diagram and plot can use (docs/LESSONS.md). Each function returns gnuplot commands for `eval`.
+# What every diagram and plot can use (docs/maintain/lessons.md). Each function returns gnuplot commands for `eval`.
 set encoding utf8
 
 # Styles. Red marks what goes wrong, and is also dashed so that it survives printing in gray.

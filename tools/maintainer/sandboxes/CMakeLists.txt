@@ -1,4 +1,4 @@
-# The preset `browser` compiles the book's sandboxes to WebAssembly (docs/SANDBOXES.md). Each stage in which a lesson has
+# The preset `browser` compiles the book's sandboxes to WebAssembly (docs/maintain/sandboxes.md). Each stage in which a lesson has
 # a sandbox.json becomes one self-contained script, such as build/browser/sandboxes/stage4.js.
 include(part)
 include(solution)

@@ -92,7 +92,7 @@ class Browser {
 
   fs::path file(const std::string& name) const { return folder_ / name; }
 
-  /// Checks that the picture in VIEW.md matches a fresh export.
+  /// Checks that the picture in docs/learn/viewer.md matches a fresh export.
   Check compare_picture(const std::string& name, const fs::path& in_docs) const {
     const fs::path out = file(name + ".svg");
     page(name, {"--export", "picture", out});

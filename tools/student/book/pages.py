@@ -41,15 +41,15 @@ def stage_contents(stage):
 
 def contents():
     """The titles of the chapters, each with its pages in reading order."""
-    first = find(ROOT / "docs", "README.md START.md SETUP.md FAILURES.md PLAY.md DRILLS.md SYLLABUS.md UPDATING.md")
+    first = find(ROOT, "docs/README.md") + find(ROOT / "docs/learn", "start.md setup.md failures.md play.md drills.md syllabus.md")
     first += find(ROOT, "HANDING-IN.md")
     ground = find(ROOT / "docs/foundations", "models.md time.md safety-liveness.md impossibility.md quorums.md *.md")
-    staff = find(ROOT / "docs", "INSTRUCTORS.md GRADING.md RUBRIC.md ASSISTANTS.md ACCESSIBILITY.md SEALED.md")
-    project = find(ROOT, "README.md") + find(ROOT / "docs", "ARCHITECTURE.md BUILD.md STYLE.md LESSONS.md MUTANTS.md CHECKPOINTS.md PACKAGES.md VIEWER.md SANDBOXES.md")
+    staff = find(ROOT / "docs/teach", "first-term.md course-file.md scores.md submissions.md releases.md *.md")
+    project = find(ROOT, "README.md") + find(ROOT / "docs/maintain", "architecture.md build.md style.md *.md")
     project += find(ROOT, "runtime/README.md graders/README.md graders/*/README.md checker/README.md")
     project += find(ROOT, "bench/README.md tools/README.md")
     project += find(ROOT, "CONTRIBUTING.md SECURITY.md CHANGELOG.md")
-    guides = [page for page in find(ROOT / "docs", "GLOSSARY.md NODES.md *.md") if page not in first + staff + project]
+    guides = [page for page in find(ROOT / "docs", "glossary.md learn/nodes.md learn/*.md *.md") if page not in first + staff + project]
     stages = {
         page.read_text().partition("\n")[0].lstrip("# "): stage_contents(page.parent)
         for page in find(ROOT, "stage*/README.md")
@@ -246,7 +246,7 @@ class Book:
 
     def gallery(self, page):
         """The guide to puzzles ends with all those that have been released, each below its lesson's title."""
-        if page != ROOT / "docs/PLAY.md":
+        if page != ROOT / "docs/learn/play.md":
             return ""
         text = "\n## All puzzles\n"
         for lesson in find(ROOT, "stage*/lessons/*/README.md"):

@@ -1,4 +1,4 @@
-"""Makes the pages of the sandboxes, in which our solutions run as WebAssembly (docs/SANDBOXES.md)."""
+"""Makes the pages of the sandboxes, in which our solutions run as WebAssembly (docs/maintain/sandboxes.md)."""
 import json
 import subprocess
 import sys

@@ -1,4 +1,4 @@
-// The entry point of the viewer, whose structure docs/VIEWER.md explains.
+// The entry point of the viewer, whose structure docs/maintain/viewer.md explains.
 
 /** @import {PartDeclaration} from './part.js' */
 /** @import {Recording} from './run/recording.js' */

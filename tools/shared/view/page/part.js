@@ -5,7 +5,7 @@
 import { topics } from './topics/index.js';
 
 /**
- * The contents of a lesson's drawings.json, which docs/VIEW.md describes.
+ * The contents of a lesson's drawings.json, which docs/learn/viewer.md describes.
  * @typedef {object} Drawings
  * @property {string} [topic] a key of topics/index.js
  * @property {Record<string, string>} [names] nouns by node id or class, with "*" as the default

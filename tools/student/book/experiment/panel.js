@@ -1,5 +1,5 @@
 // The frame of an experiment, which redraws a picture whenever the reader uses one of the controls
-// beside it (docs/LESSONS.md).
+// beside it (docs/maintain/lessons.md).
 
 import { element, find, findAll } from '../dom.js';
 import { pictureWidth } from './shapes.js';

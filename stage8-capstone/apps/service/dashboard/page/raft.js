@@ -1,5 +1,5 @@
 // Shows the role, term and log of each server of the store, on the cards that the viewer uses for
-// part 4d (docs/VIEWER.md).
+// part 4d (docs/maintain/viewer.md).
 
 import { createDisplay } from '../../../../../tools/shared/view/page/display.js';
 import { drawFields } from '../../../../../tools/shared/view/page/drawings/fields.js';

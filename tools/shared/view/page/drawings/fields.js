@@ -1,4 +1,4 @@
-// Draws the fields of a view that the part has declared in its drawings.json (docs/VIEW.md).
+// Draws the fields of a view that the part has declared in its drawings.json (docs/learn/viewer.md).
 
 /** @import {Display} from '../display.js' */
 /** @import {Field, Json} from '../json/parse.js' */

@@ -7,7 +7,7 @@ import { element, setChildren } from '../../util/dom.js';
 import { addressOf } from './address.js';
 
 /**
- * An entry of a lesson's sandbox.json, which docs/SANDBOXES.md describes.
+ * An entry of a lesson's sandbox.json, which docs/maintain/sandboxes.md describes.
  * @typedef {object} Switch
  * @property {string} rule such as "4a.5"
  * @property {string} label the rule in a few words
