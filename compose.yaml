@@ -4,7 +4,7 @@
 #   docker compose exec octet1 ping 10.77.0.2
 #   docker compose exec octet1 tc qdisc add dev eth0 root netem delay 50ms
 #   docker network disconnect octet_lan octet2       cut off octet2
-#   docker network connect --ip 10.77.0.2 octet_lan octet2    and heal, which took 49 s with Podman
+#   docker network connect --ip 10.77.0.2 octet_lan octet2    and heal, which can take a minute
 #   docker compose down
 
 x-host: &host

@@ -18,7 +18,7 @@ struct Stage6 {
 
 // These functions implement Table::measure (bench/tables.h) and are registered in main.cc.
 
-/// Compares our word count with a hand-tuned loop, with mawk and with sort | uniq.
+/// Compares our word count with a tuned loop, with mawk and with sort | uniq.
 std::string compare_word_counts(const Stage6& options);
 
 /// Measures how word count scales with the input size, using one to eight workers.

@@ -17,7 +17,7 @@ struct WordTotals {
   bool operator==(const WordTotals&) const = default;
 };
 
-/// Our baseline, a hand-tuned loop that counts words in memory using one thread per CPU.
+/// Our baseline, a tuned loop that counts words in memory using one thread per CPU.
 WordTotals count_words_baseline(const std::filesystem::path& file);
 
 }  // namespace octet::bench

@@ -129,7 +129,7 @@ std::string compare_word_counts(const Stage6& options) {
   const unsigned cpus = std::max(1U, std::thread::hardware_concurrency());
   WordTotals expected;
   std::vector<Candidate> candidates = {
-      {"a loop, tuned by hand", [&] { expected = count_words_baseline(text); }, options.rounds},
+      {"a tuned loop", [&] { expected = count_words_baseline(text); }, options.rounds},
       {fmt::format("octet, {} workers", cpus), [&] { run_job(options, text, results, cpus); },
        options.rounds},
       {"mawk",

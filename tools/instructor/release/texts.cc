@@ -190,7 +190,7 @@ void write_for_students(const fs::path& tree, const Stages& stages) {
     if (file.extension() == ".txt" && file.parent_path() != tree / "tools/help") continue;
 
     Lines lines = visible_lines(lab::lines_of(read_file(file)), tree, stages);
-    if (file == tree / "README.md" || file == tree / "docs/README.md")
+    if (file == tree / "README.md" || file == tree / "docs/learn/introduction.md")
       std::erase_if(lines, names_missing);
     if (file == tree / "tools/help/lab.txt") std::erase_if(lines, is_missing_subcommand);
 

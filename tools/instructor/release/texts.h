@@ -13,7 +13,7 @@ namespace octet::release {
 ///
 /// - content between "<!-- staff -->" and "<!-- /staff -->",
 /// - content between "<!-- stage 4 -->" and "<!-- /stage -->", unless that stage is released,
-/// - list items and table rows in README.md and docs/README.md that mention an unreleased stage,
+/// - list items and table rows in README.md and the introduction that mention an unreleased stage,
 /// - the --reference option from demo commands, unless our solution is released,
 /// - example commands that can't work in this tree, along with their output,
 /// - links to absent files, keeping the link text and adding a note if the part is left out,

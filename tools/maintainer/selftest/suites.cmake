@@ -19,7 +19,8 @@ find_files(play_programs RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*
 list(TRANSFORM play_programs REPLACE ".*/(([0-9])[a-z])-.*" "grade_\\2_reference.\\1.play")
 add_lab_test(sandboxes COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/sandboxes/check SHARES ${play_programs}
              READS whole-lab whole-stage-2 whole-stage-3 whole-stage-4 whole-stage-5 whole-stage-6 */sandbox.json
-                   tools/maintainer/sandboxes/* tools/student/book/* "stage[2-6]*#structure" "docs/README.md#structure"
+                   tools/maintainer/sandboxes/* tools/student/book/* "stage[2-6]*#structure"
+                   "docs/learn/introduction.md#structure"
              LABELS sandboxes axe PROPERTIES COST 900 RUN_SERIAL ON TIMEOUT 3600)
 
 # Plain prose can break a release only by quoting a solution, which release_test checks.

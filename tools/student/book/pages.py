@@ -23,7 +23,7 @@ PRIVATE = {"starter", "reference", "attacks", "mutants.md", "alternatives.md", "
 PICTURES = (".svg", ".png", ".gif")
 PHONE_WIDTH = 480  # a picture of up to this many pixels is still legible when it shrinks to fit a phone
 COLUMN_WIDTH = 680  # the narrowest that a page gets on a laptop
-MOVED = {"docs/README.md": "index.md", "README.md": "about.md"}  # the home page is for learners
+MOVED = {"docs/learn/introduction.md": "index.md", "README.md": "about.md"}  # the home page is for learners
 
 
 def find(folder, patterns):
@@ -41,7 +41,7 @@ def stage_contents(stage):
 
 def contents():
     """The titles of the chapters, each with its pages in reading order."""
-    first = find(ROOT, "docs/README.md") + find(ROOT / "docs/learn", "start.md setup.md failures.md play.md drills.md syllabus.md")
+    first = find(ROOT / "docs/learn", "introduction.md start.md setup.md failures.md play.md drills.md syllabus.md")
     first += find(ROOT, "HANDING-IN.md")
     ground = find(ROOT / "docs/foundations", "models.md time.md safety-liveness.md impossibility.md quorums.md *.md")
     staff = find(ROOT / "docs/teach", "first-term.md course-file.md scores.md submissions.md releases.md *.md")
@@ -49,7 +49,7 @@ def contents():
     project += find(ROOT, "runtime/README.md graders/README.md graders/*/README.md checker/README.md")
     project += find(ROOT, "bench/README.md tools/README.md")
     project += find(ROOT, "CONTRIBUTING.md SECURITY.md CHANGELOG.md")
-    guides = [page for page in find(ROOT / "docs", "glossary.md learn/nodes.md learn/*.md *.md") if page not in first + staff + project]
+    guides = [page for page in find(ROOT / "docs", "README.md glossary.md learn/nodes.md learn/*.md *.md") if page not in first + staff + project]
     stages = {
         page.read_text().partition("\n")[0].lstrip("# "): stage_contents(page.parent)
         for page in find(ROOT, "stage*/README.md")
@@ -133,7 +133,7 @@ def with_experiment(page, text):
 
 def opening_story(page):
     """The script that makes the book's first paragraph playable."""
-    return script_for(ROOT / "tools/student/book/bill/main.js") if page == ROOT / "docs/README.md" else ""
+    return script_for(ROOT / "tools/student/book/bill/main.js") if page == ROOT / "docs/learn/introduction.md" else ""
 
 
 def title_of(puzzle):
@@ -144,9 +144,10 @@ def title_of(puzzle):
 class Book:
     """The source folder for MkDocs. Adding a page also adds every file that it links to."""
 
-    def __init__(self, folder, has_sandboxes):
+    def __init__(self, folder, has_sandboxes, repository):
         self.folder = folder
         self.has_sandboxes = has_sandboxes
+        self.repository = repository
         self.rules = {
             rule: page
             for page in find(ROOT, "stage*/lessons/**/*.md")
@@ -207,7 +208,7 @@ class Book:
 
         # No links are added to code, or to a question, which is itself the button that unfolds its answer.
         verbatim = r"<summary>[\s\S]*?</summary>|^ *```[\s\S]*?^ *```|\n(?:\n    .*)+|`[^`]*`"
-        text = with_clone_command(with_folded_advice(page.read_text()))
+        text = with_clone_command(with_folded_advice(page.read_text()), self.repository)
         text = with_classes(re.sub(r"<!--[\s\S]*?-->\n", "", text))
         return reindent(re.sub(rf"{DEFINITION}|{LINK}|`([\w/-]+\.h)`|{verbatim}|\b({RULE})\b", replace, text, flags=re.M))
 

@@ -24,7 +24,7 @@ int main(int argc, char** argv) {
   bool is_tuned = false;
   CLI::App app("Count the words in a file using worker processes that you can kill.");
   add_options(app, options, worker);
-  app.add_flag("--tuned", is_tuned, "Replace your map function with a hand-tuned one");
+  app.add_flag("--tuned", is_tuned, "Replace your map function with an optimized one");
 
   return octet::run_main(app, argc, argv, [&] {
     if (options.job.reduce_tasks == 0) options.job.reduce_tasks = options.workers;
