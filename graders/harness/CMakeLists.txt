@@ -34,6 +34,7 @@ add_library(octet_grading STATIC
   sandbox/handler_watch.cc
   sandbox/machine/disturbance.cc
   sandbox/machine/machine.cc
+  sandbox/machine/silent_port.cc
   sandbox/memory/allocation_watch.cc
   sandbox/memory/poison.cc
   sandbox/memory/solution_memory.cc

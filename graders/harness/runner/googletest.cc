@@ -61,6 +61,10 @@ int run_as_googletest(const Stage& stage, const std::vector<RegisteredTest>& tes
     return RUN_ALL_TESTS();
   }
 
+  // A test fails in another process, so stopping this one would only cut the report short.
+  testing::GTEST_FLAG(break_on_failure) = false;
+  testing::GTEST_FLAG(throw_on_failure) = false;
+
   options.shows_progress = false;
   detail::run_elsewhere = [stage = &stage, tests, options](void (*body)()) {
     const auto has_body = [&](const RegisteredTest& each) { return each.test.body == body; };

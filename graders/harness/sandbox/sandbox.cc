@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <optional>
+#include <string_view>
 #include <system_error>
 #include <utility>
 
@@ -73,6 +74,20 @@ void set_sanitizer_options(const Limits& limits) {
   }
 }
 
+/// Removes the variables that would change a test's run. GoogleTest reads them before main(), so
+/// the test process can't do this itself.
+void clear_googletest_variables() {
+  std::vector<std::string> names;
+  for (char** entry = environ; *entry; ++entry) {
+    const std::string_view text = *entry;
+    const bool is_googletests = text.starts_with("GTEST_") || text.starts_with("TESTBRIDGE_") ||
+                                text.starts_with("XML_OUTPUT_FILE=") ||
+                                text.starts_with("TEST_PREMATURE_EXIT_FILE=");
+    if (is_googletests) names.emplace_back(text.substr(0, text.find('=')));
+  }
+  for (const std::string& name : names) unsetenv(name.c_str());
+}
+
 /// Marks every descriptor close-on-exec except stdio and `kept`.
 void keep_only(const std::vector<int>& kept) {
   for (const int other : descriptors_of(getpid())) {
@@ -100,6 +115,7 @@ void exec_child(const std::string& program, std::vector<std::string> arguments, 
   keep_only(keep);
 
   if (sanitized()) set_sanitizer_options(limits);
+  clear_googletest_variables();
   setenv("TMPDIR", folder.path().c_str(), 1);
 
   std::vector<char*> pointers;

@@ -20,6 +20,7 @@ add_executable(harness_test
   scorecard_test.cc
   sealed/sealed_test.cc
   short_report_test.cc
+  silent_port_test.cc
   text_test.cc)
 target_link_libraries(harness_test
   PRIVATE octet_grading octet_process octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)

@@ -38,6 +38,16 @@ TEST(AsGoogleTest, ReportsACrashAndContinues) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "2 FAILED TESTS", run.out());
 }
 
+TEST(AsGoogleTest, ItsVariablesDoNotReachATest) {
+  const PartProgram program("9b");
+  for (const char* const variable : {"GTEST_BREAK_ON_FAILURE=1", "GTEST_THROW_ON_FAILURE=1"}) {
+    EvilRun run({variable, program.path, "--gtest_filter=Throws.Exception"}, "env");
+    EXPECT_EQ(run.wait(), 1) << variable;
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "index 9 of 3", run.out());
+    EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "SIGTRAP", run.out());
+  }
+}
+
 constexpr int ptrace_forbidden = 77;  // the child's exit status
 
 TEST(AsGoogleTest, RunsTheTestInTheDebuggedProcess) {

@@ -17,6 +17,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/bytes.h"
+#include "graders/harness/sandbox/machine/machine.h"
 #include "graders/stage1-sockets/frames.h"
 
 namespace octet::sockets::grader {
@@ -101,6 +102,7 @@ void ScriptedPeer::listen(int backlog) {
 }
 
 void ScriptedPeer::stop_listening() {
+  grading::depend_on(grading::Need::refusals);
   log_step("the server refuses connections");
   listener_.close();
 }

@@ -17,6 +17,7 @@
 
 #include "graders/harness/kernel/proc.h"
 #include "graders/harness/kernel/tcp_table.h"
+#include "graders/harness/sandbox/machine/silent_port.h"
 #include "graders/harness/sandbox/report.h"
 #include "runtime/descriptor.h"
 #include "runtime/temporary_folder.h"
@@ -133,6 +134,7 @@ void probe_machine(const Symptoms& symptoms) {
 
   // Probe these even after a pass, since without them a wrong solution could go undetected.
   if (needs(Need::sockets)) probe_sockets();
+  if (needs(Need::refusals)) probe_refusals();
   if (needs(Need::memory_counters)) probe_memory_counters();
 
   if (!symptoms.has_failed) return;

@@ -13,6 +13,7 @@ enum class Need : unsigned {
   memory_counters = 2,
   large_files = 4,
   speed = 8,  // a processor and a disk without long queues; for a test that has missed a deadline
+  refusals = 16,  // a connection to a closed port fails at once
 };
 
 /// Records that the running test's verdict depends on `need`.

@@ -1,0 +1,66 @@
+#include "graders/harness/sandbox/machine/silent_port.h"
+
+#include <netinet/in.h>
+#include <poll.h>
+#include <sys/socket.h>
+
+#include <cerrno>
+#include <stdexcept>
+#include <system_error>
+
+#include "runtime/descriptor.h"
+
+namespace octet::grading {
+namespace {
+
+/// The kernel normally refuses within connect(). This leaves time for one retransmitted SYN.
+constexpr std::chrono::seconds refusal_timeout{2};
+
+void check_call(bool works, const char* what) {
+  if (!works) throw std::system_error(errno, std::generic_category(), what);
+}
+
+sockaddr_in loopback(std::uint16_t port) {
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  address.sin_port = htons(port);
+  return address;
+}
+
+}  // namespace
+
+bool is_silent(std::uint16_t port, std::chrono::milliseconds timeout) {
+  const Descriptor client(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0));
+  check_call(client.is_open(), "socket");
+
+  const sockaddr_in address = loopback(port);
+  const int result =
+      connect(client.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address);
+  if (result == 0 || errno == ECONNREFUSED) return false;
+  check_call(errno == EINPROGRESS, "connect");
+
+  pollfd attempt{.fd = client.number(), .events = POLLOUT, .revents = 0};
+  const int finished = poll(&attempt, 1, static_cast<int>(timeout.count()));
+  check_call(finished >= 0, "poll");
+  return finished == 0;
+}
+
+void probe_refusals() {
+  // Like the tests, we keep the port bound so that no other program can listen on it.
+  const Descriptor reserved(socket(AF_INET, SOCK_STREAM, 0));
+  check_call(reserved.is_open(), "socket");
+  sockaddr_in address = loopback(0);
+  socklen_t size = sizeof address;
+  auto* const name = reinterpret_cast<sockaddr*>(&address);
+  check_call(bind(reserved.number(), name, size) == 0, "bind");
+  check_call(getsockname(reserved.number(), name, &size) == 0, "getsockname");
+
+  if (!is_silent(ntohs(address.sin_port), refusal_timeout)) return;
+  throw std::runtime_error(
+      "closed ports on 127.0.0.1 don't refuse connections; on WSL, replace "
+      "networkingMode=mirrored with networkingMode=nat in .wslconfig and run wsl --shutdown, and "
+      "elsewhere let the firewall pass all loopback traffic");
+}
+
+}  // namespace octet::grading
