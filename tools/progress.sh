@@ -4,7 +4,7 @@
 # shellcheck disable=SC2154 # the caller sets root
 log=$root/.lab/build.log
 
-# The exit status when the machine is at fault, rather than anyone's code.
+# The exit status when the machine or our own build has prevented a result (runtime/support/exit_status.h).
 no_result=3
 
 terminal_width() {
@@ -121,5 +121,5 @@ failed() {
   if grep -qE 'Killed|code=137|out of memory|memory exhausted|Cannot allocate memory' "$log"; then
     stop "the build seems to have run out of memory; it needs 1 GB, which ./lab doctor can check" "$no_result"
   fi
-  stop "$1 (full log: .lab/build.log)"
+  stop "$1 (full log: .lab/build.log)" "$no_result"
 }

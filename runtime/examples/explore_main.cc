@@ -6,6 +6,7 @@
 
 #include "runtime/examples/models.h"
 #include "runtime/model_checker/trace_of.h"
+#include "runtime/support/run_main.h"
 #include "runtime/trace/json_lines.h"
 
 // Explores every order of events between the primary and its backup.
@@ -58,7 +59,7 @@ int main(int argc, char** argv) {
   app.add_option("--trace", arguments.trace, "Write the trace of a counterexample to this file");
   app.footer("Example: explore --early-ack --crashes 1 --trace early-ack.trace");
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   try {
     return run(arguments);
   } catch (const std::exception& error) {

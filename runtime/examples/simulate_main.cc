@@ -4,6 +4,7 @@
 #include <string>
 
 #include "runtime/examples/simulations.h"
+#include "runtime/support/run_main.h"
 #include "runtime/trace/json_lines.h"
 
 // Looks for a fault schedule that breaks the primary and its backup, and shrinks it.
@@ -59,7 +60,7 @@ int main(int argc, char** argv) {
   app.add_option("--trace", arguments.trace, "Write the smallest failing run to this file");
   app.footer("Example: simulate --early-ack --seeds 100 --trace early-ack.trace");
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   try {
     return run(arguments);
   } catch (const std::exception& error) {

@@ -98,6 +98,7 @@ std::string to_json(const Results& results) {
                               {"solution", results.solution.name()},
                               {"options", results.solution.grade_options()},
                               {"version", octet_version},
+                              {"format_version", 1},
                               {"score", results.core().score},
                               {"max_score", results.core().max},
                               {"bonus", results.bonus().score},

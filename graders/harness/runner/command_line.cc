@@ -10,6 +10,7 @@
 
 #include "graders/harness/runner/googletest.h"
 #include "runtime/contains.h"
+#include "runtime/support/run_main.h"
 
 namespace octet::grading {
 namespace {
@@ -199,15 +200,16 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   add_options(app, options);
   add_solution_options(app, options.solution);
   add_hidden_options(app, options);
+  check_unsigned_options(app);
 
   try {
     app.parse(argc, argv);
   } catch (const CLI::CallForHelp&) {
     fmt::print("{}", app.help());
-    return {{}, 0};
+    return {{}, exit_status::success};
   } catch (const CLI::ParseError& error) {
     fmt::print(stderr, "grade: {} (see ./lab grade {} --help)\n", error.what(), stage.number);
-    return {{}, 2};
+    return {{}, exit_status::invalid_input};
   }
 
   options.run_one.seed = options.seed;

@@ -23,17 +23,10 @@
 #include "graders/harness/runner/runner.h"
 #include "graders/harness/runner/shown_failure.h"
 #include "runtime/contains.h"
+#include "runtime/support/exit_status.h"
 
 namespace octet::grading {
 namespace {
-
-enum ExitStatus {
-  full_marks = 0,
-  fewer_marks = 1,
-  usage_error = 2,
-  without_result = 3,
-  interrupted = 130
-};
 
 /// The requested results files, which are created before the first test runs.
 struct ResultsFiles {
@@ -190,7 +183,7 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
       [&](const std::vector<TestResult>& so_far) { files.write_partial(all_results(so_far)); });
   if (!finished) {
     fmt::print(stderr, "interrupted; results files have the tests that had finished\n");
-    return interrupted;
+    return exit_status::interrupted;
   }
 
   Results results = all_results(*finished);
@@ -202,8 +195,8 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   std::fflush(stdout);
   files.write(results, /*is_final=*/true);
 
-  if (!results.machine_fault().empty()) return without_result;
-  return results.has_full_marks() ? full_marks : fewer_marks;
+  if (!results.machine_fault().empty()) return exit_status::no_result;
+  return results.has_full_marks() ? exit_status::success : exit_status::failure;
 }
 
 /// Erases our arguments, because on machines without process isolation a solution can read other
@@ -224,7 +217,7 @@ void isolate_network(const std::vector<std::string>& worker) {
 
 int print_usage_error(const Stage& stage, const char* why, const char* where_to_look) {
   fmt::print(stderr, "grade: {} (see ./lab grade {} {})\n", why, stage.number, where_to_look);
-  return usage_error;
+  return exit_status::invalid_input;
 }
 
 TestInvocation with_rule_kinds(TestInvocation invocation, const Stage& stage) {
@@ -253,7 +246,7 @@ int grade(Stage stage, int argc, char** argv) {
                "grade: the declaration of stage {} is wrong: {}\nYour own tests belong in "
                "my-tests/ (docs/learn/testing.md)\n",
                stage.number, error);
-    return usage_error;
+    return exit_status::invalid_input;
   }
 
   add_weights(stage, graded_tests());
@@ -264,14 +257,18 @@ int grade(Stage stage, int argc, char** argv) {
 
     if (options.list) {
       fmt::print("{}", listing(tests));
-      return full_marks;
+      return exit_status::success;
     }
     if (options.is_googletest) return run_as_googletest(stage, tests, options);
     return run(stage, tests, options);
   } catch (const std::invalid_argument& unknown) {
     return print_usage_error(stage, unknown.what(), "--list");
   } catch (const std::exception& problem) {
-    return print_usage_error(stage, problem.what(), "--help");
+    if (!exit_status::is_machine_fault(problem)) {
+      return print_usage_error(stage, problem.what(), "--help");
+    }
+    std::fprintf(stderr, "grade: no result: %s\n", exit_status::cause_of(problem));
+    return exit_status::no_result;
   }
 }
 

@@ -16,9 +16,6 @@
 namespace octet::lab {
 namespace {
 
-/// The exit status if no task has failed, but some have yet to run.
-constexpr int owed_status = 4;
-
 struct Options {
   std::vector<std::string> words;  // names of suites, tasks, stages and parts
   selftest::Settings settings;
@@ -221,7 +218,7 @@ int run_tasks(const selftest::Request& request, const Labels& suites, const Labe
                                   {deadline, options.fresh});
   print_summary(project, outcomes);
   if (!outcomes.failed.empty()) return 1;
-  return outcomes.owed.empty() ? 0 : owed_status;
+  return outcomes.owed.empty() ? 0 : exit_status::owed;
 }
 
 int test(const Project& project, const Options& options) {

@@ -6,7 +6,7 @@
 
 #include "graders/harness/results/work_json.h"
 #include "runtime/contains.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/system/stored_json.h"
 
 namespace octet::lab {
 
@@ -23,6 +23,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TestResult, name, part, passed, 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PartWeights, id, points, weights, hidden_weight, challenge)
 
 namespace {
+
+/// Shared with a grader's --json output. from_json() migrates the grades of earlier releases.
+constexpr JsonFormat grade_format = {.version = 1, .max_bytes = 50'000'000};
 
 /// Returns the points earned if exactly the tests for which `counts` returns true pass.
 Points share_of(const PartWeights& part, const auto& counts) {
@@ -118,6 +121,19 @@ void from_json(const nlohmann::json& json, Grade& grade) {
   grade.first_failure = json.value("first_failure", "");
 }
 
+std::optional<Grade> read_stored_grade(const std::filesystem::path& file) try {
+  const std::optional<nlohmann::json> json = read_stored_json(file, grade_format);
+  return json ? std::optional(json->get<Grade>()) : std::nullopt;
+} catch (const nlohmann::json::exception&) {
+  return std::nullopt;
+}
+
+void write_stored_grade(const std::filesystem::path& file, const Grade& grade) {
+  nlohmann::json json = grade;
+  json["first_failure"] = grade.first_failure;  // so that a hint is about the failure on the screen
+  write_stored_json(file, grade_format, std::move(json));
+}
+
 Grade merged(const Grade& previous, Grade partial) {
   std::vector<TestResult> tests;
   for (TestResult test : previous.tests) {
@@ -143,15 +159,6 @@ std::optional<std::filesystem::file_time_type> SavedGrades::saved_at(int stage) 
   std::error_code missing;
   const auto time = std::filesystem::last_write_time(file(stage), missing);
   return missing ? std::nullopt : std::optional(time);
-}
-
-void SavedGrades::save(const Grade& grade) const {
-  nlohmann::json json = grade;
-  json["first_failure"] = grade.first_failure;  // so that a hint is about the failure on the screen
-
-  const std::filesystem::path fresh = file(grade.stage).string() + ".new";
-  write_with_folders(fresh, json.dump(1) + '\n');
-  std::filesystem::rename(fresh, file(grade.stage));
 }
 
 std::filesystem::path SavedGrades::file(int stage) const {

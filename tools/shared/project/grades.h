@@ -112,6 +112,14 @@ std::optional<Result> read_grade(const std::filesystem::path& file) try {
   return std::nullopt;
 }
 
+/// Like read_grade(), for a file that a user has kept, which any release may have written. Throws
+/// RefusedFile (stored_json.h).
+std::optional<Grade> read_stored_grade(const std::filesystem::path& file);
+
+/// Replaces the file atomically, so that an interruption leaves the old grade intact. Throws
+/// RefusedFile.
+void write_stored_grade(const std::filesystem::path& file, const Grade& grade);
+
 /// Completes `partial` with the previous results of any skipped tests that still exist.
 Grade merged(const Grade& previous, Grade partial);
 
@@ -120,13 +128,12 @@ class SavedGrades {
  public:
   explicit SavedGrades(const Project& project) : folder_(project.state() / "grades") {}
 
-  /// Returns nullopt if the stage hasn't been graded or the file is unreadable.
-  std::optional<Grade> last(int stage) const { return read_grade(file(stage)); }
+  /// Returns nullopt if the stage hasn't been graded or the file is damaged. Throws RefusedFile.
+  std::optional<Grade> last(int stage) const { return read_stored_grade(file(stage)); }
 
   std::optional<std::filesystem::file_time_type> saved_at(int stage) const;
 
-  /// Replaces the file atomically, so that an interruption leaves the old grade intact.
-  void save(const Grade& grade) const;
+  void save(const Grade& grade) const { write_stored_grade(file(grade.stage), grade); }
 
  private:
   std::filesystem::path file(int stage) const;

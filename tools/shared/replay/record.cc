@@ -24,7 +24,10 @@ trace::Trace record(const Job& job) {
   if (!job.shrinks_schedule) command.push_back("--keep-schedule");
 
   const lab::Captured graded = lab::capture(command);
-  if (graded.status > 1) throw lab::UsageError(lab::last_line(graded.output));
+  if (graded.status == exit_status::invalid_input) {
+    throw lab::UsageError(lab::last_line(graded.output));
+  }
+  if (graded.status > exit_status::failure) throw lab::NoResult(lab::last_line(graded.output));
 
   std::ifstream in(job.trace_file(), std::ios::binary);
   if (in) return trace::read_json_lines(in);

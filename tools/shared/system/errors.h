@@ -3,27 +3,27 @@
 #include <stdexcept>
 #include <string>
 
+#include "runtime/support/exit_status.h"
+
 namespace octet::lab {
 
-/// Invalid command line, which ./lab reports on stderr with exit status 2.
+/// Invalid command line or input, which ./lab reports on stderr with exit_status::invalid_input.
 class UsageError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// General failure, which ./lab reports on stderr with exit status 1.
+/// General failure, which ./lab reports on stderr with exit_status::failure.
 class Failure : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// Grading failed because of the machine rather than the solution. Graders use the same exit
-/// status.
+/// The machine, rather than the solution or the input, has prevented a result, which ./lab reports
+/// on stderr with exit_status::no_result.
 class NoResult : public Failure {
  public:
   using Failure::Failure;
-
-  static constexpr int exit_status = 3;
 };
 
 /// The solution doesn't compile. Unlike other failures, this is a verdict on the solution.

@@ -1,5 +1,6 @@
 #include "tools/shared/system/files.h"
 
+#include <cerrno>
 #include <fstream>
 #include <sstream>
 
@@ -9,11 +10,14 @@ namespace octet::lab {
 
 void write_file(const std::filesystem::path& file, const std::string& text) {
   std::ofstream out(file, std::ios::binary);
-  const char* const advice =
-      out ? "is the disk full?" : "does its folder exist, and may you write there?";
   out << text;
   out.close();
-  if (!out) throw Failure("cannot write " + file.string() + ": " + advice);
+  if (out) return;
+
+  const std::error_code error(errno, std::generic_category());
+  const std::string problem = "cannot write " + file.string() + ": ";
+  if (exit_status::is_machine_fault(error)) throw NoResult(problem + error.message());
+  throw Failure(problem + "does its folder exist, and may you write there?");
 }
 
 void write_with_folders(const std::filesystem::path& file, const std::string& text) {

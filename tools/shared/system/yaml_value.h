@@ -21,15 +21,9 @@ namespace octet::lab {
 /// form, the accessors throw lab::Failure with the file, the line and an explanation.
 class YamlValue {
  public:
-  static YamlValue load(const std::filesystem::path& file) try {
-    const std::optional<std::string> text =
-        std::filesystem::is_directory(file) ? std::nullopt : try_read_file(file);
-    if (!text) throw Failure("there is no file " + file.string());
-    return {YAML::Load(*text), file, "the file", 0};
-  } catch (const YAML::Exception& error) {
-    throw Failure(fmt::format("{}:{}: this is not valid YAML: {}", file.string(),
-                              error.mark.line + 1, error.msg));
-  }
+  /// Throws Failure if the file is invalid, or exceeds `max_bytes` either as it is or with its
+  /// aliases expanded.
+  static YamlValue load(const std::filesystem::path& file, std::size_t max_bytes = 1'000'000);
 
   /// Returns the value's location, such as "course.yaml:12".
   std::string where() const { return fmt::format("{}:{}", file_, line_ + 1); }

@@ -237,7 +237,7 @@ std::optional<lab::Grade> latest_grade(const lab::Project& project,
   const int stage = std::ranges::max(stages, {}, saved_at);
 
   const fs::path file = project.state() / program_grade_file;
-  const std::optional<lab::Grade> of_program = lab::read_grade(file);
+  const std::optional<lab::Grade> of_program = lab::read_stored_grade(file);
   const bool is_program_later = of_program && contains(stages, of_program->stage) &&
                                 fs::last_write_time(file) > saved_at(stage);
   return is_program_later ? of_program : saved.last(stage);

@@ -5,13 +5,14 @@
 #include <algorithm>
 #include <cmath>
 
-#include "runtime/read_file.h"
 #include "runtime/text/count_of.h"
 #include "tools/shared/project/grades.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/system/stored_json.h"
 
 namespace octet::plan {
 namespace {
+
+constexpr lab::JsonFormat plan_format = {.version = 1, .max_bytes = 1'000'000};
 
 std::filesystem::path file_of(const lab::Project& project) {
   return project.state() / "plan.json";
@@ -46,15 +47,17 @@ void save_plan(const lab::Project& project, const std::vector<Task>& tasks, int 
                Date first_day) {
   nlohmann::json plan = {{"from", to_string(first_day)}, {"hours_per_week", hours_per_week}};
   for (const Task& task : tasks) plan["parts"].push_back(task.part.id);
-  lab::write_with_folders(file_of(project), plan.dump() + "\n");
+  lab::write_stored_json(file_of(project), plan_format, plan);
 }
 
 std::vector<std::string> planned_parts(const lab::Project& project) try {
-  const auto plan = nlohmann::json::parse(read_file(file_of(project)));
+  const auto plan = lab::read_stored_json(file_of(project), plan_format).value();
   std::vector<std::string> ids;
   for (const Task& task : named_tasks(project.stages(), plan.at("parts")))
     ids.push_back(task.part.id);
   return ids;
+} catch (const lab::RefusedFile&) {
+  throw;
 } catch (const std::exception&) {
   return {};  // pace() reports the problem
 }
@@ -62,7 +65,7 @@ std::vector<std::string> planned_parts(const lab::Project& project) try {
 std::string pace(const lab::Project& project, Date today) {
   if (!std::filesystem::exists(file_of(project))) return "";
   try {
-    const auto plan = nlohmann::json::parse(read_file(file_of(project)));
+    const auto plan = lab::read_stored_json(file_of(project), plan_format).value();
     const Date first_day = read_date(plan.at("from")).value();
     if (today < first_day) return "Your plan begins on " + to_string(first_day) + ".";
 
@@ -72,6 +75,8 @@ std::string pace(const lab::Project& project, Date today) {
     return fmt::format("Week {} of your plan; {}.", (today - first_day).count() / 7 + 1,
                        progress_text(hours_done(project, tasks), hours_of(tasks), hours_per_week,
                                      today - first_day));
+  } catch (const lab::RefusedFile&) {
+    throw;
   } catch (const std::exception&) {
     return "Your plan in .lab/plan.json cannot be read; make a new one with ./lab plan.";
   }

@@ -15,6 +15,7 @@
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
+#include "tools/shared/system/stored_json.h"
 #include "tools/shared/system/yaml_value.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/plan/offers.h"
@@ -90,7 +91,7 @@ void add_steps(Command& command, const StageFolder& stage) {
 Grade save_grade(const GradingJob& job, Grade grade) {
   grade.safety_cap = safety_cap_of(job.project);
   if (job.kind == Kind::program) {
-    write_file(job.project.state() / hints::program_grade_file, nlohmann::json(grade).dump());
+    write_stored_grade(job.project.state() / hints::program_grade_file, grade);
     return grade;
   }
 
@@ -289,7 +290,7 @@ GraderRun run_tests(const GradingJob& job, const Command& grader) {
   const Command command = grading_command(grader, job, fs::proximate(traces));
   GraderRun ran = run_grader(with_room_for_warnings(job, command), GraderOutput::shown);
 
-  const bool is_on_scorecard = ran.status == NoResult::exit_status;
+  const bool is_on_scorecard = ran.status == exit_status::no_result;
   if (!ran.machine_fault.empty() && !is_on_scorecard) throw NoResult(ran.machine_fault);
   return ran;
 }
@@ -305,11 +306,18 @@ bool has_sanitizer(const GradingJob& job) {
          !job.build.on_reference;
 }
 
+/// Returns the stage's saved grade if the job will update it. Reading it before the tests run means
+/// that we refuse a later release's file before there is a verdict to lose.
+Grade previous_grade(const GradingJob& job) {
+  if (!tracks_progress(job)) return {};
+  if (job.kind == Kind::program) read_stored_grade(job.project.state() / hints::program_grade_file);
+  return SavedGrades(job.project).last(job.stage.number).value_or(Grade());
+}
+
 /// Records a complete grade, and then prints the advice that follows the scorecard.
-void follow_up(const GradingJob& job, const GraderRun& ran) {
+void follow_up(const GradingJob& job, const GraderRun& ran, const Grade& previous) {
   const Grade grade = ran.grade();
   gradescope::add_leaderboard(job.settings.gradescope, job.stage, grade);
-  const Grade previous = SavedGrades(job.project).last(job.stage.number).value_or(Grade());
   std::optional<Grade> saved;
   if (tracks_progress(job)) saved = save_grade(job, grade);
 
@@ -317,7 +325,13 @@ void follow_up(const GradingJob& job, const GraderRun& ran) {
   if (has_sanitizer(job)) repeat_with_sanitizer(job, ran);
   print_warnings(job, grade);
   if (grade.failed_tests().empty()) print_hidden_bugs(job);
-  if (saved) print_advice(job, grade, *saved, previous);
+
+  try {
+    if (saved) print_advice(job, grade, *saved, previous);
+  } catch (
+      const RefusedFile& refusal) {  // the plan or another stage's grade, so the verdict stands
+    fmt::print(stderr, "lab: {}\n", refusal.what());
+  }
 }
 
 }  // namespace
@@ -331,9 +345,10 @@ int grade_with(const GradingJob& job, Command grader) {
     return run(grader);
   }
 
+  const Grade previous = previous_grade(job);
   const GraderRun ran = run_tests(job, grader);
   if (ran.verdict) link_latest_failure(job.project, *ran.verdict);
-  if (ran.verdict && ran.verdict->complete) follow_up(job, ran);
+  if (ran.verdict && ran.verdict->complete) follow_up(job, ran, previous);
   return ran.status;
 }
 

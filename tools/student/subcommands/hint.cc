@@ -39,7 +39,7 @@ std::vector<int> stages_of(const Project& project, const std::string& word) {
 /// Reads the grade from a --results file, which must belong to one of the `named` stages.
 Grade read_results(const Project& project, const std::string& file, const std::vector<int>& named) {
   if (!std::filesystem::is_regular_file(file)) throw Failure("there is no file " + file);
-  const std::optional<Grade> grade = read_grade(file);
+  const std::optional<Grade> grade = read_stored_grade(file);
   if (!grade) throw Failure(file + " does not contain results from ./lab grade --json");
   const StageFolder stage = project.stage(std::to_string(grade->stage));
   if (contains(named, stage.number)) return *grade;

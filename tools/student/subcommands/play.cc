@@ -7,10 +7,10 @@
 #include "graders/harness/results/graded_code.h"
 #include "runtime/process/ports.h"
 #include "runtime/read_file.h"
+#include "runtime/storage/replace_file.h"
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/files.h"
 #include "tools/shared/view/drawings.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -33,12 +33,11 @@ struct Options {
 std::string secret_of(const Project& project) {
   const fs::path file = project.state() / "play-secret";
   if (!fs::exists(file)) {
-    write_with_folders(file, "");
-    fs::permissions(file, fs::perms::owner_read | fs::perms::owner_write);
     std::random_device random;
     std::string secret;
     for (int i = 0; i < 3; ++i) secret += fmt::format("{:08x}", random());
-    write_file(file, secret);
+    create_folder(file.parent_path());
+    if (create_file(file, secret, private_file)) return secret;
   }
   return read_file(file);
 }

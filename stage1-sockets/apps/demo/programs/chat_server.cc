@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "runtime/support/run_main.h"
 #include "stage1-sockets/apps/demo/run_server.h"
 
 int main(int argc, char** argv) {
@@ -12,6 +13,6 @@ int main(int argc, char** argv) {
   octet::sockets::ChatConfig config;
   app.add_option("--max-queued", config.max_queued_bytes, "maximum bytes queued for a slow reader")
       ->capture_default_str();
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   return octet::sockets::demo::run_server<octet::sockets::ChatServer>(listen, config);
 }

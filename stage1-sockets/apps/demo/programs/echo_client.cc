@@ -15,6 +15,7 @@
 #include "echo/frame_codec.h"
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
+#include "runtime/support/run_main.h"
 #include "stage1-sockets/api/frames.h"
 
 namespace {
@@ -52,7 +53,7 @@ int main(int argc, char** argv) {
   octet::net::add_address(app, "--server,--port", server, "address of the server")
       ->default_str("7000");
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   try {
     talk(server);
   } catch (const std::exception& error) {

@@ -3,12 +3,13 @@
 
 #include <CLI/CLI.hpp>
 
+#include "runtime/support/run_main.h"
 #include "stage1-sockets/apps/demo/run_server.h"
 
 int main(int argc, char** argv) {
   CLI::App app("A key-value server for redis-cli and other Redis clients.");
   octet::sockets::demo::Listen listen(app, 7001);
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   return octet::sockets::demo::run_server<octet::sockets::KvServer>(listen,
                                                                     octet::sockets::KvConfig{});
 }

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "runtime/minimize/minimize.h"
+#include "runtime/support/run_main.h"
 #include "runtime/trace/excerpt.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/text.h"
@@ -95,7 +96,7 @@ int main(int argc, char** argv) {
   app.add_option("--trace", file, "Write the run to this file, for ./lab view");
   app.footer("Example: ./lab run 4 leader_dies -- --protocol zab --trace zab.jsonl");
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   try {
     run(protocol, file);
   } catch (const std::exception& error) {

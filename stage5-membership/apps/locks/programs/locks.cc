@@ -13,6 +13,7 @@
 
 #include "locks/lock_table.h"
 #include "runtime/resp/redis_client.h"
+#include "runtime/support/run_main.h"
 #include "runtime/tcp/process.h"
 #include "runtime/tcp/spawn.h"
 #include "stage5-membership/apps/locks/lock_server.h"
@@ -124,7 +125,7 @@ int main(int argc, char** argv) try {
     process->add_option("--file", worker.file);
   }
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   std::signal(SIGPIPE, SIG_IGN);  // a broken connection should fail the call, not the process
   if (app.got_subcommand("worker")) work(worker);
   if (app.got_subcommand("hold")) hold(worker);

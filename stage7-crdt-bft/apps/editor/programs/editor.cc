@@ -17,6 +17,7 @@
 #include "runtime/http/server.h"
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
+#include "runtime/support/run_main.h"
 #include "stage7-crdt-bft/apps/editor/document.h"
 #include "stage7-crdt-bft/apps/editor/page.h"
 #include "stage7-crdt-bft/apps/editor/server.h"
@@ -84,7 +85,7 @@ int main(int argc, char** argv) try {
       ->default_str("7700");
   octet::net::add_open_flag(app, is_open);
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
 
   octet::editor::smoke_test();
   octet::editor::run(listen, octet::editor::checked_endpoint(listen, is_open));

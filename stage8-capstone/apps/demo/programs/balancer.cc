@@ -11,6 +11,7 @@
 
 #include "runtime/http/server.h"
 #include "runtime/net/options.h"
+#include "runtime/support/run_main.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
@@ -89,7 +90,7 @@ int main(int argc, char** argv) try {
       ->check(CLI::Range(1, 64))
       ->capture_default_str();
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   for (const std::string& text : upstreams) {
     options.upstreams.push_back({octet::net::parse_address(text)});
   }

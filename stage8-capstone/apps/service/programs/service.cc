@@ -8,6 +8,7 @@
 #include "runtime/net/options.h"
 #include "runtime/process/crash_report.h"
 #include "runtime/process/descriptor_limit.h"
+#include "runtime/support/run_main.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
 #include "stage8-capstone/apps/service/fleet/container.h"
@@ -188,7 +189,7 @@ int run(int argc, char** argv, Options& options) {
   const CLI::Option* const supervised =
       app.add_option("--supervised", options.fleet.port_offset)->group("");
 
-  CLI11_PARSE(app, argc, argv);
+  if (const auto status = octet::parse_command_line(app, argc, argv)) return *status;
   check_open_port(options.listen, options.is_open);
   raise_descriptor_limit();
   report_crashes();

@@ -11,7 +11,8 @@ std::map<std::string, ExportedSubmission> read_gradescope_export(
   if (!std::filesystem::exists(file)) return {};
 
   std::map<std::string, ExportedSubmission> submissions;
-  for (const auto& [name, entry] : lab::YamlValue::load(file).entries()) {
+  constexpr std::size_t max_bytes = 200'000'000;  // it has the results of every upload
+  for (const auto& [name, entry] : lab::YamlValue::load(file, max_bytes).entries()) {
     for (const lab::YamlValue& student : entry.or_empty(":submitters").list()) {
       // Limit the student-chosen name so that later truncation can't remove the email address.
       const std::string chosen = printable_line(student.at(":name").text()).substr(0, 100);
