@@ -20,6 +20,7 @@ dependencies:
   - libabseil
   - libarchive
   - libhiredis
+  - libmagic
   - libseccomp
   - libsodium
   - libutf8proc

@@ -1,3 +1,4 @@
+import_library(Magic::magic magic.h magic)
 import_library(Yaml::yaml yaml-cpp/yaml.h yaml-cpp)
 
 # Each layer may include and link only the layers before it (README.md).

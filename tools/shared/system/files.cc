@@ -25,6 +25,14 @@ void write_with_folders(const std::filesystem::path& file, const std::string& te
   write_file(file, text);
 }
 
+void make_private_folder(const std::filesystem::path& folder) {
+  std::filesystem::create_directories(folder);
+  std::filesystem::permissions(folder, std::filesystem::perms::owner_all);
+  write_file(folder / ".gitignore", "*\n");
+  std::filesystem::permissions(folder / ".gitignore", std::filesystem::perms::owner_read |
+                                                          std::filesystem::perms::owner_write);
+}
+
 std::vector<std::string> lines_of(const std::string& text) {
   std::istringstream in(text);
   std::vector<std::string> lines;
