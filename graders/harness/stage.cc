@@ -25,17 +25,15 @@ Stage parse_stage(const std::string& text) {
 
   for (const auto& declared : json.at("parts")) {
     if (declared.at("left_out").get<bool>()) continue;
-    const std::string id = declared.at("id");
-    stage.parts.push_back(
-        {.id = id,
-         .title = declared.at("title"),
-         .points = declared.at("points"),
-         .suites = declared.at("suites"),
-         .challenge = declared.at("challenge"),
-         .page = "lessons/" + id + "-" + declared.at("folder").get<std::string>() + "/README.md",
-         .hidden_weight = declared.at("hidden_weight"),
-         .safety = declared.at("safety"),
-         .cost = declared.at("cost")});
+    stage.parts.push_back({.id = declared.at("id"),
+                           .title = declared.at("title"),
+                           .points = declared.at("points"),
+                           .suites = declared.at("suites"),
+                           .challenge = declared.at("challenge"),
+                           .page = declared.at("page"),
+                           .hidden_weight = declared.at("hidden_weight"),
+                           .safety = declared.at("safety"),
+                           .cost = declared.at("cost")});
   }
   return stage;
 }

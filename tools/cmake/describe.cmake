@@ -27,8 +27,16 @@ function(describe_part variable id)
   inherit_rules(part_safety ${id} SAFETY)
   inherit_rules(part_cost ${id} COST)
 
+  # Failures refer to the page with the rules, which is the chapter in a lesson without a lab.
+  set(lesson lessons/${id}-${part_folder})
+  find_files(page RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR}/${lesson}/lab.md)
+  if(NOT page)
+    set(page ${lesson}/README.md)
+  endif()
+
   set(json {})
   json_set(json id TEXT ${id})
+  json_set(json page TEXT ${page})
   json_set(json folder TEXT ${part_folder})
   json_set(json title TEXT ${part_title})
   json_set(json points NUMBER ${part_points})

@@ -32,10 +32,26 @@ TEST(NextStep, IsTheFirstWithATestThatHasNotPassed) {
   EXPECT_EQ(next_step(stage, passing({"A.One", "A.Three"}), stage.parts).value().text(),
             "part 1a, step 1 of 2: Count\n"
             "  read  stage1-x/lessons/1a-a/README.md\n"
-            "  or    ./lab book 1a, to read it in a browser with the hints folded\n"
+            "  or    ./lab book 1a, to read it in a browser\n"
             "  then  ./lab grade 1a --step 1");
   EXPECT_EQ(next_step(stage, passing({"A.One", "A.Two"}), stage.parts).value().headline,
             "part 1a, step 2 of 2");
+}
+
+TEST(NextStep, NamesTheLabAndAtFirstTheChapter) {
+  const TemporaryFolder tree;
+  const StageFolder stage = two_steps(tree);
+  write_file(stage.folder / "lessons/1a-a/lab.md", "## Build it\n\nEdit a.cc.\n");
+  const auto details = [&](const std::vector<std::string>& passed) {
+    return next_step(stage, passing(passed), stage.parts).value().details;
+  };
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring,
+                      "  read  stage1-x/lessons/1a-a/README.md\n"
+                      "  and   stage1-x/lessons/1a-a/lab.md\n  or ",
+                      details({"A.One"}));
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "  read  stage1-x/lessons/1a-a/lab.md\n  or ",
+                      details({"A.One", "A.Two"}));
 }
 
 TEST(NextStep, KeepsTheOptionsOfASavedGrade) {

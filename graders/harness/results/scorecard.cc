@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <vector>
 
@@ -223,16 +224,19 @@ const TestResult* first_if_untouched(const Results& results) {
 }
 
 std::string where_to_begin(const Results& results, const TestResult& first) {
+  const std::string lab = fmt::format("stage{}-{}/{}", results.stage->number, results.stage->name,
+                                      first.registered.part->page);
+  const std::string chapter = std::filesystem::path(lab).replace_filename("README.md");
   return fmt::format(
       "\n{}:\n"
-      "  read  stage{}-{}/{}\n"
+      "  read  {}\n"
       "  edit  {}\n"
       "  then  {}\n",
       results.solution.is_begun
           ? "Every test stops at code that is not written yet, so continue here"
           : "Nothing is written yet, so this is where you begin",
-      results.stage->number, results.stage->name, first.registered.part->page,
-      first.outcome.missing_code, rerun_command(results, first));
+      chapter == lab ? lab : chapter + "\n  and   " + lab, first.outcome.missing_code,
+      rerun_command(results, first));
 }
 
 /// Summarizes the failures that are hidden because an earlier step also fails.

@@ -130,7 +130,9 @@ TEST(CommandLine, ResultsMayGoToAPipe) {
 TEST(CommandLine, UntouchedStageGetsAdviceInsteadOfAFlood) {
   EvilRun run({"--test", "Fails.NotWritten"});
   EXPECT_EQ(run.wait(), 1);
-  EXPECT_NE(run.out().find("read  stage9-evil/9b-evil.md"), std::string::npos) << run.out();
+  EXPECT_NE(run.out().find("read  stage9-evil/README.md\n  and   stage9-evil/9b-evil.md"),
+            std::string::npos)
+      << run.out();
   EXPECT_NE(run.out().find("edit  graders/harness/tests/evil_grader.cc:"), std::string::npos);
   EXPECT_EQ(run.out().find("FAILED"), std::string::npos) << run.out();
 }

@@ -12,7 +12,7 @@
 #include "runtime/read_file.h"
 #include "tools/instructor/release/git.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/project/runs.h"
 #include "tools/shared/source/declarations.h"
 #include "tools/shared/system/errors.h"
@@ -85,13 +85,14 @@ void remove_from_pages(const fs::path& tree, const lab::StageFolder& stage, cons
   for (const lab::Part& part : stage.compiled_parts()) {
     remove_measures(lab::grader_of(folder) / part.folder / lab::measures_file, tests);
     remove_runs(stage.folder / part.lesson(), folder / part.lesson(), tests);
-    if (!fs::exists(folder / part.page())) continue;
 
-    std::string page = read_file(folder / part.page());
-    remove_typical_failure(page, tests);
-    remove_from_steps(page, tests);
-    remove_from_hints(page, tests);
-    lab::write_file(folder / part.page(), page);
+    for (const fs::path& file : lab::lesson_pages(folder / part.lesson())) {
+      std::string page = read_file(file);
+      remove_typical_failure(page, tests);
+      remove_from_steps(page, tests);
+      remove_from_hints(page, tests);
+      lab::write_file(file, page);
+    }
   }
 }
 

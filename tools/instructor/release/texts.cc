@@ -22,7 +22,7 @@ using Targets = std::set<fs::path>;
 
 /// Replaces links to absent files with their link text, and adds every link target to `targets`.
 std::string without_dead_links(std::string rest, const fs::path& folder, Targets& targets) {
-  static const std::regex link(R"(!?\[([^\]]+)\]\(([\w./-]+)(#[\w-]*)?\))");
+  static const std::regex link(R"(!?\[([^\]]+)\]\(([\w./-]+)(#[\w.-]*)?\))");
   std::smatch found;
   std::string text;
   while (std::regex_search(rest, found, link)) {

@@ -12,7 +12,7 @@ namespace octet::lab {
 namespace {
 
 std::string without_markup(const std::string& text) {
-  static const std::regex markup(R"(\[([^\]]*)\]\([^)]*\)|\*\*)");
+  static const std::regex markup(R"(\[([^\]]*)\]\([^)]*\)|\*\*|<a id=[^>]*></a>)");
   return std::regex_replace(text, markup, "$1");
 }
 
@@ -152,24 +152,33 @@ std::vector<std::string> Page::paths() const {
 }
 
 std::vector<Step> Page::steps() const {
-  static const std::regex heading(R"(### Step \d+: (.*))");
+  static const std::regex heading(R"(###? Step ([1-9]\d?): (.*))");
   std::vector<Step> steps;
+  std::size_t current = 0;
   bool is_list = false;  // inside a "**Tests:**" paragraph
   for (std::size_t i = 0; i < lines_.size(); ++i) {
     const std::string& text = lines_[i].text;
-    if (std::smatch found; std::regex_match(text, found, heading)) steps.push_back({found[1]});
+    if (std::smatch found; std::regex_match(text, found, heading)) {
+      current = std::min(std::stoul(found[1]) - 1, steps.size());
+      if (current == steps.size()) steps.push_back({found[2]});
+    }
     if (steps.empty()) continue;
 
     is_list = text.starts_with("**Tests:**") || (is_list && !text.empty());
     if (is_list) {
       std::ranges::copy(Page(text).find_all(R"(`(\w+\.\w+)`)"),
-                        std::back_inserter(steps.back().tests));
+                        std::back_inserter(steps[current].tests));
     } else if (text.starts_with("<details>")) {
       if (const auto hint = hint_at(std::span(lines_).subspan(i)))
-        steps.back().hints.push_back(*hint);
+        steps[current].hints.push_back(*hint);
     }
   }
   return steps;
+}
+
+std::string Page::rule(const std::string& number) const {
+  const std::string definition = item("- **" + number + ' ');
+  return definition.empty() ? "" : definition + item("- **" + number + ':');
 }
 
 std::string Page::item(const std::string& beginning) const {

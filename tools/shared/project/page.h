@@ -15,7 +15,7 @@ struct HintKeys {
   bool unwritten = false;   // the test has reached a YOUR_CODE_HERE
 };
 
-/// A folded hint at the end of a step.
+/// A folded hint under the heading of a step.
 struct StepHint {
   std::string topic;                  // "Which byte comes first?"
   std::string text = {};              // Markdown, without link and bold markup
@@ -70,10 +70,12 @@ class Page {
   /// Inline code that looks like a path, such as "graders/harness/stage.h".
   std::vector<std::string> paths() const;
 
+  /// A heading that repeats the number of an earlier step continues that step.
   std::vector<Step> steps() const;
 
-  /// Returns the list item defining a rule such as "4a.2", without link and bold markup, or "".
-  std::string rule(const std::string& number) const { return item("- **" + number + ' '); }
+  /// Returns the list item defining a rule such as "4a.2", followed by the one with its tolerances,
+  /// without markup. Returns "" if the page doesn't define the rule.
+  std::string rule(const std::string& number) const;
 
   /// The first list item under "Reading", in the same form.
   std::string first_reading() const { return section("Reading").item("- "); }

@@ -1,15 +1,36 @@
 #include "tools/shared/project/steps.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/system/errors.h"
 
 namespace octet::lab {
+namespace {
+
+/// Returns the paths of the pages that a student needs for a step. Only the first step of a part
+/// calls for the chapter, and only an ungraded stage for its overview.
+std::vector<std::string> pages_to_read(const StageFolder& stage, const Part& part,
+                                       const Grade& grade, bool is_first_step) {
+  const std::filesystem::path folder = stage.folder.filename();
+  const std::string chapter = folder / part.page();
+  const std::string lab =
+      folder / part.lesson() / page_with_section(stage.folder / part.lesson(), "Build it");
+
+  std::vector<std::string> pages;
+  if (grade.tests.empty()) pages.push_back(folder / "README.md");
+  if (is_first_step && chapter != lab) pages.push_back(chapter);
+  pages.push_back(lab);
+  return pages;
+}
+
+}  // namespace
 
 std::vector<Step> steps_of(const StageFolder& stage, const Part& part) {
-  return Page::load(stage.folder / part.page()).steps();
+  return load_lesson(stage.folder / part.lesson()).steps();
 }
 
 std::vector<std::string> tests_through(const StageFolder& stage, const Part& part, int last) {
@@ -34,17 +55,16 @@ std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
     });
     if (open == steps.end()) continue;
 
-    const std::string folder = stage.folder.filename();
-    const std::string introduction = grade.tests.empty() ? folder + "/README.md\n  and   " : "";
     const auto number = open - steps.begin() + 1;
+    const std::vector<std::string> pages = pages_to_read(stage, part, grade, number == 1);
     return NextStep{
         .headline = fmt::format("part {}, step {} of {}", part.id, number, steps.size()),
-        .details = fmt::format(
-            "{}\n"
-            "  read  {}{}/{}\n"
-            "  or    ./lab book {}, to read it in a browser with the hints folded\n"
-            "  then  ./lab grade {} --step {}{}",
-            open->title, introduction, folder, part.page(), part.id, part.id, number, options)};
+        .details = fmt::format("{}\n"
+                               "  read  {}\n"
+                               "  or    ./lab book {}, to read it in a browser\n"
+                               "  then  ./lab grade {} --step {}{}",
+                               open->title, fmt::join(pages, "\n  and   "), part.id, part.id,
+                               number, options)};
   }
   return std::nullopt;
 }

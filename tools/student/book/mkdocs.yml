@@ -14,6 +14,7 @@ theme:
       scheme: slate
       toggle: {icon: material/weather-sunny, name: Switch to light mode}
   features: [navigation.footer, navigation.top, search.highlight]
+hooks: [route.py]
 extra_css: [book.css, experiment.css]
 extra_javascript: [book.js]
 markdown_extensions:

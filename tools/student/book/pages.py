@@ -15,7 +15,7 @@ from repository import with_clone_command
 
 ROOT = Path(__file__).resolve().parents[3]
 RULE = r"\d[a-z]\.\d+"
-DEFINITION = rf"(?<=^- )\*\*({RULE})\b[^*]*\*\*"
+DEFINITION = rf"(?<=^- )\*\*({RULE}) [^*]*\*\*"
 LINK = r"\[((?:`[^`]*`|[^]`[])*)\]\(([^)#\s]*)(#[^)\s]*)?\)"
 # Since the book might be published, we exclude solutions and any file that quotes or describes ours.
 PRIVATE = {"starter", "reference", "attacks", "mutants.md", "alternatives.md", "survivors.md", "plain.md",
@@ -24,16 +24,26 @@ PICTURES = (".svg", ".png", ".gif")
 PHONE_WIDTH = 480  # a picture of up to this many pixels is still legible when it shrinks to fit a phone
 COLUMN_WIDTH = 680  # the narrowest that a page gets on a laptop
 MOVED = {"docs/learn/introduction.md": "index.md", "README.md": "about.md"}  # the home page is for learners
+LESSON_PAGES = {"README.md": "Chapter", "lab.md": "Lab", "hints.md": "Hints"}
 
 
 def find(folder, patterns):
     return list(dict.fromkeys(file for pattern in patterns.split() for file in sorted(folder.glob(pattern))))
 
 
+def is_private(file: Path) -> bool:
+    """The guides are public, even those that share a name with a catalog."""
+    parts = file.relative_to(ROOT).parts
+    return parts[:1] != ("docs",) and not PRIVATE.isdisjoint(parts)
+
+
+def main_path(stage: Path) -> list[str]:
+    return re.findall(r"^add_part\((\w+) [^)]*\bMAIN_PATH\b", (stage / "CMakeLists.txt").read_text(), re.M)
+
+
 def stage_contents(stage):
-    """The stage's pages on the main path, and then a section with all others."""
-    ids = re.findall(r"^add_part\((\w+) [^)]*\bMAIN_PATH\b", (stage / "CMakeLists.txt").read_text(), re.M)
-    lessons = " ".join(f"lessons/{part}-*/README.md" for part in ids)
+    """The stage's pages on the main path, and then a section with all others, which route.py knows by its title."""
+    lessons = " ".join(f"lessons/{part}-*/README.md" for part in main_path(stage))
     path = find(stage, f"{lessons} lessons/try-it.md lessons/one-request.md lessons/design-document.md")
     others = [page for page in find(stage, "lessons/[0-9]*/README.md lessons/*.md apps/*/README.md") if page not in path]
     return [{f"Overview of stage {stage.name[5]}": stage / "README.md"}, *path, {"Electives and extras": others}]
@@ -113,10 +123,29 @@ def with_classes(text):
     return text.replace("<details>", "<details markdown>")
 
 
+def with_tabs(page: Path, text: str) -> str:
+    """Below a lesson's title, tabs replace the line of links to its pages, and an elective says that it is one."""
+    if page.name not in LESSON_PAGES or not page.match("stage*/lessons/[0-9]*/*"):
+        return text
+
+    title, _, rest = text.partition("\n\n")
+    paragraphs = [title]
+    tabs = [
+        f"**{label}**" if name == page.name else f"[{label}]({name})"
+        for name, label in LESSON_PAGES.items()
+        if page.with_name(name).exists()
+    ]
+    if len(tabs) > 1:
+        paragraphs.append(" ".join(tabs) + "\n{.lesson-tabs}")
+    if page.parent.name.partition("-")[0] not in main_path(page.parents[2]):
+        paragraphs.append("**This part is an elective.** You can skip it unless your course assigns it.\n{.elective}")
+    return "\n\n".join([*paragraphs, rest.removeprefix(" · ".join(tabs) + "\n\n")])
+
+
 def switches(page):
-    """The scripts that let a reader switch defenses on and off, if the page has recordings of them."""
+    """The scripts that let a reader switch defenses on and off, if the page shows the plot that they replace."""
     data = page.parent / "defenses.json"
-    if not data.exists():
+    if not data.exists() or not re.search(r"^!\[[^]]*\]\(collapse\.svg\)", page.read_text(), re.M):
         return ""
     script = script_for(ROOT / "tools/student/book/defenses.js")
     return f'\n<script type="application/json" id="recorded-defenses">{data.read_text()}</script>\n{script}'
@@ -125,10 +154,8 @@ def switches(page):
 def with_experiment(page, text):
     """A lesson's experiment takes the place of the note that sends readers to the book."""
     experiment = page.with_name("experiment.js")
-    if not experiment.exists():
-        return text
-    text = re.sub(r"^This experiment runs in the book.*\n(.+\n)*", r"\g<0>{#experiment}\n", text, flags=re.M)
-    return text + script_for(experiment)
+    marked = re.sub(r"^This experiment runs in the book.*\n(.+\n)*", r"\g<0>{#experiment}\n", text, flags=re.M)
+    return marked + script_for(experiment) if experiment.exists() and marked != text else text
 
 
 def opening_story(page):
@@ -181,14 +208,14 @@ class Book:
             return with_experiment(file, text) + switches(file) + opening_story(file)
         title = f"# {file.relative_to(ROOT)}\n\n"
         if file.is_dir():
-            entries = [entry for entry in find(file, "[!.]*") if entry.name not in PRIVATE]
+            entries = [entry for entry in find(file, "[!.]*") if not is_private(entry)]
             return title + "".join(f"- {self.link(file, f'`{entry.name}`', entry)}\n" for entry in entries)
         language = "cpp" if file.suffix == ".h" else file.suffix[1:]
         return f"{title}````{language}\n{file.read_text(errors='replace')}\n````\n"
 
     def link(self, page, text, target, anchor=""):
         target = target.resolve()
-        if not target.is_relative_to(ROOT) or not target.exists() or PRIVATE & set(target.relative_to(ROOT).parts):
+        if not target.is_relative_to(ROOT) or not target.exists() or is_private(target):
             return text
         return f"[{text}]({os.path.relpath(self.add(target), place_of(page).parent)}{anchor}){attributes_of(target)}"
 
@@ -208,13 +235,16 @@ class Book:
 
         # No links are added to code, or to a question, which is itself the button that unfolds its answer.
         verbatim = r"<summary>[\s\S]*?</summary>|^ *```[\s\S]*?^ *```|\n(?:\n    .*)+|`[^`]*`"
-        text = with_clone_command(with_folded_advice(page.read_text()), self.repository)
+        text = with_clone_command(with_folded_advice(with_tabs(page, page.read_text())), self.repository)
+        text = re.sub(rf'<a id="{RULE}"></a>', "", text)  # we put a rule's anchor on its title instead
         text = with_classes(re.sub(r"<!--[\s\S]*?-->\n", "", text))
         return reindent(re.sub(rf"{DEFINITION}|{LINK}|`([\w/-]+\.h)`|{verbatim}|\b({RULE})\b", replace, text, flags=re.M))
 
     def with_tour(self, page, text):
-        """A lesson's tour plays below the paragraph that mentions its command, and also replaces any film of it."""
+        """A tour plays below the paragraph of its chapter that mentions its command, and also replaces any film of it."""
         text = re.sub(r"!\[[^]]*\]\([^)]*tour-(\w+)\.gif\)", lambda match: self.player(page, match[1]) or match[0], text)
+        if page.name != "README.md":
+            return text
         part = page.parent.name.partition("-")[0]
         return re.sub(rf"`\./lab view {re.escape(part)}`.*\n(.+\n)*", lambda match: f"{match[0]}\n{self.player(page, part)}\n", text, count=1)
 
@@ -274,8 +304,8 @@ class Book:
     def add_viewer(self, page, copy, text):
         """Adds a page of the viewer to a stage's folder, and returns its address."""
         (self.folder / copy.parent).mkdir(exist_ok=True)
-        # The copy is as deep in the book as .lab/ is in the tree, so its links to lessons need only another file name.
-        text = text.replace('/README.md"', '/index.html"')
+        # The copy is as deep in the book as .lab/ is in the tree, so its links to lessons need only other file names.
+        text = text.replace('/README.md"', '/index.html"').replace('/lab.md"', '/lab.html"')
         text = text.replace('rel="icon" href="data:,"', 'rel="icon" href="../icon.svg"')
         script = Path(__file__).with_name("scheme.js").read_text()
         (self.folder / copy).write_text(text.replace("</style>", f"</style><script>{script}</script>", 1))

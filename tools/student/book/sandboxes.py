@@ -31,10 +31,11 @@ def title_of(lesson):
 def page_of(lesson):
     """Returns the viewer as a page that expects the stage's script beside it. Compare tools/shared/view/tour."""
     viewer = subprocess.check_output(["bash", ROOT / "tools/cmake/inline-page", ROOT / "tools/shared/view/page"], encoding="utf-8")
+    lessons = [page for name in ("README.md", "lab.md") for page in sorted(ROOT.glob(f"stage*/lessons/[0-9]*/{name}"))]
     part = {
         "id": lesson.name.partition("-")[0],
         "drawings": json.loads((lesson / "drawings.json").read_text()),
-        "lessons": [f"../{page.relative_to(ROOT)}" for page in sorted(ROOT.glob("stage*/lessons/[0-9]*/README.md"))],
+        "lessons": [f"../{page.relative_to(ROOT)}" for page in lessons],
     }
     sandbox = {"title": title_of(lesson), **json.loads((lesson / "sandbox.json").read_text())}
 

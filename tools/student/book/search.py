@@ -9,7 +9,7 @@ import re
 
 from pages import ROOT, RULE
 
-LESSON = r"stage[^/]*/lessons/(\d[a-z])-[^/]*/index\.html"
+CHAPTER = r"stage[^/]*/lessons/(\d[a-z])-[^/]*/index\.html"
 # Where to start on a topic that many pages mention.
 TOPICS = {"sharding": "3a 3b", "Raft": "4a 4b 4c 4d", "SWIM": "5b", "MapReduce": "6a 6b", "CRDTs": "7a 7b", "Byzantine": "7e 7f"}
 
@@ -36,8 +36,8 @@ def rules(page, markup):
     ]
 
 
-def lesson_entries(part, page, entries, markup):
-    """Tags the lesson with its topics, adds each section's terms to its title, and gives each rule an entry."""
+def chapter_entries(part, entries, markup):
+    """Tags the chapter with its topics, and adds each section's terms to its title."""
     if tags := [topic for topic, parts in TOPICS.items() if part in parts.split()]:
         entries[0]["tags"] = tags
     explanation = markup.partition(' id="costs-and-limits"')[0]
@@ -47,7 +47,7 @@ def lesson_entries(part, page, entries, markup):
             entry["title"] += f" ({', '.join(extras)})"
         if "Figure 8" in introduced:
             entry["tags"] = ["figure"]  # or else the 8 would favor the titles of 8a to 8k
-    return entries + rules(page, markup)
+    return entries
 
 
 def rank_lessons_first(site):
@@ -57,8 +57,10 @@ def rank_lessons_first(site):
         pages.setdefault(entry["location"].partition("#")[0], []).append(entry)
     index["docs"] = []
     for page, entries in pages.items():
-        if lesson := re.fullmatch(LESSON, page):
-            index["docs"] += lesson_entries(lesson[1], page, entries, (site / page).read_text())
-        elif not is_source(page):
-            index["docs"] += entries
+        if is_source(page):
+            continue
+        markup = (site / page).read_text()
+        if chapter := re.fullmatch(CHAPTER, page):
+            entries = chapter_entries(chapter[1], entries, markup)
+        index["docs"] += entries + rules(page, markup)
     file.write_text(json.dumps(index))

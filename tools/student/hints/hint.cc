@@ -10,7 +10,7 @@
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/system/files.h"
 #include "tools/student/hints/lesson_hints.h"
 #include "tools/student/hints/offer.h"
@@ -131,7 +131,7 @@ std::string rules_hint(const Evidence& evidence, const std::string& first, const
   for (const auto& [page, rules] : pages) {
     texts.push_back(fmt::format("Compare your code with each sentence here, from {}:\n\n{}",
                                 page.string(), rules));
-    const std::string reading = lab::Page::load(root / page).first_reading();
+    const std::string reading = lab::load_lesson(root / page.parent_path()).first_reading();
     if (!reading.empty()) texts.push_back("To read more:\n\n" + reading);
   }
   return fmt::to_string(fmt::join(texts, "\n"));

@@ -1,6 +1,7 @@
 #include "tools/student/hints/pages.h"
 
 #include "runtime/read_file.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/system/tree_files.h"
 
 namespace octet::hints {
@@ -24,7 +25,7 @@ std::vector<lab::Step> find_steps(const fs::path& stage, const std::string& part
   std::error_code is_missing;
   for (const fs::directory_entry& lesson : fs::directory_iterator(stage / "lessons", is_missing)) {
     if (lesson.path().filename().string().starts_with(part + "-")) {
-      return lab::Page::load(lesson.path() / "README.md").steps();
+      return lab::load_lesson(lesson.path()).steps();
     }
   }
   return {};

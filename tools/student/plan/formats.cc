@@ -9,7 +9,7 @@
 
 #include "runtime/text/count_of.h"
 #include "runtime/text/utf8.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/system/csv_cell.h"
 #include "tools/shared/system/files.h"
 
@@ -23,7 +23,8 @@ std::string title_of(const Portion& portion) {
 std::string reading_of(const Portion& portion) {
   if (!portion.begins()) return "";
   static const std::regex markup(R"(^- |[*`]|\n *( )|\n)");
-  return std::regex_replace(lab::Page::load(portion.task.page).first_reading(), markup, "$1");
+  const lab::Page lesson = lab::load_lesson(portion.task.page.parent_path());
+  return std::regex_replace(lesson.first_reading(), markup, "$1");
 }
 
 /// Describes the score to reach by the end of the week, assuming that points grow in proportion to

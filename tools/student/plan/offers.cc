@@ -9,7 +9,7 @@
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/project/borrowing.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/system/files.h"
 #include "tools/student/compare/measures.h"
@@ -72,7 +72,10 @@ std::string offer_demo(const Project& project, const StageFolder& stage, const P
   if (borrows) command.insert(std::min(command.find(" -- "), command.size()), borrow_option);
 
   std::string description = offer_section("", stage, demos_page, demo->section);
-  if (description.empty()) description = offer_section("", stage, part.page(), demo->section);
+  if (description.empty()) {
+    const std::string page = lab::page_with_section(stage.folder / part.lesson(), demo->section);
+    description = offer_section("", stage, part.lesson() + '/' + page, demo->section);
+  }
   return offer("run it", command) + description;
 }
 

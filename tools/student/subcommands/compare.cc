@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include <cstdio>
+#include <map>
 #include <optional>
 #include <set>
 
@@ -9,6 +10,7 @@
 #include "runtime/terminal/screen.h"
 #include "tools/shared/catalog/checkpoints.h"
 #include "tools/shared/project/build.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/project/steps.h"
 #include "tools/student/compare/reading_list.h"
@@ -87,13 +89,17 @@ void explain(const Project& project, const Row& row, const compare::Solution& yo
 
 /// Names the lesson's sections about the costs that are much higher than ours.
 void suggest_sections(const StageFolder& stage, const Part& part, const std::vector<Row>& rows) {
-  std::set<std::string> headings;
+  std::map<std::string, std::set<std::string>> headings_by_page;
   for (const Row& row : rows) {
-    if (row.part == part.id && row.is_much_worse()) headings.insert(row.measure.heading);
+    if (row.part != part.id || !row.is_much_worse()) continue;
+    const std::string& heading = row.measure.heading;
+    headings_by_page[page_with_section(stage.folder / part.lesson(), heading)].insert(heading);
   }
-  if (headings.empty()) return;
-  print_wrapped(fmt::format("\nRead \"{}\" in {}\n", fmt::join(headings, "\" and \""),
-                            (stage.folder.filename() / part.page()).string()));
+
+  for (const auto& [page, headings] : headings_by_page) {
+    print_wrapped(fmt::format("\nRead \"{}\" in {}\n", fmt::join(headings, "\" and \""),
+                              (stage.folder.filename() / part.lesson() / page).string()));
+  }
 }
 
 /// Explains why measures are missing from the table.

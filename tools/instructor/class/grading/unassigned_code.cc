@@ -4,7 +4,7 @@
 #include <set>
 
 #include "runtime/contains.h"
-#include "runtime/read_file.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/system/files.h"
@@ -120,7 +120,7 @@ std::vector<std::string> released_code(const lab::Project& project, const lab::S
   };
   add_folder(stage.folder / "api");
   for (const lab::Part& part : stage.compiled_parts())
-    code.push_back(cpp_examples_in(try_read_file(stage.folder / part.page()).value_or("")));
+    code.push_back(cpp_examples_in(lab::load_lesson(stage.folder / part.lesson()).text()));
 
   const std::vector<lab::StageFolder> stages = project.stages();
   std::set<std::string> folders;

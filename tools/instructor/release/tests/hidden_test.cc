@@ -120,6 +120,23 @@ TEST(Hiding, RemovesTheTestFromTheKeysOfHints) {
   EXPECT_EQ(fixture.text(lesson / "README.md"), "<!-- for Sums.Hard, hidden, 1a.2 -->\n");
 }
 
+TEST(Hiding, RemovesTheTestFromTheLabAndItsHints) {
+  const ReleaseFixture fixture;
+  fixture.write(lesson / "lab.md",
+                "### Step 1: Both\n\nSee [2a.1](../absent.md#2a.1).\n"
+                "\n**Tests:** `Sums.Easy`, `Sums.Hard`\n\n[Hints](hints.md#step-1-both)\n");
+  fixture.write(lesson / "hints.md",
+                "## Step 1: Both\n\n<!-- for Sums.Easy -->\n"
+                "\n## A typical failure\n\nFAILED Sums.Easy  part 1a\n");
+  fixture.commit();
+
+  fixture.release({.through = 1, .hidden_tests = {"Sums.Easy"}});
+  EXPECT_EQ(fixture.text(lesson / "lab.md"),
+            "### Step 1: Both\n\nSee 2a.1.\n"
+            "\n**Tests:** `Sums.Hard`, and hidden ones.\n\n[Hints](hints.md#step-1-both)\n");
+  EXPECT_EQ(fixture.text(lesson / "hints.md"), "## Step 1: Both\n\n<!-- for hidden -->\n");
+}
+
 TEST(Release, StepsComeOnlyWithTheSolution) {
   for (const int solutions : {0, 1}) {
     const ReleaseFixture fixture;

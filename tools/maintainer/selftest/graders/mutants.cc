@@ -15,6 +15,7 @@
 #include "tools/shared/catalog/catalog.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/graded_tests.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/submission/sealed.h"
 #include "tools/shared/system/files.h"
 #include "tools/student/hints/symptoms.h"
@@ -294,7 +295,7 @@ Checks check_mutants(const Request& request) {
       if (part.on_main_path)
         std::ranges::move(check_shrunk_schedules(request, stage, part), std::back_inserter(checks));
       if (!request.only.empty() || !request.has_part(part.id)) continue;
-      checks.push_back(check_rules(part.id, lab::Page::load(stage.folder / part.page()), all));
+      checks.push_back(check_rules(part.id, lab::load_lesson(stage.folder / part.lesson()), all));
     }
 
     fmt::print("{}\n", table(all));

@@ -1,10 +1,10 @@
 #include <fmt/ranges.h>
 
-#include "runtime/read_file.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/maintainer/selftest/texts/lessons.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/graded_tests.h"
+#include "tools/shared/project/lesson.h"
 
 namespace octet::selftest {
 
@@ -23,8 +23,8 @@ Checks check_template(const Request& request) {
   trial.sealed = true;
   std::ranges::move(check_grades(trial), std::back_inserter(checks));
 
-  const auto problems =
-      problems_of_lesson(read_file(stage.folder / part.page()), lab::tests_of(tree, stage));
+  const lab::Page lesson = lab::load_lesson(stage.folder / part.lesson());
+  const auto problems = problems_of_lesson(lesson.text(), lab::tests_of(tree, stage));
   checks.push_back(
       {"the template's lesson is complete", fmt::to_string(fmt::join(problems, "\n"))});
   return checks;

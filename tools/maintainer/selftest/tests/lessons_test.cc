@@ -12,7 +12,8 @@ std::string lesson(const std::string& last_step) {
          "\n## Your decisions\n\n## Build it\n"
          "\n### Step 1: One\n\n**Tests:** `A.One`,\n`A.Two`\n\nNot `A.Four`.\n"
          "\n### Step 2: Two\n\n**Tests:** `A.Three`\n\n" +
-         last_step + "\n\n## Check your understanding\n<details>\n## Specification\n\n## Reading\n";
+         last_step +
+         "\n\n## Check your understanding\n<details>\n## Specification\n\n## Reading\n\n";
 }
 
 const std::set<std::string> four_tests = {"A.One", "A.Two", "A.Three", "A.Four"};
@@ -26,7 +27,7 @@ TEST(Lessons, TheStepsNameEachTestOnce) {
   EXPECT_EQ(problems("### Step 3: Three\n**Tests:** `A.Four`, `A.One`"),
             Problems{"A.One is listed twice or belongs to another part"});
   EXPECT_EQ(problems("### Step 4: Three\n**Tests:** `A.Four`"),
-            Problems{"it lacks the heading Step 3: Three"});
+            Problems{"\"Step 4: Three\" is not the number and title of a step"});
   EXPECT_EQ(problems("**Tests:** `A.Four`"), Problems{"it needs 3 to 8 steps"});
 }
 
@@ -49,11 +50,22 @@ TEST(Lessons, HintsWithKeysCoverEveryTest) {
             Problems{"the hint \"Why?\" needs a nudge, and then a paragraph with the full advice"});
 }
 
+TEST(Lessons, HintsAndTolerancesBelongToStepsAndRules) {
+  const auto problems = [](const std::string& ending) {
+    return problems_of_lesson(lesson("### Step 3: Three\n**Tests:** `A.Four`") + ending,
+                              four_tests);
+  };
+  EXPECT_EQ(problems("## Step 2: Two\n- **1a.1 Fast.**\n- **1a.1:** A second.\n"), Problems());
+  EXPECT_EQ(problems("## Step 2: Three\n"),
+            Problems{"\"Step 2: Three\" is not the number and title of a step"});
+  EXPECT_EQ(problems("- **1a.1:** A second.\n"),
+            Problems{"1a.1 has a tolerance, but no definition"});
+}
+
 TEST(Lessons, ALessonHasAnswers) {
   std::string page = lesson("### Step 3: Three\n**Tests:** `A.Four`");
   page.erase(page.rfind("<details>"), 9);
-  EXPECT_EQ(problems_of_lesson(page, four_tests),
-            Problems{"\"<details>\" is missing or out of order"});
+  EXPECT_EQ(problems_of_lesson(page, four_tests), Problems{"its questions need folded answers"});
 }
 
 TEST(Lessons, ExcerptsStandInTheSolution) {

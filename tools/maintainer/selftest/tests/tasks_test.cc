@@ -63,7 +63,7 @@ TEST(Editing, ACatalog) {
 }
 
 TEST(Editing, ALesson) {
-  expect_edit("stage6-mapreduce/lessons/6e-windows/README.md",
+  expect_edit("stage6-mapreduce/lessons/6e-windows/lab.md",
               "docs|book|term|units.release_test|pictures.6e|commands.*/6e-.*",
               R"(.*\.\d[a-z]|commands.*|lint.*)");
 }

@@ -12,7 +12,7 @@
 #include "tools/maintainer/selftest/texts/lessons.h"
 #include "tools/maintainer/selftest/texts/quotes.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/subprocess.h"
 #include "tools/shared/system/tree_files.h"
@@ -184,9 +184,9 @@ void check_lessons(const fs::path& root, const lab::StageFolder& stage, Checks& 
     std::erase_if(tests, [&](const std::string& test) {
       return !contains(part.suites, test.substr(0, test.find('.')));
     });
-    const fs::path page = stage.folder / part.page();
-    add(page, "has the required sections, and its steps cover all tests",
-        problems_of_lesson(read_file(page), tests));
+    const fs::path lesson = stage.folder / part.lesson();
+    add(lesson, "has the required sections, and its steps cover all tests",
+        problems_of_lesson(lab::load_lesson(lesson).text(), tests));
   }
 
   const fs::path walkthrough = stage.folder / "reference/README.md";

@@ -97,42 +97,64 @@ void check_hints(const lab::Page& page, std::vector<std::string>& problems) {
   }
 }
 
-}  // namespace
-
-std::vector<std::string> problems_of_lesson(const std::string& page, std::set<std::string> tests) {
-  std::vector<std::string> problems;
-  const auto optional = [&](const char* heading) {
-    return page.find(heading) == page.npos ? "" : heading;
-  };
-  const char* const in_practice = optional("\n## In practice\n");
-  const char* const summary = optional("\n## What to remember\n");
-
-  std::size_t at = 0;
-  for (const char* piece :
-       {"\n## The problem\n", "<summary><b>Predict:</b>", "\n## Costs and limits\n", in_practice,
-        "\n## Your decisions\n", "\n## Build it\n", "\n## Check your understanding\n", "<details>",
-        "\n## Specification\n", summary, "\n## Reading\n"}) {
-    const std::size_t found = page.find(piece, at);
-    if (found == page.npos)
-      problems.push_back(fmt::format("{:?} is missing or out of order", piece));
-    at = found == page.npos ? at : found;
+void check_sections(const lab::Page& page, std::vector<std::string>& problems) {
+  for (const char* heading : {"The problem", "Costs and limits", "Check your understanding",
+                              "Reading", "Build it", "Specification", "Your decisions"}) {
+    if (page.section(heading).text().empty()) {
+      problems.push_back(fmt::format("it lacks the section \"{}\"", heading));
+    }
   }
 
-  const std::vector<lab::Step> steps = lab::Page(page).steps();
+  if (page.find_all("(<summary><b>Predict:</b>)").empty()) {
+    problems.emplace_back("it needs a prediction");
+  }
+  if (page.section("Check your understanding").find_all("(<details>)").empty()) {
+    problems.emplace_back("its questions need folded answers");
+  }
+}
+
+/// Checks that the steps are numbered in order, and that the headings of hints repeat theirs.
+void check_headings(const lab::Page& page, std::vector<std::string>& problems) {
+  std::vector<std::string> expected;
+  for (const lab::Step& step : page.steps()) {
+    expected.push_back(fmt::format("Step {}: {}", expected.size() + 1, step.title));
+  }
+
+  for (const std::string& heading : page.find_all(R"(\n###? (Step \d+: .*))")) {
+    if (contains(expected, heading)) continue;
+    problems.push_back(fmt::format("\"{}\" is not the number and title of a step", heading));
+  }
+}
+
+/// Checks that each tolerance belongs to a rule, since ./lab hint would never print it otherwise.
+void check_tolerances(const lab::Page& page, std::vector<std::string>& problems) {
+  for (const std::string& rule : page.find_all(R"(\n- \*\*(\d[a-z]\.\d+):)")) {
+    if (page.rule(rule).empty()) problems.push_back(rule + " has a tolerance, but no definition");
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> problems_of_lesson(const std::string& text, std::set<std::string> tests) {
+  const lab::Page page(text);
+  std::vector<std::string> problems;
+  check_sections(page, problems);
+  check_headings(page, problems);
+  check_tolerances(page, problems);
+
+  const std::vector<lab::Step> steps = page.steps();
   if (steps.size() < min_steps || steps.size() > max_steps) {
     problems.push_back(fmt::format("it needs {} to {} steps", min_steps, max_steps));
   }
-  for (std::size_t i = 0; i < steps.size(); ++i) {
-    const std::string heading = fmt::format("Step {}: {}", i + 1, steps[i].title);
-    if (page.find(heading) == page.npos) problems.push_back("it lacks the heading " + heading);
-    for (const std::string& test : steps[i].tests) {
+  for (const lab::Step& step : steps) {
+    for (const std::string& test : step.tests) {
       if (tests.erase(test) == 0)
         problems.push_back(test + " is listed twice or belongs to another part");
     }
   }
 
   for (const std::string& test : tests) problems.push_back("no step names " + test);
-  check_hints(lab::Page(page), problems);
+  check_hints(page, problems);
   return problems;
 }
 

@@ -17,7 +17,7 @@ import { topics } from './topics/index.js';
  * @typedef {object} PartDeclaration
  * @property {Drawings} drawings
  * @property {string} [id] such as "4a"; given only for a tour, a puzzle or a sandbox of the book
- * @property {string[]} [lessons] the addresses of all lessons; likewise
+ * @property {string[]} [lessons] the addresses of all chapters, then of all labs; likewise
  */
 
 export class Part {
@@ -49,10 +49,12 @@ export class Part {
   }
 
   /**
-   * Returns undefined if this tree doesn't have the lesson.
+   * Returns the addresses of a lesson's chapter and of the page with its rules, which are the same
+   * in a lesson without a lab. Both are undefined if this tree doesn't have the lesson.
    * @param {string} partId
    */
-  lessonAddress(partId) {
-    return this.#lessons.find((address) => address.includes(`/lessons/${partId}-`));
+  lessonAddresses(partId) {
+    const pages = this.#lessons.filter((address) => address.includes(`/lessons/${partId}-`));
+    return { chapter: pages.at(0), rules: pages.at(-1) };
   }
 }

@@ -5,7 +5,7 @@
 
 #include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/project/lesson.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
@@ -49,7 +49,7 @@ TEST(Measures, OfTheCourseNameRealTestsAndHeadings) {
   for (const lab::StageFolder& each : lab::Project(OCTET_ROOT).stages()) {
     for (const Measure& measure : read_measures(each)) {
       const lab::Part part = select_parts(each, {}, {measure.test}).at(0);
-      const auto lesson = lab::Page::load(each.folder / part.page());
+      const auto lesson = lab::load_lesson(each.folder / part.lesson());
       const auto has_test = [&](const lab::Step& step) {
         return contains(step.tests, measure.test);
       };

@@ -46,7 +46,7 @@ export function withRuleLinks(text, part) {
     if (!ruleNumber.test(piece)) return piece;
 
     const [partId] = piece.split('.');
-    const address = part.lessonAddress(partId);
+    const address = part.lessonAddresses(partId).rules;
     return address ? element('a', { href: `${address}#${piece}` }, piece) : piece;
   });
 }
@@ -56,7 +56,7 @@ export function withRuleLinks(text, part) {
  * @param {Part} part
  */
 export function linkToLesson(part) {
-  const address = part.id && part.lessonAddress(part.id);
+  const address = part.id && part.lessonAddresses(part.id).chapter;
   if (!address) return null;
 
   const link = element('a', { href: address }, `Back to Octet’s lesson ${part.id}`);

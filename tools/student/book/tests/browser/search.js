@@ -6,7 +6,7 @@ import { expect } from './problems.js';
 
 const searches = [
   { query: 'raft', lesson: /4[a-d]-/ },
-  { query: '4b.3', lesson: /4b-/ },
+  { query: '4b.3', lesson: /4b-.*lab/ },
   { query: 'split brain', lesson: /4a-|8g-/ },
   { query: 'figure 8', lesson: /4b-/ },
   { query: 'swim', lesson: /5b-/ },
