@@ -1,5 +1,5 @@
 # Runs every task of ./lab test all, from scratch and without any cache, and the README's quick start on Ubuntu
-# (CONTRIBUTING.md).
+# (docs/maintain/build.md).
 name: nightly
 on:
   schedule: [{cron: '17 3 * * *'}]
