@@ -16,7 +16,7 @@ struct RequestTimeout {
   std::uint64_t request = 0;
 };
 
-/// Fires when a failed request should stop counting as load on `server`.
+/// Fires when a failed request may stop counting as load on `server`.
 struct PenaltyTimeout {
   std::uint64_t request = 0;
   NodeId server;
@@ -46,12 +46,14 @@ class Gateway {
   void start(std::span<const Protocol::Record>, GatewayContext&) {}
 
   void on(const Request& request, GatewayContext& ctx);
-  void on(const Reply& reply, NodeId, GatewayContext& ctx) { respond(reply.response, ctx); }
+  void on(const Reply& reply, NodeId server, GatewayContext& ctx);
+  void on(const Pong&, NodeId server, GatewayContext& ctx) { heard_at_[server] = ctx.now(); }
   void on(const RequestTimeout& timer, GatewayContext& ctx);
-  void on(const PenaltyTimeout& timer, GatewayContext&) { balancer_.finished(timer.server); }
+  void on(const PenaltyTimeout& timer, GatewayContext& ctx);
 
-  // Ignored, because this message is sent only to servers.
+  // Ignored, because these messages are sent only to servers.
   void on(const Forward&, NodeId, GatewayContext&) {}
+  void on(const Ping&, NodeId, GatewayContext&) {}
 
   View view() const { return {.open_requests = requests_.size()}; }
 
@@ -61,6 +63,7 @@ class Gateway {
   ClientLimiter limiter_;
   service::LeastConnections balancer_;
   std::map<std::uint64_t, NodeId> requests_;  // maps each pending Request::id to its server
+  std::map<NodeId, Time> heard_at_;           // when each server's latest message arrived
 };
 
 }  // namespace octet::box_office

@@ -16,6 +16,10 @@ struct Reply {
   Response response;
 };
 
-using Message = std::variant<Forward, Reply>;
+/// Lets a gateway find out whether a server is back, without risking a user's request.
+struct Ping {};
+struct Pong {};
+
+using Message = std::variant<Forward, Reply, Ping, Pong>;
 
 }  // namespace octet::box_office

@@ -47,6 +47,7 @@ class Server {
   void start(std::span<const Protocol::Record>, ServerContext&) {}
 
   void on(const Forward& forward, NodeId gateway, ServerContext& ctx);
+  void on(const Ping&, NodeId gateway, ServerContext& ctx) { ctx.send(gateway, Pong{}); }
   void on(const Worked& worked, ServerContext& ctx);
   void on(const kv::Done& done, ServerContext& ctx);
   void on(const kv::Failed& failed, ServerContext& ctx) { give_up(failed.number, ctx); }
@@ -54,8 +55,9 @@ class Server {
   void on(const Charged& charged, ServerContext& ctx);
   void on(const ChargeTimeout& timer, ServerContext& ctx);
 
-  // Ignored, because this message is sent only to gateways.
+  // Ignored, because these messages are sent only to gateways.
   void on(const Reply&, NodeId, ServerContext&) {}
+  void on(const Pong&, NodeId, ServerContext&) {}
 
   View view() const {
     return {.jobs = jobs_.size(), .store_calls = calls_.size(), .charges = charging_.size()};
