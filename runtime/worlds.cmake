@@ -74,5 +74,6 @@ add_library(octet_runner STATIC
 target_link_libraries(octet_runner PUBLIC octet_net octet_worlds PRIVATE octet_strict fmt::fmt Isal::isal)
 
 # Adds the command line, control port and TLS that a standalone node process needs.
-add_library(octet_tcp STATIC tcp/control.cc tcp/control_connection.cc tcp/endpoints.cc tcp/operator.cc tcp/process.cc)
+add_library(octet_tcp STATIC tcp/control.cc tcp/control_connection.cc tcp/endpoints.cc tcp/operator.cc tcp/process.cc
+  tcp/view_port.cc)
 target_link_libraries(octet_tcp PUBLIC octet_runner octet_tls PRIVATE octet_crash_report octet_strict CLI11::CLI11 fmt::fmt)

@@ -19,6 +19,7 @@
 #include "runtime/storage/first_members.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
+#include "runtime/tcp/view_port.h"
 #include "runtime/tls/transport.h"
 
 namespace octet::tcp {
@@ -30,6 +31,7 @@ struct Arguments {
   std::vector<std::string> clients;
   std::uint16_t control = 0;
   std::optional<net::Address> listen;
+  std::optional<net::Address> view;
   net::Address serve;
   bool is_open = false;
   std::string certificates;
@@ -118,6 +120,7 @@ void report_links(Runner& runner, const Arguments& arguments) {
 void run(const Arguments& arguments, const Program& program) {
   RunnerOptions options = runner_options(arguments, program);
   check_open_port(arguments.serve, arguments.is_open);
+  if (arguments.view) check_open_port(*arguments.view, arguments.is_open);
   if (arguments.only_check) return;
 
   asio::io_context io(1);
@@ -143,6 +146,9 @@ void run(const Arguments& arguments, const Program& program) {
 
   const Control control(io, endpoint_of(net::loopback(arguments.control)), runner,
                         program.parse_input);
+  std::optional<ViewPort> view_port;
+  if (arguments.view) view_port.emplace(io, endpoint_of(*arguments.view), runner);
+
   if (program.on_output) runner.on_output = program.on_output;
   const auto served =
       program.serve ? program.serve(io, endpoint_of(arguments.serve), runner) : nullptr;
@@ -190,12 +196,13 @@ int run_process(int argc, char** argv, const Program& program) {
   app.add_option("--certificates", arguments.certificates,
                  "Folder created by ./lab certificates; enables mutual TLS");
   app.add_option("--control", arguments.control, "Local control port")->required();
+  net::add_address(app, "--view-port", arguments.view, "Port on which anyone can read the view");
   app.add_option("--data", arguments.data, "Folder for this node's records")->required();
 
   if (program.serve) {
     net::add_address(app, "--serve", arguments.serve, "Port for client programs")->required();
-    net::add_open_flag(app, arguments.is_open);
   }
+  net::add_open_flag(app, arguments.is_open);
   app.add_option("--watchdog", arguments.max_handler_seconds,
                  "Report an infinite loop if a handler computes for this many seconds");
   app.add_flag("--check", arguments.only_check, "Only check the command line");
