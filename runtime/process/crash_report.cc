@@ -138,6 +138,10 @@ void on_fatal_signal(int signal) {
                 place.empty() ? "" : " at ", static_cast<int>(place.size()), place.data());
   std::fputs(line.data(), stderr);
 
+  // Process 1 of a container is immune to the signals that it sends to itself.
+  constexpr int status_before_signals = 128;  // as in a shell
+  if (getpid() == 1) _exit(status_before_signals + signal);
+
   raise(signal);  // terminates the process, since SA_RESETHAND removed this handler
 }
 

@@ -1,6 +1,9 @@
 // Receives the servers' log records through your Listener, Connection and FrameDecoder (part 1a).
 #include <CLI/CLI.hpp>
 #include <asio/io_context.hpp>
+#include <asio/signal_set.hpp>
+#include <csignal>
+#include <cstdlib>
 
 #include "echo/frame_codec.h"
 #include "echo/listener.h"
@@ -74,6 +77,12 @@ void collect(const net::Address& address, const std::string& folder,
              const std::string& secret) try {
   asio::io_context io(1);
   const Watchdog watchdog(io, max_handler_time);
+
+  // Process 1 of a container ignores any signal that it doesn't handle. There is nothing to save,
+  // since every acknowledged record has been written.
+  asio::signal_set stop(io, SIGINT, SIGTERM);
+  stop.async_wait([](asio::error_code, int) { std::_Exit(0); });
+
   LogCollector collector(folder, secret);
   const sockets::Listener listener(io, net::endpoint_of(address),
                                    std::bind_front(&LogCollector::serve, &collector));
