@@ -69,7 +69,7 @@ std::vector<std::string> RunningService::databases() {
   constexpr std::size_t max_attempts = 3'000;  // 30 seconds
   for (std::size_t attempt = 0; attempt < max_attempts; ++attempt, io_.run_for(10ms)) {
     const std::size_t i = attempt % names.size();
-    if (!is_leader(ports::store_views[static_cast<int>(i) + 1])) continue;
+    if (!is_leader(ports::store_controls[static_cast<int>(i) + 1])) continue;
     std::swap(names[0], names[i]);
     return names;
   }

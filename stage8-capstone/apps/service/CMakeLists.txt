@@ -11,7 +11,7 @@ list(FILTER sources EXCLUDE REGEX "/service/(fuzz|programs|tests)/|/(main|hybrid
 add_library(app_service STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
 target_link_libraries(app_service
   PUBLIC app_postgres octet_crash_report octet_fleet octet_hosts octet_http octet_tcp OpenSSL::SSL prometheus-cpp::core
-  PRIVATE octet_authority octet_plot octet_resp octet_strict octet_worlds
+  PRIVATE octet_authority octet_files octet_plot octet_resp octet_strict octet_worlds
           CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json)
 
 # Compiling each top-level folder as one unit saves parsing the same headers for all of its subfolders.

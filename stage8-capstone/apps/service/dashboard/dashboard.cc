@@ -141,6 +141,7 @@ nlohmann::json Dashboard::state_of(const Server& server) const {
   return {{"name", server.name},
           {"tier", server.tier},
           {"condition", condition_of(server)},
+          {"isReplica", server.view != 0},
           {"role", views_.role_of(server.name)},
           {"log", views_.log_of(server.name)},
           {"problem", server.problem()},
@@ -163,12 +164,14 @@ nlohmann::json Dashboard::state_of(const Server& server) const {
 nlohmann::json Dashboard::stages() const {
   nlohmann::json stages = nlohmann::json::array();
   for (const StageJob& job : stage_jobs(fleet_.config())) {
+    const bool has_shown_itself =
+        job.origin == Origin::unknown && working_stages_.contains(job.stage);
     stages.push_back({{"number", job.stage},
                       {"topic", job.topic},
                       {"parts", job.parts},
                       {"job", job.job},
                       {"degradation", job.degradation},
-                      {"origin", name_of(job.origin)},
+                      {"origin", name_of(has_shown_itself ? Origin::yours : job.origin)},
                       {"problem", problem_in(job.stage)}});
   }
   return stages;
@@ -183,6 +186,18 @@ std::string Dashboard::problem_in(int stage) const {
     if (stage_in_report(crash) == stage) return crash;
   }
   return fleet_.crash_in(stage);
+}
+
+/// An unwritten part ends its program before that can do any of the following.
+void Dashboard::note_working_stages() {
+  for (const auto& server : fleet_.servers()) {
+    const nlohmann::json status = scraper_.status(*server);
+    if (server->tier == "collectors" && server->is_up()) working_stages_.insert(1);
+    if (!views_.of(server->name).is_null()) working_stages_.insert(4);
+    if (!status.value("members", nlohmann::json()).empty()) working_stages_.insert(5);
+    if (status.value("/audience/views"_json_pointer, 0) > 0) working_stages_.insert(7);
+  }
+  if (books_.state().contains("report")) working_stages_.insert(6);
 }
 
 /// Executes /VERB/SUBJECT or /VERB/SUBJECT/VALUE, returning false if that is impossible.
@@ -227,7 +242,9 @@ bool Dashboard::open_new_hall() {
 
   hall_.open_new();
   books_.clear();
+  night_.clear();
   history_.mark("new hall");
+  crowd_.remember_frontends();
   return true;
 }
 
@@ -243,6 +260,7 @@ bool Dashboard::change_servers(const Action& action) {
 asio::awaitable<void> Dashboard::tick() {
   for (;;) {
     history_.sample(crowd_, fleet_, scraper_);
+    note_working_stages();
     if (const auto action = scaler_.next_action(fleet_, scraper_)) apply(*action);
 
     co_await wait_for(std::chrono::seconds(1));

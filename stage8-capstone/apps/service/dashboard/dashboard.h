@@ -4,6 +4,7 @@
 #include <asio/io_context.hpp>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "runtime/http/message.h"
@@ -39,7 +40,7 @@ namespace octet::service::app {
 ///     POST /scale/on                            lets part 8h decide how many frontends there are
 ///     POST /books/close                         starts the MapReduce job
 ///     POST /books/kill-worker
-///     POST /hall/new                            restarts the service with all seats free
+///     POST /hall/new                            erases all sales, and restarts the service
 ///     POST /night/open                          starts an opening night
 class Dashboard {
  public:
@@ -60,6 +61,7 @@ class Dashboard {
   nlohmann::json state_of(const Server& server) const;
   nlohmann::json stages() const;
   std::string problem_in(int stage) const;
+  void note_working_stages();
 
   bool apply(const std::string& target);
   bool open_new_hall();
@@ -84,6 +86,8 @@ class Dashboard {
 
   Hall hall_{io_, fleet_, scraper_, crowd_};
   night::Night night_;
+
+  std::set<int> working_stages_;  // whose programs we have seen at work
 };
 
 }  // namespace octet::service::app

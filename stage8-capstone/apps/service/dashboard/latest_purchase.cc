@@ -21,7 +21,7 @@ constexpr Clock::duration person_display_time = std::chrono::seconds(60);
 
 }  // namespace
 
-LatestPurchase::LatestPurchase(asio::io_context& io, const Fleet& fleet) {
+LatestPurchase::LatestPurchase(asio::io_context& io, const Fleet& fleet) : fleet_(fleet) {
   for (const auto& collector : fleet.tier("collectors")) {
     collectors_.emplace_back(collector->address(), fleet.config().secret);
   }
@@ -29,7 +29,7 @@ LatestPurchase::LatestPurchase(asio::io_context& io, const Fleet& fleet) {
 }
 
 nlohmann::json LatestPurchase::state(std::optional<std::uint32_t> viewer) const {
-  if (order_ == 0) return nullptr;
+  if (order_ == 0 || hall_ != fleet_.hall_id()) return nullptr;
 
   nlohmann::json records = nlohmann::json::array();
   for (const auto& [line, record] : records_) {
@@ -52,6 +52,9 @@ nlohmann::json LatestPurchase::state(std::optional<std::uint32_t> viewer) const 
 asio::awaitable<void> LatestPurchase::watch() {
   for (;;) {
     co_await wait_for(tail_interval);
+
+    if (hall_ != fleet_.hall_id()) order_ = 0;
+    hall_ = fleet_.hall_id();
 
     if (const auto lines = co_await collectors_.front().read(tail_bytes)) {
       read(*lines);

@@ -25,7 +25,7 @@ class LatestPurchase {
   void add_viewer(std::uint32_t customer) { latest_viewer_ = customer; }
 
   /// Returns the section, the seat, the unsorted records and whether the "buyer" is "you" (the
-  /// `viewer`), another "person" or the "crowd". Returns null before the first purchase.
+  /// `viewer`), another "person" or the "crowd". Returns null before the hall's first purchase.
   nlohmann::json state(std::optional<std::uint32_t> viewer) const;
 
  private:
@@ -34,8 +34,10 @@ class LatestPurchase {
   void consider(std::uint64_t order);
   bool is_by_person(std::uint64_t order) const;
 
+  const Fleet& fleet_;
   std::list<CollectorClient> collectors_;
   std::optional<std::uint32_t> latest_viewer_;
+  std::uint64_t hall_ = 0;   // the Fleet::hall_id() that the purchase belongs to
   std::uint64_t order_ = 0;  // or 0 for none
   Clock::time_point chosen_at_;
   std::map<std::string, LogRecord> records_;  // by their lines, which removes duplicates

@@ -13,16 +13,17 @@ namespace octet::service::app {
 /// such as a balancer or the crowd.
 class Monitor {
  public:
-  /// Statistics keyed by their name on the page, such as "rate" or "p99". The percentiles are
-  /// omitted if there were no requests, and everything if nobody has reported.
+  /// Statistics keyed by their name on the page, such as "rate" or "p99". Whatever we haven't
+  /// measured is omitted, such as the percentiles if there were no requests.
   using Stats = std::map<std::string, double>;
 
-  /// Takes a reporter's current counters, by upstream.
+  /// Takes a reporter's current counters, by upstream. A rate requires two consecutive reports,
+  /// since we can't tell when the requests in a single one were made.
   void read(const std::string& reporter, std::map<std::string, UpstreamStats> upstreams,
             Clock::time_point now);
 
-  /// Ignores a reporter that could not be scraped, until its next report.
-  void forget(const std::string& reporter);
+  /// Discards the counters of a reporter that could not be scraped.
+  void forget(const std::string& reporter) { reports_.erase(reporter); }
 
   /// Returns the rates between the latest two reports of one reporter, over all of its upstreams.
   Stats of_reporter(const std::string& reporter) const;
@@ -34,10 +35,9 @@ class Monitor {
  private:
   struct Report {
     Clock::time_point at;
-    bool is_current = true;
     double seconds = 0;                           // since the previous report
     std::map<std::string, UpstreamStats> totals;  // by upstream
-    std::map<std::string, UpstreamStats> recent;  // since the previous report
+    std::map<std::string, UpstreamStats> recent;  // for those that the previous report had too
   };
   class Sum;
 

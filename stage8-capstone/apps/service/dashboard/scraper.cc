@@ -102,11 +102,12 @@ asio::awaitable<void> Scraper::watch() {
 }
 
 asio::awaitable<void> Scraper::scrape(std::shared_ptr<Server> server, Gauges& gauges) {
+  const bool should_respond = server->control != 0 && server->is_running();
   const http::Request status_request{.target = "/status"};
   const auto status = json_of(co_await ask(io_, *server, server->control, status_request));
   statuses_[server->name] = status.value_or(nlohmann::json::object());
   silent_.erase(server->name);
-  if (!status && server->control != 0) silent_.insert(server->name);
+  if (!status && should_respond) silent_.insert(server->name);
 
   in_effect_[server->name] = server->settings;
   const http::Request metrics_request{.target = "/metrics"};

@@ -29,7 +29,7 @@ class Scraper {
   Gauges::mapped_type gauges(const Server& server) const;
   nlohmann::json status(const Server& server) const;
 
-  /// Whether the server has a control port, but didn't respond there in the latest round.
+  /// Whether the server was running, but didn't respond at its control port in the latest round.
   bool is_silent(const Server& server) const { return silent_.contains(server.name); }
 
   /// Fetches the payment provider's ledger, such as {"35845": 1}, or returns nullopt.

@@ -6,6 +6,8 @@
 #include <cstdlib>
 #include <iterator>
 #include <nlohmann/json.hpp>
+#include <random>
+#include <ranges>
 #include <utility>
 
 #include "runtime/codec/bytes.h"
@@ -26,7 +28,8 @@ constexpr int ring_stage = 3;
 
 }  // namespace
 
-Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_(config) {
+Fleet::Fleet(asio::io_context& io, const FleetConfig& config)
+    : io_(io), config_(config), hall_id_(std::random_device()()) {
   ask_supervisor({});
   was_running_ = !processes_.empty();
 
@@ -35,6 +38,8 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_
     const Server server = frontend_server(config_, i);
     if (processes_.contains(server.name) && !find(server.name)) add(server);
   }
+
+  if (std::ranges::any_of(std::views::values(processes_), &ProcessState::is_for_night)) end_night();
 }
 
 void Fleet::refresh() {
@@ -157,17 +162,25 @@ void Fleet::remove(const std::shared_ptr<Server>& server) {
 }
 
 void Fleet::restart_without_data() {
-  for (const auto& server : servers_) apply_action("kill", server->name);
-
+  kill_all();
   for (const auto& server : servers_) remove_all(config_.data / server->name);
   remove_all(config_.logs());
   remove_all(config_.ledger());
+  start_all();
+}
 
-  for (const auto& server : servers_) {
-    for (const char* const action : {"fast", "heal", "undrain", "reconnect", "start"}) {
-      apply_action(action, server->name);
-    }
-  }
+void Fleet::begin_night() {
+  kill_all();
+  remove_all(config_.night());
+  create_directories(config_.night());
+  is_night_ = true;
+  start_all();
+}
+
+void Fleet::end_night() {
+  kill_all();
+  is_night_ = false;
+  start_all();
 }
 
 std::string Fleet::settings_for(const Server& server) const {
@@ -183,6 +196,7 @@ std::string Fleet::settings_for(const Server& server) const {
 
   settings["delay_ms"] = server.is_slow ? delay_ms : 0;
   if (server.tier == "frontends") {
+    settings["is_night"] = is_night_;
     settings["is_partitioned"] = server.is_partitioned;
     for (const auto& peer : tier("frontends")) {
       settings["peers"].push_back(to_string(peer->control_address()));
@@ -221,7 +235,31 @@ void Fleet::start(Server& server) {
 
   server.settings.clear();
   server.settings_error.clear();
-  ask_supervisor({.action = ProcessAction::start, .server = server.name, .command = command});
+  ask_supervisor({.action = ProcessAction::start,
+                  .server = server.name,
+                  .command = command,
+                  .is_for_night = is_night_});
+}
+
+void Fleet::kill_all() {
+  for (const auto& server : servers_) apply_action("kill", server->name);
+  ++hall_id_;
+}
+
+void Fleet::start_all() {
+  // Only frontends can have been added, and they keep no data.
+  FleetConfig hall = config_;
+  if (is_night_) hall.data = config_.night();
+  for (const Server& planned : initial_servers(hall)) {
+    if (const std::shared_ptr<Server> server = find(planned.name))
+      server->command = planned.command;
+  }
+
+  for (const auto& server : servers_) {
+    for (const char* const action : {"fast", "heal", "undrain", "reconnect", "start"}) {
+      apply_action(action, server->name);
+    }
+  }
 }
 
 /// Blocking is fine, because the supervisor does nothing else and responds immediately.

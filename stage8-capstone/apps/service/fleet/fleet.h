@@ -1,6 +1,7 @@
 #pragma once
 
 #include <asio/io_context.hpp>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -16,7 +17,7 @@ class Fleet {
   using Servers = std::vector<std::shared_ptr<Server>>;
 
   /// Starts all servers except the sharded store's groups, unless they are managed externally or
-  /// an earlier dashboard has started them.
+  /// an earlier dashboard has started them. If that one has died during a night, we end the night.
   Fleet(asio::io_context& io, const FleetConfig& config);
 
   const Servers& servers() const { return servers_; }
@@ -67,8 +68,20 @@ class Fleet {
   /// Kills a server and removes it from the fleet.
   void remove(const std::shared_ptr<Server>& server);
 
-  /// Kills all servers, deletes their data, and starts them again without any faults.
+  // Each of these three kills all servers, and starts them again without any faults.
+
+  /// Deletes the servers' data in between.
   void restart_without_data();
+
+  /// Gives the servers an empty hall in FleetConfig::night(), and leaves the usual one untouched.
+  void begin_night();
+
+  /// Returns to the usual hall. The night's data stays on disk until the next night.
+  void end_night();
+
+  /// Changes whenever the servers get other data, which makes all earlier observations obsolete. It
+  /// also differs from one dashboard to the next.
+  std::uint64_t hall_id() const { return hall_id_; }
 
   /// Returns the JSON for POST /settings at a server's control port.
   std::string settings_for(const Server& server) const;
@@ -81,6 +94,8 @@ class Fleet {
   std::shared_ptr<Server> find(const std::string& name) const;
   void add(Server server);
   void start(Server& server);
+  void kill_all();
+  void start_all();
   void ask_supervisor(const ProcessRequest& request);
 
   asio::io_context& io_;
@@ -88,6 +103,8 @@ class Fleet {
   Servers servers_;
   ProcessTable processes_;  // the supervisor's latest reply
   bool was_running_ = false;
+  bool is_night_ = false;
+  std::uint64_t hall_id_;
   std::map<int, std::string> crashes_;  // by stage
 };
 

@@ -20,9 +20,10 @@ struct Server {
   std::string tier;  // "frontends"
   std::string host = "127.0.0.1";
   std::uint16_t port = 0;
-  std::uint16_t control = 0;  // port that accepts settings, or 0
-  std::uint16_t metrics = 0;  // port that serves /metrics, or 0
-  std::uint16_t view = 0;     // port that exposes a store node's view, or 0
+  std::uint16_t control = 0;       // port that accepts settings, or 0
+  std::uint16_t metrics = 0;       // port that serves /metrics, or 0
+  std::uint16_t view = 0;          // port that exposes a replica's view, or 0
+  std::uint16_t node_control = 0;  // port on a replica's loopback that can cut its links, or 0
   std::vector<std::string> command = {};
   std::string code = {};           // the student's folders that it runs, for error messages
   std::string upstream_tier = {};  // the tier behind a balancer

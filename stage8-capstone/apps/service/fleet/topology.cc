@@ -100,7 +100,9 @@ Server replica(const FleetConfig& config, int id) {
   Server server{.name = fmt::format("{}-{}", is_sharded ? "controller" : "database", id),
                 .tier = is_sharded ? "controllers" : "database",
                 .port = config.port((is_sharded ? ports::shard_peers : ports::store_peers)[id]),
-                .view = config.port((is_sharded ? ports::shard_views : ports::store_views)[id])};
+                .view = config.port(ports::replica_views[id])};
+  server.node_control =
+      config.port((is_sharded ? ports::shard_controls : ports::store_controls)[id]);
   server.code = store_code(config);
   if (id <= replica_count) return server;
 
@@ -110,8 +112,8 @@ Server replica(const FleetConfig& config, int id) {
 }
 
 /// We give each store node the addresses of all its peers, including groups that have never run.
-Words store_options(const FleetConfig& config, int id, const std::string& name, int view) {
-  Words words = {"--control", std::to_string(view), "--data", config.data / name};
+Words store_options(const FleetConfig& config, int id, const std::string& name, int control) {
+  Words words = {"--control", std::to_string(control), "--data", config.data / name};
   words.push_back(fmt::format("--watchdog={}", max_store_handler_seconds));
 
   words.emplace_back("--nodes");
@@ -134,9 +136,9 @@ Server store_client(const FleetConfig& config, int number) {
   server.code = store_code(config);
 
   const int id = store_clients.id_offset + number;
-  const int view = config.port(ports::store_client_views[number]);
+  const int control = config.port(ports::store_client_controls[number]);
   server.command = Words{config.kv_gateway, "--open", "--serve", address(config, server.port)} +
-                   store_options(config, id, server.name, view);
+                   store_options(config, id, server.name, control);
   return server;
 }
 
@@ -262,15 +264,18 @@ Servers log_collectors(const FleetConfig& config) {
   return all;
 }
 
+Words payments(const FleetConfig& config) {
+  return {"--payments", address(config, config.port(providers.port[1]), providers.name(1))};
+}
+
 /// Returns the payment provider, the application servers and the gateways.
 Servers box_office_servers(const FleetConfig& config) {
   Server provider = web_server(config, providers, 1);
   provider.command = provider.command + Words{"--ledger", config.ledger()};
   Servers all = {provider};
 
-  const std::string payments = address(config, config.port(providers.port[1]), providers.name(1));
-  const Words options = {"--service-time", work_ms,      "--payments",
-                         payments,         "--database", config.database};
+  const Words options =
+      Words{"--service-time", work_ms, "--database", config.database} + payments(config);
   for (int i = 1; i <= app_servers.count; ++i) {
     Server& server = all.emplace_back(box_office_node(config, app_servers, i));
     server.command = server.command + options + databases_of(config, i);
@@ -322,7 +327,8 @@ Servers replicas_of(const FleetConfig& config, std::uint32_t group) {
   for (int i = 1; i <= replica_count; ++i) {
     const int id = replica_count * static_cast<int>(group) + i;
     Server& server = all.emplace_back(replica(config, id));
-    server.command = Words{config.kv_node} + store_options(config, id, server.name, server.view);
+    server.command = Words{config.kv_node, "--open", "--view-port", address(config, server.view)} +
+                     store_options(config, id, server.name, server.node_control);
   }
   return all;
 }
@@ -335,7 +341,7 @@ Server frontend_server(const FleetConfig& config, int number) {
   }
 
   Server server = logging_server(config, frontends, number);
-  server.command = server.command + options + gossiping(config, server);
+  server.command = server.command + options + payments(config) + gossiping(config, server);
   return server;
 }
 

@@ -40,6 +40,7 @@ struct FleetConfig {
 
   std::filesystem::path logs() const { return data / "logs"; }
   std::filesystem::path ledger() const { return data / "ledger"; }
+  std::filesystem::path night() const { return data / "night"; }      // `data` of the latest night
   std::filesystem::path scratch() const { return data / "scratch"; }  // cleared at every start
 
   /// The port that this instance uses in place of `default_port`.

@@ -18,11 +18,15 @@ class Hall {
  public:
   Hall(asio::io_context& io, Fleet& fleet, Scraper& scraper, Crowd& crowd);
 
-  /// Whether open_new() is possible, which requires our own processes and the store of stage 4.
+  /// Whether we can change halls, which requires our own processes and the store of stage 4.
   bool can_open_new() const;
 
   /// Restarts the service with an empty store, ledger and log.
   void open_new();
+
+  /// Moves the service to an empty hall for an opening night, and back again.
+  void begin_night();
+  void end_night();
 
   /// See the type Hall in dashboard/page/hall.js.
   nlohmann::json state() const;
@@ -30,11 +34,14 @@ class Hall {
  private:
   struct Reading {
     std::set<std::uint32_t> taken;
-    nlohmann::json ledger;  // as it stood before we read the store
+    nlohmann::json ledger;                          // as it stood before we read the store
+    std::optional<std::set<std::uint32_t>> unpaid;  // unless the provider didn't respond afterward
     Clock::time_point time;
   };
 
+  void forget();
   asio::awaitable<void> watch_ledger();
+  asio::awaitable<bool> read_ledger();
   asio::awaitable<void> watch_store();
   asio::awaitable<void> read();
   std::set<std::uint32_t> missing_seats() const;
@@ -44,8 +51,9 @@ class Hall {
   Scraper& scraper_;
   Crowd& crowd_;
 
-  std::uint64_t number_ = 0;  // lets us discard what we have read from an earlier hall
-  nlohmann::json ledger_ = nlohmann::json::object();
+  nlohmann::json ledger_;           // null until we have read it
+  bool is_ledger_current_ = false;  // whether the latest attempt to read it has succeeded
+
   std::optional<Reading> reading_;  // the latest that has succeeded
   bool is_current_ = false;         // whether the latest attempt has
 };

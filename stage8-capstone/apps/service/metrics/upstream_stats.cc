@@ -44,7 +44,9 @@ void UpstreamStats::merge(const UpstreamStats& other) {
 }
 
 UpstreamStats UpstreamStats::since(const UpstreamStats& earlier) const {
-  const bool is_earlier = std::ranges::equal(earlier.buckets, buckets, std::less_equal());
+  const bool is_earlier = std::ranges::equal(earlier.buckets, buckets, std::less_equal()) &&
+                          earlier.failures <= failures &&
+                          earlier.attempts() - earlier.failures <= attempts() - failures;
   if (!is_earlier) return *this;  // the balancer was restarted
 
   UpstreamStats later = *this;

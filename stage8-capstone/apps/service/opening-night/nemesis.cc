@@ -129,7 +129,7 @@ asio::awaitable<void> Nemesis::heal(const Fault& fault, Server& victim) {
 /// Sends a line to a replica's control port, and returns whether it has been carried out.
 asio::awaitable<bool> Nemesis::command(const Server& replica, std::string line) {
   tcp::ControlConnection& control =
-      controls_.try_emplace(replica.name, io_, loopback(replica.view), [] {}).first->second;
+      controls_.try_emplace(replica.name, io_, loopback(replica.node_control), [] {}).first->second;
 
   const auto is_done = std::make_shared<bool>(false);
   const Clock::time_point deadline = Clock::now() + command_timeout;

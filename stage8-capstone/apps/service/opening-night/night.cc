@@ -6,12 +6,13 @@
 #include <asio/co_spawn.hpp>
 #include <asio/experimental/awaitable_operators.hpp>
 #include <cstdio>
-#include <fstream>
 #include <random>
 #include <ranges>
 
 #include "runtime/contains.h"
 #include "runtime/process/crash_report.h"
+#include "runtime/read_file.h"
+#include "runtime/storage/replace_file.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/text/untrusted_text.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
@@ -52,7 +53,9 @@ std::size_t count_confirmed(const Crowd& crowd) {
 }  // namespace
 
 Night::Night(asio::io_context& io, const Venue& venue, NightOptions options)
-    : io_(io), venue_(venue), options_(std::move(options)) {}
+    : io_(io), venue_(venue), options_(std::move(options)) {
+  if (venue_.fleet.was_running()) take_over();
+}
 
 Night::~Night() = default;
 
@@ -66,8 +69,7 @@ bool Night::open() {
   record_->stages = stage_jobs(venue_.fleet.config());
 
   is_running_ = true;
-  result_ = nullptr;
-  receipt_.clear();
+  clear();
   asio::co_spawn(io_, run(), tcp::rethrow);
   return true;
 }
@@ -83,6 +85,12 @@ std::string Night::why_impossible() const {
                        job.stage, job.parts);
   }
   return "";
+}
+
+void Night::clear() {
+  result_ = nullptr;
+  receipt_.clear();
+  std::filesystem::remove(handover_file());
 }
 
 nlohmann::json Night::state() const {
@@ -136,7 +144,7 @@ asio::awaitable<void> Night::perform() {
 asio::awaitable<void> Night::open_doors() {
   venue_.crowd.set_size("none");
   venue_.books.clear();
-  venue_.hall.open_new();
+  venue_.hall.begin_night();
 
   const Clock::time_point deadline = Clock::now() + max_opening_time;
   for (int seat_maps = 0; seat_maps < seat_maps_until_ready;) {
@@ -250,22 +258,54 @@ void Night::finish() {
              {"reasons", verdict.reasons},
              {"fileName", receipt_file_name(*record_)},
              {"whereabouts", whereabouts}};
-  if (!options_.is_from_terminal) return;
+  if (options_.is_from_terminal) {
+    fmt::print("\n{}\n{}\n", receipt_text(*record_), whereabouts);
+    io_.stop();
+    return;
+  }
 
-  fmt::print("\n{}\n{}\n", receipt_text(*record_), whereabouts);
-  io_.stop();
+  hand_over();
+  venue_.crowd.set_size("none");
+  venue_.books.clear();
+  venue_.hall.end_night();
 }
 
 /// Returns a sentence that says where the receipt is, or an empty string if we keep no receipts.
 std::string Night::save_receipt() const {
   if (options_.receipts.empty()) return "";
 
-  std::error_code shows_below;
-  create_directories(options_.receipts, shows_below);
   const std::filesystem::path file = options_.receipts / receipt_file_name(*record_);
-  const bool is_saved = static_cast<bool>(std::ofstream(file) << receipt_ << std::flush);
-  return fmt::format("{} {}", is_saved ? "Your receipt is in" : "We couldn't write your receipt to",
-                     proximate(file).string());
+  try {
+    create_folder(options_.receipts);
+    replace_file(file, receipt_);
+  } catch (const std::system_error& error) {
+    return fmt::format("Your receipt is not saved: {}", error.what());
+  }
+  return "Your receipt is in " + proximate(file).string();
+}
+
+/// Holds the latest result for a dashboard that succeeds this one. It doesn't outlast the service,
+/// whose next run might have other code.
+std::filesystem::path Night::handover_file() const {
+  return venue_.fleet.config().scratch() / "night.json";
+}
+
+void Night::hand_over() const try {
+  const nlohmann::json latest = {{"result", result_}, {"receipt", receipt_}};
+  create_folder(handover_file().parent_path());
+  replace_file(handover_file(), latest.dump(-1, ' ', /*ensure_ascii=*/false,
+                                            nlohmann::json::error_handler_t::replace));
+} catch (const std::system_error& error) {
+  fmt::print(stderr, "{}\n", error.what());
+}
+
+void Night::take_over() {
+  const std::optional<std::string> text = try_read_file(handover_file());
+  if (!text) return;
+
+  const nlohmann::json latest = nlohmann::json::parse(*text);
+  result_ = latest.at("result");
+  latest.at("receipt").get_to(receipt_);
 }
 
 void Night::announce(const std::string& activity) {

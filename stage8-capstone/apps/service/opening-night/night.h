@@ -28,11 +28,12 @@ struct Venue {
 
 /// Opening night, which ends the course with a verdict on the student's running system:
 ///
-/// 1. We open an empty hall.
+/// 1. We move the service to an empty hall of the night's own.
 /// 2. Customers buy its seats while the nemesis injects faults, both following a plan (plan.h).
 /// 3. The faults heal, and those who have had no answer try again.
 /// 4. The store and the box office crash together, so that only the disks remember anything.
 /// 5. Her MapReduce closes the books, from which we derive a verdict and a receipt.
+/// 6. The service returns to the hall that it had before.
 class Night {
  public:
   Night(asio::io_context& io, const Venue& venue, NightOptions options);
@@ -51,6 +52,9 @@ class Night {
   Outcome outcome() const { return outcome_; }
   const std::string& receipt() const { return receipt_; }
 
+  /// Discards the latest night's verdict. Its receipt stays in NightOptions::receipts.
+  void clear();
+
   /// See the type Night in dashboard/page/night.js.
   nlohmann::json state() const;
 
@@ -64,6 +68,10 @@ class Night {
   void note_crashes();
   void finish();
   std::string save_receipt() const;
+
+  std::filesystem::path handover_file() const;
+  void hand_over() const;
+  void take_over();
 
   void announce(const std::string& activity);
   Millis elapsed() const;

@@ -30,6 +30,7 @@ summary { margin-top: 0.6rem; font-weight: bold; cursor: pointer }
 li { overflow-wrap: anywhere }
 ul { padding-left: 1.2rem }
 td { padding: 0.1rem 0.8rem 0.1rem 0; vertical-align: top; font-variant-numeric: tabular-nums }
+td:first-child { white-space: nowrap }
 svg { margin-top: 0.7rem; max-width: 100%; height: auto }
 .clean, .yours { color: var(--clean) }
 .wrong { color: var(--wrong) }

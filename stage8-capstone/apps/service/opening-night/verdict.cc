@@ -115,7 +115,7 @@ const std::vector<Discrepancy>& discrepancies() {
       {"soldTwice", "sold twice", "8k.1"},
       {"chargedTwice", "charged twice to the same order", "8k.2"},
       {"paidForNothing", "refused to a customer who had paid", "8k.2"},
-      {"unpaid", "confirmed without a charge", "8k.2"},
+      {"uncharged", "confirmed without a charge", "8k.2"},
       {"notInStore", "sold, but not held for the buyer after a restart", "8k.3"},
       {"falselySoldOut", "called sold out, but not held for another order", "8k.4"}};
   return all;

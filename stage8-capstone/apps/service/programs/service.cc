@@ -142,6 +142,8 @@ void add_servers(CLI::App& app, Options& options) {
   role("provider").add_option("--ledger", options.ledger, "the file that records the charges");
   role("proxy").add_flag("--share-port", options.shares_port, "let a twin use the same port");
   role("frontend").get_option("--next")->required();
+  net::add_address(role("frontend"), "--payments", options.payments,
+                   "the payment provider, which knows each customer's seats");
   add_node_options(role("gateway"), options.node);
   add_node_options(role("server"), options.node);
   role("server").get_option("--next")->required();

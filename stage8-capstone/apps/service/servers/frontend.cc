@@ -37,6 +37,7 @@ Frontend::Frontend(asio::io_context& io, const FrontendOptions& options, const C
                    Audience& audience, OrderLog& log)
     : options_(options),
       gateways_(io, options.balancers),
+      provider_(io, options.payments),
       caches_(caches),
       audience_(audience),
       log_(log),
@@ -56,19 +57,38 @@ bool Frontend::admits(const http::Request& request) {
 asio::awaitable<http::Response> Frontend::answer(const http::Request& request,
                                                  const CallContext& context) {
   if (!admits(request)) co_return too_many_requests();
-  const auto [path, query] = split_target(request.target);
-  if (path != "/") co_return co_await pass_on(request, context);
+  if (split_target(request.target).first != "/") co_return co_await pass_on(request, context);
 
+  try {
+    co_return co_await show_page(request, context);
+  } catch (const BadRequest& error) {
+    http::Response response = html_response(bad_request_page(error.what()));
+    response.status = 400;
+    co_return response;
+  }
+}
+
+asio::awaitable<http::Response> Frontend::show_page(const http::Request& request,
+                                                    const CallContext& context) {
+  const std::string_view query = split_target(request.target).second;
   std::optional<std::uint32_t> section;
-  if (!query.empty()) section = form_number(query, "section", 0, box_office::sections - 1);
+  if (!form_value(query, "section").empty())
+    section = form_number(query, "section", 0, box_office::sections - 1);
 
   const std::optional<std::uint32_t> customer = customer_in_cookie(request);
   SeatPage page{.section = section.value_or(0), .customer = customer ? *customer : new_customer()};
   audience_.add_view(visitor_of(request), page.section);
   page.audience = audience_.of(page.section);
+  page.is_night = is_night_;
 
   if (request.method == "POST") co_await buy(page, request, context);
   const unsigned status = co_await load_seat_map(page, context);
+  if (customer || page.purchase) co_await load_payments(page, context);
+
+  UnfinishedOrders unfinished(request);
+  if (page.purchase) unfinished.note(page.hall_seat(page.purchase->seat), page.purchase->status);
+  page.unfinished = unfinished.seats();
+
   page.visitor = co_await visitors_.visit(request, section, context);
   if (!options_.dashboard_url.empty() && !context.span.span.trace_id.empty()) {
     page.trace_url = options_.dashboard_url + "/trace/" + context.span.span.trace_id;
@@ -77,6 +97,7 @@ asio::awaitable<http::Response> Frontend::answer(const http::Request& request,
   http::Response response = html_response(to_html(page));
   if (box_office_part.is_written())
     response.status = page.purchase ? page.purchase->status : status;
+  unfinished.set_cookie(response);
   if (!customer) set_customer_cookie(response, page.customer);
   if (!page.visitor.set_cookie.empty()) {
     response.headers.emplace_back("Set-Cookie", page.visitor.set_cookie);
@@ -117,6 +138,18 @@ asio::awaitable<unsigned> Frontend::load_seat_map(SeatPage& page, const CallCont
   page.servers += ", " + passed_header(response);
   nlohmann::json::parse(response.body).at("taken").get_to(page.taken.emplace());
   co_return response.status;
+}
+
+asio::awaitable<void> Frontend::load_payments(SeatPage& page, const CallContext& context) {
+  if (options_.payments.port != 0) {
+    const auto paid = co_await look_up_payments(provider_, page.customer, context);
+    page.ledger = paid ? SeatPage::Ledger::read : SeatPage::Ledger::unavailable;
+    page.paid = paid.value_or(PaidSeats());
+  }
+
+  if (page.purchase && page.purchase->status == 200) {
+    page.paid.own.insert(page.hall_seat(page.purchase->seat));
+  }
 }
 
 /// Relays a request to a gateway, which also rejects the invalid ones.

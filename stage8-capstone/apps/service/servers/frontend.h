@@ -24,6 +24,7 @@ struct FrontendOptions {
   /// rate of 0 means unlimited.
   std::uint32_t max_rate = 0;
   std::string dashboard_url = {};  // where pages link to their traces, or empty for no links
+  net::Address payments = {};      // knows which seats are a customer's; unused if the port is 0
 };
 
 /// A web server that builds pages for browsers from the responses of the gateways. It keeps nothing
@@ -40,8 +41,14 @@ class Frontend {
 
   asio::awaitable<http::Response> answer(const http::Request& request, const CallContext& context);
 
+  /// Makes the pages say that the hall is that of an opening night.
+  void set_night(bool is_night) { is_night_ = is_night; }
+
  private:
   bool admits(const http::Request& request);
+  asio::awaitable<http::Response> show_page(const http::Request& request,
+                                            const CallContext& context);
+  asio::awaitable<void> load_payments(SeatPage& page, const CallContext& context);
   asio::awaitable<void> buy(SeatPage& page, const http::Request& request,
                             const CallContext& context);
   asio::awaitable<unsigned> load_seat_map(SeatPage& page, const CallContext& context);
@@ -53,12 +60,14 @@ class Frontend {
 
   FrontendOptions options_;
   FailoverClient gateways_;
+  http::Client provider_;
   const Caches& caches_;
   Audience& audience_;
   OrderLog& log_;
   ResponseCache local_cache_;
   Visitors visitors_;
   std::unique_ptr<AnyRateLimiter> limiter_;  // null if rate limiting is disabled
+  bool is_night_ = false;
 };
 
 }  // namespace octet::service::app

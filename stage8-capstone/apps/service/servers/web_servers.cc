@@ -148,7 +148,8 @@ void run_frontend(const Options& options) {
   Frontend frontend(io,
                     {.balancers = options.next,
                      .max_rate = options.max_rate,
-                     .dashboard_url = options.dashboard_url},
+                     .dashboard_url = options.dashboard_url,
+                     .payments = options.payments},
                     caches, gossip.audience(), log);
 
   const auto status = [&] {
@@ -156,10 +157,14 @@ void run_frontend(const Options& options) {
     gossip.add_status(all);
     return all;
   };
+  const auto apply_settings = [&](const nlohmann::json& settings) {
+    gossip.apply_settings(settings);
+    frontend.set_night(settings.value("is_night", false));
+  };
   serve_requests(io, options,
                  {.answer = std::bind_front(&Frontend::answer, &frontend),
                   .status = status,
-                  .apply_settings = std::bind_front(&FrontendGossip::apply_settings, &gossip),
+                  .apply_settings = apply_settings,
                   .leave = [&] { return gossip.leave(); },
                   .log = &log});
 }

@@ -6,6 +6,7 @@
 #include <array>
 #include <map>
 
+#include "runtime/contains.h"
 #include "runtime/support/missing_code.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 
@@ -14,6 +15,10 @@ namespace {
 
 constexpr int store_stage = 4;
 constexpr int last_stage = 8;
+
+/// The stages whose code is linked into this program. For the others, only ./lab up 8 tells us
+/// whether the student has begun them.
+constexpr std::array probed_stages = {2, 3, 8};
 
 constexpr std::array<StageJob, last_stage> all_jobs = {{
     {1, "Sockets", "1a", "collect the logs", "servers keep no logs"},
@@ -52,13 +57,16 @@ std::vector<StageJob> stage_jobs(const FleetConfig& config) {
       job.origin = Origin::missing;
     } else if (config.borrowed_stages.contains(job.stage)) {
       job.origin = Origin::borrowed;
+    } else if (!config.starts_servers && !contains(probed_stages, job.stage)) {
+      job.origin = Origin::unknown;
     }
   }
   return jobs;
 }
 
 std::string_view name_of(Origin origin) {
-  constexpr std::array<std::string_view, 4> names = {"yours", "borrowed", "missing", "unused"};
+  constexpr std::array<std::string_view, 5> names = {"yours", "borrowed", "missing", "unknown",
+                                                     "unused"};
   return names.at(static_cast<std::size_t>(origin));
 }
 

@@ -12,7 +12,8 @@ enum class Origin : std::uint8_t {
   yours,
   borrowed,
   missing,
-  unused,  // another database has taken its place
+  unknown,  // someone else runs its program, which we haven't seen at work yet
+  unused,   // another database has taken its place
 };
 
 /// What the code of one stage does in the service.

@@ -28,13 +28,15 @@ struct ProcessRequest {
   ProcessAction action = ProcessAction::list;
   std::string server = {};
   std::vector<std::string> command = {};  // for `start`
+  bool is_for_night = false;              // for `start`
 };
 
 struct ProcessState {
   bool is_up = false;  // running or paused
   bool is_paused = false;
-  bool is_isolated = false;  // the network drops all of the host's packets
-  std::string failure = {};  // why the process has ended, unless it was killed
+  bool is_isolated = false;   // the network drops all of the host's packets
+  bool is_for_night = false;  // it was last started in the hall of an opening night
+  std::string failure = {};   // why the process has ended, unless it was killed
 };
 
 /// Every server that has been started and not removed, by name.

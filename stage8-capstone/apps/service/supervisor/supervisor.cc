@@ -66,7 +66,7 @@ void Supervisor::perform(const ProcessRequest& request) {
       break;
 
     case ProcessAction::start:
-      if (!processes_.is_up(server)) start(server, request.command);
+      if (!processes_.is_up(server)) start(request);
       break;
     case ProcessAction::kill:
       processes_.pause(server);  // so that it can't report its children as crashed
@@ -100,10 +100,12 @@ void Supervisor::perform(const ProcessRequest& request) {
   }
 }
 
-void Supervisor::start(const std::string& server, const Command& command) {
+void Supervisor::start(const ProcessRequest& request) {
+  const std::string& server = request.server;
   const bool is_new = !table_.contains(server);
   ProcessState& state = table_[server];
   state.is_paused = false;
+  state.is_for_night = request.is_for_night;
   state.failure.clear();
   last_lines_.erase(server);
 
@@ -113,7 +115,7 @@ void Supervisor::start(const std::string& server, const Command& command) {
   }
 
   try {
-    processes_.start(server, command,
+    processes_.start(server, request.command,
                      {.io = io_,
                       .on_line = std::bind_front(&Supervisor::on_output, this, server),
                       .on_end = std::bind_front(&Supervisor::on_end, this, server),

@@ -30,7 +30,7 @@ class Supervisor {
  private:
   asio::awaitable<ExitStatus> run_dashboard(const Command& command);
   void perform(const ProcessRequest& request);
-  void start(const std::string& server, const Command& command);
+  void start(const ProcessRequest& request);
   void stop(const std::string& server);
   void signal_backends(const std::string& server, int signal);
   void apply_isolation(const std::string& server);

@@ -50,11 +50,13 @@ add_service_trial(pieces_test
 find_library(YAML_CPP_LIBRARY yaml-cpp)
 find_program(CURL_PROGRAM curl)
 if(YAML_CPP_LIBRARY AND CURL_PROGRAM)
-  add_unit_tests(service_hosts_test compose.cc hosts_test.cc
+  add_unit_tests(service_hosts_test compose.cc hosts_test.cc manifests_test.cc process_one_test.cc
     LIBRARIES octet_hosts octet_runtime ${YAML_CPP_LIBRARY} fmt::fmt nlohmann_json::nlohmann_json
     PROGRAMS ${service_programs} OCTET_CERTIFICATES=octet_certificates
     LABELS reference)
-  target_compile_definitions(service_hosts_test PRIVATE OCTET_COMPOSE_FILE="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/compose.yaml")
+  target_compile_definitions(service_hosts_test PRIVATE
+    OCTET_COMPOSE_FILE="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/compose.yaml"
+    OCTET_MANIFESTS="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/kubernetes")
 else()
   missing_packages(reason ${CMAKE_CURRENT_SOURCE_DIR}/../packages-test.txt)
   add_skipped_test(service_hosts_test "${reason}")

@@ -63,7 +63,13 @@ TEST(Books, NoticeASecondCharge) {
 }
 
 TEST(Books, NoticeAConfirmationWithoutACharge) {
-  EXPECT_EQ(discrepancies_in("told 517 confirmed\nstore 517 this-order\n"), Names{"unpaid"});
+  EXPECT_EQ(discrepancies_in("told 517 confirmed\nstore 517 this-order\n"), Names{"uncharged"});
+}
+
+TEST(Books, CountATakenSeatAsUnpaidUntilSomeoneHasPaid) {
+  EXPECT_EQ(totals_of("taken 5\ntaken 70\n" + one_sale)["unpaid"], 1);
+  EXPECT_EQ(totals_of("taken 5\nledger 517 1 recent\n")["unpaid"], 0);
+  EXPECT_EQ(discrepancies_in("taken 70\n"), Names());
 }
 
 TEST(Books, NoticeACustomerWhoPaysAndIsTurnedAway) {

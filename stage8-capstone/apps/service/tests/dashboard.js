@@ -1,9 +1,25 @@
 // Uses the dashboard as a person would. `./lab test service` adds this script to the page
 // (visit.cc), and keeps a trickle of requests flowing to the service.
 
-import { expect, finish, step, waitUntil } from '../../../../runtime/http/tests/steps.js';
+import { expect, finish, waitUntil } from '../../../../runtime/http/tests/steps.js';
 import { find, findAll } from '../dashboard/page/dom.js';
+import { watchedStep as step } from './false_claims.js';
 import { expectAccessible, inFrame } from './frames.js';
+import { testNewHalls, testOpeningNight } from './halls.js';
+import { testEachTier, testFailedPurchase, testIdleService } from './outages.js';
+import {
+  isShownDown,
+  nextUpdate,
+  press,
+  raftLeader,
+  rateOf,
+  restart,
+  select,
+  shows,
+  textOf,
+  toneOf,
+} from './page.js';
+import { customer } from './shop.js';
 
 const stageCount = 8;
 const phone = { width: 390, height: 740 };
@@ -19,59 +35,9 @@ const answersToProveProgress = 100;
 const minRatioWithRoundRobin = 0.7;
 const maxRatioWithLeastConnections = 0.5;
 
-/**
- * Returns the text of an element, or an empty string if it doesn't exist yet.
- * @param {string} id
- */
-function textOf(id) {
-  return document.getElementById(id)?.textContent ?? '';
-}
-
-/**
- * @param {string} id
- * @param {string} phrase
- */
-function shows(id, phrase) {
-  return textOf(id).includes(phrase);
-}
-
-/**
- * Returns the requests per second that a server's card shows.
- * @param {string} server
- */
-function rateOf(server) {
-  return Number.parseInt(document.querySelector(`#${server} .rate`)?.textContent ?? '', 10);
-}
-
-/**
- * Returns "good", "warn", "bad" or the like for a card or the verdict.
- * @param {string} id
- */
-function toneOf(id) {
-  return document.getElementById(id)?.dataset.tone;
-}
-
 /** @param {string} server */
 function isServing(server) {
   return toneOf(server) === 'good' && rateOf(server) > 0;
-}
-
-/** @param {string} server */
-function select(server) {
-  const card = find(`#${server}`);
-  if (card.getAttribute('aria-expanded') === 'false') card.click();
-}
-
-/**
- * @param {string} server
- * @param {string} action
- */
-function press(server, action) {
-  select(server);
-
-  const button = find(`#controls [data-action=${action}]`);
-  expect(button.checkVisibility(), `${server} doesn't offer to ${action}`);
-  button.click();
 }
 
 /** @param {string} algorithm */
@@ -82,16 +48,6 @@ function chooseAlgorithm(algorithm) {
   const menu = find('#controls select');
   menu.value = algorithm;
   menu.dispatchEvent(new Event('change'));
-}
-
-/** Returns the name and term on the Raft card of the leader that a majority confirms, if any. */
-function raftLeader() {
-  const [, name, term] = textOf('consensus').match(/^(\S+) leads term (\d+)/) ?? [];
-  if (!name) return undefined;
-
-  const heading = find(`#raft [aria-label=${name}] .heading`).textContent;
-  expect(heading === `${name}leaderterm ${term}`, `the leader's card says "${heading}"`);
-  return { name, term: Number(term) };
 }
 
 /**
@@ -150,6 +106,12 @@ await step('a killed frontend is shown as down and as getting no requests', asyn
   await waitUntil(() => shows('frontend-2', 'down, gets no requests'));
 });
 
+await step('the second half of a double click does not restart it', async () => {
+  find('#controls [data-action=start]').dispatchEvent(new MouseEvent('click', { detail: 2 }));
+  await nextUpdate();
+  expect(isShownDown('frontend-2'), 'it has been restarted');
+});
+
 await step('SWIM declares the killed frontend failed', async () => {
   await waitUntil(() => shows('frontend-2', 'SWIM: failed'));
 });
@@ -164,7 +126,7 @@ await step('an alert names the killed frontend', async () => {
 });
 
 await step('a restarted frontend serves requests, and its alert resolves', async () => {
-  press('frontend-2', 'start');
+  await restart('frontend-2');
   await waitUntil(() => frontends.every(isServing) && !shows('alerts', 'ServerIsDown'));
 });
 
@@ -219,7 +181,7 @@ await step('a seat that is bought lights up in the hall', async () => {
   const lastSection = find('#hall a:last-child');
   const seats = findAll('i', lastSection);
   const lastSeat = seats.length - 1;
-  const order = new URLSearchParams({ seat: String(lastSeat), customer: '1' });
+  const order = new URLSearchParams({ seat: String(lastSeat), customer });
 
   // The response from another origin is opaque, so we retry until the seat shows that it worked.
   await waitUntil(async () => {
@@ -264,6 +226,10 @@ await step('the original frontends show a count of views', async () => {
   await waitUntil(() => frontends.every((name) => someViews.test(textOf(name))));
 });
 
+await testEachTier();
+await testIdleService();
+await testFailedPurchase();
+
 await step('a crowd buys more seats', async () => {
   const countSold = () => findAll('#hall .sold').length;
   const soldBefore = countSold();
@@ -295,7 +261,7 @@ await step("Raft's cards show committed entries, and a new term after a failover
   });
   expect(find('#raft .card.down').ariaLabel === first.name, 'the wrong card is marked as down');
 
-  press(first.name, 'start');
+  await restart(first.name);
   await waitUntil(() => findAll('#raft .card.down').length === 0);
 });
 
@@ -347,19 +313,7 @@ await step('with a goodput of 0, the verdict is red and nothing is green', async
   await waitUntil(() => shows('alerts', 'ClientsSeeErrors'));
 });
 
-await step('opening night revives the service in an empty hall', async () => {
-  find('#open-night').click();
-  await waitUntil(() => shows('night-status', 'Selling seats'));
-  await waitUntil(() => !find('#hall a:last-child i:last-of-type').matches('.sold'));
-});
-
-await step('the night ends with a receipt, and can be repeated', async () => {
-  await waitUntil(() => !find('#night-receipt').hidden);
-  expect(toneOf('night') !== 'bad', textOf('night-reasons')); // a busy machine may have no result
-
-  const receipt = await fetch(find('#save-receipt').getAttribute('href') ?? '');
-  expect((await receipt.text()).includes(textOf('night-status')), 'the receipt has no verdict');
-  await waitUntil(() => find('#open-night').matches(':enabled'));
-});
+await testOpeningNight();
+await testNewHalls();
 
 await finish();

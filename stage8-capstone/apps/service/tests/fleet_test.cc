@@ -11,6 +11,7 @@
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
 #include "stage8-capstone/apps/service/servers/stand_in_proxy.h"
+#include "stage8-capstone/apps/service/stages/jobs.h"
 
 namespace octet::service::app {
 namespace {
@@ -21,11 +22,18 @@ TEST(Fleet, SeesWhichServersOfAnotherProgramAreUp) {
   const auto server = std::make_shared<Server>();
   server->port = acceptor.local_endpoint().port();
 
+  // The server is probed twice a second, so only a broken probe exhausts this many handlers.
+  const auto run_until_up_is = [&](bool is_up) {
+    for (int handlers = 0; handlers < 100 && server->is_up() != is_up; ++handlers) io.run_one();
+  };
+
   asio::co_spawn(io, probe(server), asio::detached);
-  while (!server->is_up()) io.run_one();
+  run_until_up_is(true);
+  ASSERT_TRUE(server->is_up());
 
   acceptor.close();
-  while (server->is_up()) io.run_one();
+  run_until_up_is(false);
+  EXPECT_FALSE(server->is_up());
 }
 
 TEST(Fleet, ChangesOnlySettingsOfAnotherProgramsServers) {
@@ -37,6 +45,16 @@ TEST(Fleet, ChangesOnlySettingsOfAnotherProgramsServers) {
   EXPECT_TRUE(fleet.apply_action("slow", "frontend-1"));
   EXPECT_FALSE(fleet.apply_action("kill", "frontend-1"));
   EXPECT_FALSE(fleet.scale_up("frontends"));
+}
+
+TEST(Fleet, TheStagesOfAnotherProgramsServersAreUnknown) {
+  FleetConfig config;
+  config.starts_servers = false;
+  config.pieces = {"collector", "membership", "books", "audience"};
+
+  for (const int stage : {1, 4, 5, 6, 7}) {
+    EXPECT_EQ(stage_jobs(config).at(stage - 1).origin, Origin::unknown) << "stage " << stage;
+  }
 }
 
 TEST(Fleet, ASecondInstanceUsesNoneOfTheDefaultPorts) {

@@ -75,7 +75,8 @@ class Service {
   void change_frontend() {
     const Caches& found =
         found_.emplace_back(io_, net::loopback(collector_.port()), caches.empty() ? "" : "secret");
-    const FrontendOptions options{.balancers = {net::loopback(gateway_server_.port())}};
+    const FrontendOptions options{.balancers = {net::loopback(gateway_server_.port())},
+                                  .payments = net::loopback(provider_.port())};
     frontends_.emplace_back(io_, options, found, audience_, log_);
     while (!caches.empty() && found.current().empty()) io_.run_one();
   }
@@ -117,6 +118,7 @@ class Service {
   FakeGateway gateway;
   std::deque<FakeCache> caches;
   std::string cookie;
+  http::Response ledger{.body = "{}"};  // what the payment provider responds
 
  private:
   http::Response names() const {
@@ -138,6 +140,9 @@ class Service {
   http::Server collector_{io_, loopback(0), [this](const http::Request& r) { return collect(r); }};
   WebServer gateway_server_{io_, "gateway-1", loopback(0), net::loopback(collector_.port()),
                             std::bind_front(&FakeGateway::answer, &gateway)};
+  http::Server provider_{
+      io_, loopback(0),
+      [this](const http::Request&) -> asio::awaitable<http::Response> { co_return ledger; }};
   std::deque<Caches> found_;
   GossipSocket gossip_{io_, {}, ""};
   Audience audience_{io_, gossip_, /*program=*/"", {}};
@@ -200,6 +205,64 @@ TEST(Frontend, AnUnconfirmedPurchaseOffersTheSameOrderAgain) {
   const std::string page = service.ask({purchase}).at(0).body;
   EXPECT_TRUE(has(page, R"(name="customer" value="70")"));
   EXPECT_TRUE(has(page, R"(value="5">Try again)"));
+}
+
+/// The ledger after customer 70 has paid for seat 5 in sections 0 and 1, and customer 1 for seat 6.
+constexpr const char* three_charges = R"({"35845": 1, "35909": 1, "518": 1})";
+
+TEST(Frontend, ACustomerSeesWhichSeatsAreHers) {
+  Service service;
+  service.ledger.body = three_charges;
+  service.cookie = "customer=70";
+
+  const std::string page = service.browse("/");
+  EXPECT_TRUE(has(page, "Your seats: 5 in section 0; 5 in section 1<"));
+  EXPECT_TRUE(has(page, R"(value="5" disabled class="yours")"));
+  EXPECT_TRUE(has(page, R"(value="6" disabled>)"));
+}
+
+TEST(Frontend, WithoutTheLedgerNoSeatIsCalledHersOrUnpaid) {
+  Service service;
+  service.ledger.status = 503;
+  service.gateway.taken = {5};
+  service.cookie = "customer=70";
+
+  const std::string page = service.browse("/");
+  EXPECT_TRUE(has(page, "We can't look up which seats are yours"));
+  EXPECT_TRUE(has(page, R"(value="5" disabled>)"));
+}
+
+TEST(Frontend, AFailedPurchaseCanBeFinishedFromAnyLaterPage) {
+  Service service;
+  service.gateway.status = 429;
+  const http::Request first_attempt{
+      .method = "POST", .headers = {{"Cookie", "customer=70"}}, .body = purchase.body};
+  const auto given = find_header(service.ask({first_attempt}).at(0).headers, "Set-Cookie");
+  service.cookie = "customer=70; " + given.value().substr(0, given->find(';'));
+
+  service.gateway.status = 200;
+  const std::string finish_button = R"(value="5" formaction="/?section=0">Finish)";
+  EXPECT_TRUE(has(service.browse("/?section=3"), finish_button));
+
+  service.ledger.body = three_charges;
+  EXPECT_FALSE(has(service.browse("/?section=3"), finish_button));
+}
+
+TEST(Frontend, AnUnpaidSeatCanBeOrderedAgainWithoutACookieForIt) {
+  Service service;
+  service.gateway.taken = {5};
+  service.cookie = "customer=70; unfinished=512.x..-1";
+
+  const std::string page = service.browse("/");
+  EXPECT_TRUE(has(page, R"(value="5" class="unpaid")"));
+  EXPECT_FALSE(has(page, "Finish buying"));
+}
+
+TEST(Frontend, ABadAddressGetsAPage) {
+  Service service;
+  const http::Response response = service.ask({{.target = "/?section=8"}}).at(0);
+  EXPECT_EQ(find_header(response.headers, "Content-Type"), "text/html; charset=utf-8");
+  EXPECT_TRUE(has(response.body, "section must be a number from 0 to 7"));
 }
 
 TEST(Frontend, ABrowserRemainsTheSameCustomer) {

@@ -99,6 +99,16 @@ TEST(ServiceOnHosts, TheComposeFileLosesHostsAndNoPurchase) {
         .is_object();
   }));
 
+  // So do the replicas' views, which prove that stage 4 is written.
+  EXPECT_TRUE(eventually([] {
+    const auto state = nlohmann::json::parse(fetch("dashboard:8081/state").value_or("{}"));
+    const auto is_leader = [](const nlohmann::json& server) {
+      return server.at("role") == "leader";
+    };
+    return std::ranges::any_of(state.value("servers", nlohmann::json::array()), is_leader) &&
+           state.at("stages").at(3).at("origin") == "yours";
+  }));
+
   for (const char* const host : {"database-1", "database-2", "database-3", "store-client-1",
                                  "server-1", "gateway-1", "balancer-2"}) {
     network->isolate(host);  // prevents peers from seeing the connections close

@@ -63,7 +63,7 @@ TEST(Monitor, StatsCoverOnlyTheLatestInterval) {
   Monitor monitor;
   const Clock::time_point begin(1h);
   UpstreamStats traffic = traffic_of(700ms, 100);
-  monitor.read(balancer, {{fast, traffic}}, begin);
+  monitor.read(balancer, {{fast, traffic}, {slow, {}}}, begin);
 
   traffic.merge(traffic_of(3ms, 50));
   monitor.read(balancer, {{fast, traffic}, {slow, traffic_of(250ms, 10)}}, begin + 2s);
@@ -92,11 +92,45 @@ TEST(Monitor, ABalancerThatRestartsCountsFromZero) {
   const Clock::time_point begin(1h);
   monitor.read(balancer, {{fast, traffic_of(3ms, 100)}}, begin);
 
+  monitor.read(balancer, {{fast, traffic_of(3ms, 8)}}, begin + 2s);
+  EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 4);
+}
+
+TEST(Monitor, AFirstReportGivesNoRate) {
+  Monitor monitor;
+  const Clock::time_point begin(1h);
+  monitor.read(balancer, {{fast, traffic_of(3ms, 100)}}, begin);
+  EXPECT_FALSE(monitor.of_reporter(balancer).contains("rate"));
+
   monitor.forget(balancer);
   EXPECT_TRUE(monitor.of_upstream(net::parse_address(fast)).empty());
 
-  monitor.read(balancer, {{fast, traffic_of(3ms, 8)}}, begin + 2s);
-  EXPECT_EQ(monitor.of_upstream(net::parse_address(fast))["rate"], 4);
+  monitor.read(balancer, {{fast, traffic_of(3ms, 200)}}, begin + 60s);
+  EXPECT_FALSE(monitor.of_reporter(balancer).contains("rate"));
+}
+
+TEST(Monitor, AnUpstreamThatReturnsDoesNotRepeatItsOldTraffic) {
+  Monitor monitor;
+  const Clock::time_point begin(1h);
+  const UpstreamStats traffic = traffic_of(3ms, 170);
+  monitor.read(balancer, {{fast, traffic}, {slow, {}}}, begin);
+  monitor.read(balancer, {{slow, {}}}, begin + 1s);
+
+  monitor.read(balancer, {{fast, traffic}, {slow, {}}}, begin + 2s);
+  EXPECT_EQ(monitor.of_reporter(balancer).at("rate"), 0);
+}
+
+TEST(Monitor, ARareFailureIsNotRoundedAway) {
+  Monitor monitor;
+  const Clock::time_point begin(1h);
+  monitor.read(balancer, {{fast, {}}}, begin);
+
+  UpstreamStats traffic = traffic_of(3ms, 99);
+  traffic.add(3ms, /*has_failed=*/true);
+  monitor.read(balancer, {{fast, traffic}}, begin + 3s);
+
+  EXPECT_EQ(monitor.of_reporter(balancer).at("goodput"), 33);
+  EXPECT_EQ(monitor.of_reporter(balancer).at("rate"), 34);
 }
 
 TEST(Monitor, AddsUpTheTrafficOfTwinBalancers) {

@@ -42,15 +42,36 @@ Programs with_office_mistake(int mutant) {
   return programs;
 }
 
-TEST(Night, OurSolutionIsCleanTwiceInARow) {
-  RunningService service(reference_programs());
-  EXPECT_EQ(run_night(service), "clean");
-  const json first_ledger = service.state().at("hall").at("charges");
+/// Waits until the dashboard has found exactly these seats in the store, and a charge for each.
+void await_hall(RunningService& service, const json& seats) {
+  service.wait_until("the hall has the seats " + seats.dump(), [&] {
+    const json hall = service.state().at("hall");
+    return hall.at("taken") == seats && hall.at("charges").size() == seats.size();
+  });
+}
 
-  // The next night has to forget this sale.
+TEST(Night, OurSolutionIsCleanTwiceInARowAndKeepsItsOwnHall) {
+  RunningService service(reference_programs());
   service.buy_seat();
   EXPECT_EQ(run_night(service), "clean");
-  EXPECT_EQ(service.state().at("hall").at("charges").size(), first_ledger.size());
+  await_hall(service, json::array({0}));
+
+  service.buy_seat();
+  EXPECT_EQ(run_night(service), "clean");
+  await_hall(service, json::array({0, 1}));
+}
+
+TEST(Night, ADashboardThatDiesDuringTheNightLeavesTheUsualHallBehind) {
+  RunningService service(reference_programs());
+  service.buy_seat();
+  service.click("/night/open");
+  service.wait_until("the night has sold a seat", [&] {
+    return service.state().value("/night/progress/confirmed"_json_pointer, 0) > 0;
+  });
+
+  service.kill_dashboard();
+
+  await_hall(service, json::array({0}));
 }
 
 TEST(Night, CatchesAStoreThatForgetsItsLog) {
@@ -78,6 +99,11 @@ TEST(Hall, ShowsSeatsThatAreTakenButUnpaidUntilANewOneOpens) {
     return taken() == json::array({66});
   });
   EXPECT_TRUE(service.state().at("hall").at("charges").empty());
+
+  service.click("/start/provider-1");
+  service.wait_until("the hall calls it unpaid",
+                     [&] { return service.state().at("hall").at("unpaid") == json::array({66}); });
+  EXPECT_EQ(service.close_books().at("report").at("totals").at("unpaid"), 1);
 
   service.click("/hall/new");
   service.wait_until("the store is empty", [&] { return taken() == json::array(); });

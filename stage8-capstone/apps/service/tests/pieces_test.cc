@@ -246,7 +246,8 @@ TEST(MapReduce, TheTotalsSurviveAKilledWorker) {
 
   EXPECT_EQ(totals.value("sales", 0), sale_count);
   EXPECT_EQ(totals.value("charges", 0), sale_count);
-  for (const char* const problem : {"lost", "damaged", "unpaid", "unlogged", "notInStore"}) {
+  for (const char* const problem :
+       {"lost", "damaged", "uncharged", "unpaid", "unlogged", "notInStore"}) {
     EXPECT_EQ(totals.value(problem, 0), 0) << problem;
   }
 }

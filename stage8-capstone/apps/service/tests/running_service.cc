@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <csignal>
+#include <fstream>
 #include <stdexcept>
 
 #include "runtime/http/client.h"
@@ -55,6 +57,14 @@ void RunningService::click(const std::string& action) {
   if (response && response->status != 200) {
     throw std::runtime_error("the dashboard has rejected " + action);
   }
+}
+
+/// The supervisor starts its dashboard before any server.
+void RunningService::kill_dashboard() {
+  std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", processes_.pid("the service")));
+  pid_t dashboard = 0;
+  if (!(children >> dashboard)) throw std::runtime_error("the supervisor has no dashboard");
+  kill(dashboard, SIGKILL);
 }
 
 nlohmann::json RunningService::state() {

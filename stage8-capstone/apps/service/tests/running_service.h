@@ -42,6 +42,9 @@ class RunningService {
   /// Posts one of the dashboard's actions, such as "/kill/server-2".
   void click(const std::string& action);
 
+  /// Kills the dashboard's process, even at a time when its own button refuses to.
+  void kill_dashboard();
+
   /// Returns what the dashboard shows, or its entry for one server.
   nlohmann::json state();
   nlohmann::json server(const std::string& name);

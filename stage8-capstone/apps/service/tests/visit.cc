@@ -43,8 +43,15 @@ class BrowserTest {
       co_return http::Response();
     }
 
+    if (request.target.starts_with("/load/")) {
+      has_load_ = request.target == "/load/on";
+      co_return http::Response();
+    }
+
     http::Request outgoing = request;
     std::erase_if(outgoing.headers, [](const auto& header) { return header.first != "Cookie"; });
+    if (request.target.starts_with("/shop/")) co_return co_await ask_shop(outgoing);
+
     const auto response = co_await dashboard_.ask(outgoing, step_timeout);
     if (!response) co_return http::Response{.status = 502};
 
@@ -54,14 +61,27 @@ class BrowserTest {
   }
 
  private:
+  /// Lets the script read the shop's pages, which would otherwise come from another origin.
+  asio::awaitable<http::Response> ask_shop(http::Request request) {
+    request.target.erase(0, std::string_view("/shop").size());
+    auto response = co_await service_.ask(request, step_timeout);
+    if (!response) co_return http::Response{.status = 502};
+
+    std::erase_if(response->headers,
+                  [](const auto& header) { return header.first != "Set-Cookie"; });
+    co_return *response;
+  }
+
   /// Requests `target` in a loop and counts the 404 responses as a sign of progress. A gateway can
   /// produce a 404 without the database, which might have no leader for a while on a busy machine.
   asio::awaitable<void> generate_load(std::string target, Clock::duration interval) {
     const http::Request request{.target = std::move(target)};
     for (;;) {
+      co_await wait_for(interval);
+      if (!has_load_) continue;
+
       const auto response = co_await service_.ask(request, step_timeout);
       if (response && response->status == 404) ++answered_;
-      co_await wait_for(interval);
     }
   }
 
@@ -70,6 +90,7 @@ class BrowserTest {
   http::Client dashboard_;
   http::Client service_;
   std::uint64_t answered_ = 0;
+  bool has_load_ = true;
 };
 
 }  // namespace

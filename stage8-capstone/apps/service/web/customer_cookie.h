@@ -19,7 +19,8 @@ inline std::optional<std::uint32_t> customer_in_cookie(const http::Request& requ
 }
 
 inline void set_customer_cookie(http::Response& response, std::uint32_t customer) {
-  const std::string cookie = "customer=" + std::to_string(customer);
+  // It lasts for a year, since she needs the same ID to see her seats or to finish a purchase.
+  const std::string cookie = "customer=" + std::to_string(customer) + "; Max-Age=31536000";
   response.headers.emplace_back("Set-Cookie", cookie + "; Path=/; HttpOnly; SameSite=Lax");
 }
 

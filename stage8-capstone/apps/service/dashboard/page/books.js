@@ -14,7 +14,7 @@ const discrepancies = [
   { name: 'soldTwice', description: 'seats sold twice' },
   { name: 'chargedTwice', description: 'seats charged twice' },
   { name: 'paidForNothing', description: 'seats refused after payment' },
-  { name: 'unpaid', description: 'sales without a charge' },
+  { name: 'uncharged', description: 'sales without a charge' },
   { name: 'notInStore', description: "sales that the store doesn't hold" },
   { name: 'falselySoldOut', description: 'seats wrongly called sold out' },
   { name: 'unlogged', description: 'charges without a logged sale' },
@@ -26,7 +26,8 @@ const discrepancies = [
 const columns = [
   { name: 'sales', heading: 'sales' },
   { name: 'charges', heading: 'charges' },
-  { name: 'unpaid', heading: 'unpaid' },
+  { name: 'unpaid', heading: 'taken but unpaid' },
+  { name: 'uncharged', heading: 'sold without a charge' },
   { name: 'notInStore', heading: 'not in the store' },
   { name: 'unlogged', heading: 'not logged' },
 ];
@@ -39,7 +40,10 @@ function summarizeReport({ totals }) {
   const sales = countOf(totals.sales ?? 0, 'sale');
   const records = countOf(totals.records ?? 0, 'log record');
   const charges = countOf(totals.charges ?? 0, 'charge');
-  const overview = `${sales} in ${records}, and ${charges} in the ledger.`;
+
+  // A customer who hasn't finished her purchase is no discrepancy.
+  const unpaid = totals.unpaid ? ` ${countOf(totals.unpaid, 'seat')} taken but unpaid.` : '';
+  const overview = `${sales} in ${records}, and ${charges} in the ledger.${unpaid}`;
 
   const findings = discrepancies
     .filter(({ name }) => totals[name])

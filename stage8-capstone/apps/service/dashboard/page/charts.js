@@ -108,12 +108,15 @@ function drawChart(svg, { history, series, formatValue }) {
 
 /** @param {Sample} latest */
 function showCaptions({ numbers, isFromCrowd }) {
-  const { rate = 0, goodput = 0, p99 } = numbers;
+  const { rate, goodput = 0, p99 } = numbers;
+
+  /** @param {number} value */
+  const ifMeasured = (value) => (rate === undefined ? '–' : String(value));
 
   find('#vantage').textContent = isFromCrowd ? 'the crowd’s requests' : 'forwarded requests';
-  find('#offered').textContent = String(rate);
-  find('#goodput').textContent = String(goodput);
-  find('#failed').textContent = String(rate - goodput);
+  find('#offered').textContent = ifMeasured(rate ?? 0);
+  find('#goodput').textContent = ifMeasured(goodput);
+  find('#failed').textContent = ifMeasured((rate ?? 0) - goodput);
   find('#p99').textContent = p99 ? formatDuration(p99) : '–';
 }
 

@@ -4,7 +4,6 @@
 import { formatSize } from './format.js';
 import { problemsOf } from './problems.js';
 import { hasMajority, isConfirmedLeader } from './quorum.js';
-import { isBehindBalancer } from './tiers.js';
 
 /** @import {Server} from './state.js' */
 
@@ -23,9 +22,11 @@ const badFailurePercent = 50;
 /**
  * Returns a clause that says whether the balancers have noticed a server's failure.
  * @param {Server} server
+ * @param {Server[]} servers
  */
-function routingClause(server) {
-  if (!isBehindBalancer(server)) return '';
+function routingClause(server, servers) {
+  const balancers = servers.filter(({ balances }) => balances === server.tier);
+  if (balancers.every(({ numbers }) => numbers.inProgress === undefined)) return '';
   return server.numbers.usable ? ', but still gets requests' : ', gets no requests';
 }
 
@@ -41,14 +42,16 @@ function lagClause({ gauges }) {
 
 /**
  * @param {Server} server
+ * @param {Server[]} servers
  * @returns {Condition | undefined}
  */
-function conditionIfUnreachable(server) {
-  const details = routingClause(server) + lagClause(server);
+function conditionIfUnreachable(server, servers) {
+  const routing = routingClause(server, servers);
+  const details = routing + lagClause(server);
 
   if (server.condition === 'down') return { tone: 'bad', label: `down${details}` };
   if (server.condition === 'paused') return { tone: 'warn', label: `paused${details}` };
-  if (server.isIsolated) return { tone: 'bad', label: `isolated${routingClause(server)}` };
+  if (server.isIsolated) return { tone: 'bad', label: `isolated${routing}` };
   return undefined;
 }
 
@@ -75,8 +78,7 @@ function conditionIfReplicated(server, servers) {
     if (!hasMajority(group)) return { tone: 'bad', label: 'no majority' };
     if (isConfirmedLeader(server, group)) return { tone: 'good', label: role };
 
-    const isSuperseded = server.log?.role === 'leader';
-    if (isSuperseded) return { tone: 'warn', label: 'leader of a minority' };
+    if (server.log?.role === 'leader') return { tone: 'warn', label: 'unconfirmed leader' };
     return role === 'candidate' ? { tone: 'warn', label: role } : { label: role };
   }
 
@@ -111,7 +113,7 @@ function conditionInService(server) {
 
   if (queueLength > maxNormalQueueLength) return { tone: 'bad', label: 'overloaded' };
   if (gauges.octet_store_failing) return { tone: 'warn', label: 'store unavailable' };
-  if (usable === 0) return { tone: 'bad', label: 'ejected as unhealthy' };
+  if (usable === 0) return { tone: 'bad', label: 'ejected by the balancers' };
 
   if (goodput < rate) {
     const failurePercent = Math.ceil((100 * (rate - goodput)) / rate);
@@ -135,7 +137,7 @@ function conditionInService(server) {
  */
 export function conditionOf(server, servers) {
   return (
-    conditionIfUnreachable(server) ??
+    conditionIfUnreachable(server, servers) ??
     conditionIfBroken(server) ??
     conditionIfReplicated(server, servers) ??
     conditionIfOutOfService(server) ??

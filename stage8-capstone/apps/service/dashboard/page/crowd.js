@@ -1,7 +1,7 @@
 // The buttons that send in a crowd of simulated visitors.
 
 import { act } from './actions.js';
-import { findAll } from './dom.js';
+import { findAll, onSingleClick } from './dom.js';
 
 /** @import {State} from './state.js' */
 
@@ -11,7 +11,7 @@ export function connectCrowdButtons() {
 
     // A second click sends the visitors home.
     const isPressed = () => button.getAttribute('aria-pressed') === 'true';
-    button.addEventListener('click', () => act('crowd', isPressed() ? 'none' : size));
+    onSingleClick(button, () => act('crowd', isPressed() ? 'none' : size));
   }
 }
 

@@ -62,6 +62,17 @@ export function instantiate(id) {
 }
 
 /**
+ * Ignores the second half of a double click, which would make a toggle undo its own action.
+ * @param {HTMLElement} button
+ * @param {() => void} listener
+ */
+export function onSingleClick(button, listener) {
+  button.addEventListener('click', ({ detail: clickCount }) => {
+    if (clickCount <= 1) listener();
+  });
+}
+
+/**
  * Sets the text of a live region only if it differs, since screen readers announce every write.
  * @param {HTMLElement} region
  * @param {string} text

@@ -1,6 +1,6 @@
 // The row of buttons with which the user injects a fault into a server, and repairs it again.
 
-import { element, findAll } from './dom.js';
+import { element, findAll, onSingleClick } from './dom.js';
 import { isBehindBalancer } from './tiers.js';
 
 /** @import {Server, State} from './state.js' */
@@ -67,7 +67,7 @@ const faults = [
 export function createFaultButtons(onClick) {
   return faults.map(() => {
     const button = element('button');
-    button.addEventListener('click', () => onClick(button.dataset.action ?? ''));
+    onSingleClick(button, () => onClick(button.dataset.action ?? ''));
     return button;
   });
 }

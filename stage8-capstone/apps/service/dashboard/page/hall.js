@@ -9,12 +9,16 @@ import { countOf } from './format.js';
 /**
  * See hall/hall.h. Seats are numbered through all sections.
  * @typedef {object} Hall
+ * @property {number} id changes when the service gets another hall
  * @property {number} sections
  * @property {number} seatsPerSection
- * @property {Record<string, number>} charges how often each order has been charged
+ * @property {Record<string, number> | null} charges how often each order has been charged, or null
+ *   if we haven't read the ledger yet
  * @property {number[] | null} taken the seats in the store, or null if we haven't read it yet
+ * @property {number[] | null} unpaid those of them without a charge, or null if we don't know
  * @property {number[]} missing seats that had been paid for, but were free when we read the store
  * @property {boolean} isCurrent whether the latest attempt to read the store has succeeded
+ * @property {boolean} isLedgerCurrent likewise for the ledger
  * @property {boolean} canOpenNew
  * @property {string[]} shopUrls
  */
@@ -23,6 +27,7 @@ import { countOf } from './format.js';
 const conditions = {
   sold: 'paid for',
   unpaid: 'taken but unpaid',
+  taken: 'taken, payment unknown',
   missing: 'paid for but shown as free',
   oversold: 'paid for twice',
 };
@@ -48,14 +53,15 @@ function createSection(number, seatCount, shopUrl) {
  * @param {Hall} hall
  * @returns {string[]}
  */
-function conditionsOfSeats({ sections, seatsPerSection, charges, taken, missing }) {
+function conditionsOfSeats({ sections, seatsPerSection, charges, taken, unpaid, missing }) {
   const seats = Array(sections * seatsPerSection).fill('');
-  for (const seat of taken ?? []) seats[seat] = 'unpaid';
+  for (const seat of taken ?? []) seats[seat] = 'taken';
+  for (const seat of unpaid ?? []) seats[seat] = 'unpaid';
 
   // An order's number modulo the number of seats identifies its seat (8-box-office/orders.h).
-  for (const [order, count] of Object.entries(charges)) {
+  for (const [order, count] of Object.entries(charges ?? {})) {
     const seat = Number(order) % seats.length;
-    const isFirstPayment = count === 1 && (seats[seat] === '' || seats[seat] === 'unpaid');
+    const isFirstPayment = count === 1 && ['', 'taken', 'unpaid'].includes(seats[seat]);
     seats[seat] = isFirstPayment ? 'sold' : 'oversold';
   }
 
@@ -68,12 +74,14 @@ function conditionsOfSeats({ sections, seatsPerSection, charges, taken, missing 
 /**
  * Returns an entry of the legend for each condition that occurs.
  * @param {string[]} seats
+ * @param {Hall} hall
  */
-function renderLegend(seats) {
+function renderLegend(seats, { charges }) {
   const entries = [];
   for (const [name, meaning] of Object.entries(conditions)) {
     const count = seats.filter((condition) => condition === name).length;
-    if (count === 0 && name !== 'sold') continue;
+    const isShownAnyway = name === 'sold' && charges !== null;
+    if (count === 0 && !isShownAnyway) continue;
 
     const label = `${countOf(count, 'seat')} ${meaning}`;
     entries.push(element('span', {}, element('i', { className: name }), label));
@@ -82,13 +90,27 @@ function renderLegend(seats) {
 }
 
 /** @param {Hall} hall */
-function describeReading({ taken, isCurrent }) {
-  if (isCurrent) return '';
-  return taken ? "The store doesn't respond, so this may be stale." : "The store hasn't been read.";
+function describeReading({ taken, charges, isCurrent, isLedgerCurrent }) {
+  const sources = [
+    { name: 'store', wasRead: taken !== null, isCurrent },
+    { name: 'ledger', wasRead: charges !== null, isCurrent: isLedgerCurrent },
+  ];
+
+  const sentences = [];
+  for (const { name, wasRead } of sources.filter((source) => !source.isCurrent)) {
+    sentences.push(
+      wasRead
+        ? `We can’t read the ${name} now, so this may be stale.`
+        : `The ${name} hasn’t been read.`,
+    );
+  }
+  return sentences.join(' ');
 }
 
 export function connectHall() {
-  find('#new-hall').addEventListener('click', () => act('hall', 'new'));
+  find('#new-hall').addEventListener('click', () => {
+    if (confirm('Erase all sales, and restart every server?')) act('hall', 'new');
+  });
 }
 
 /**
@@ -103,8 +125,9 @@ export function showHall({ hall, night, books }, shopUrl) {
 
   const seats = conditionsOfSeats(hall);
   for (const [number, seat] of findAll('i', picture).entries()) seat.className = seats[number];
-  find('#sold').replaceChildren(...renderLegend(seats));
-  find('#hall-reading').textContent = describeReading(hall);
+  find('#sold').replaceChildren(...renderLegend(seats, hall));
+  const occasion = night.progress ? 'This is the night’s hall. ' : '';
+  find('#hall-reading').textContent = occasion + describeReading(hall);
 
   /** @type {HTMLButtonElement} */
   const button = find('#new-hall');

@@ -35,7 +35,7 @@ function describePlan({ seconds }) {
   return (
     `A crowd buys the seats of an empty hall while, for ${seconds} seconds, we kill and pause ` +
     'servers and partition Raft. MapReduce then checks that no seat was lost, sold twice or ' +
-    'charged twice. Opening night erases the current hall, and earns no points.'
+    'charged twice. The night has a hall of its own, so yours stays as it is. It earns no points.'
   );
 }
 

@@ -1,23 +1,11 @@
 // Lists the log records of the latest purchase twice, in the order of the servers' wall clocks and
 // in that of their hybrid logical clocks, and checks whether effects follow their causes.
 
+import { compareTimestamps, describeCausality, prematureIn } from './causality.js';
 import { element, find } from './dom.js';
-import { countOf } from './format.js';
 import { hasStage } from './stages.js';
 
 /** @import {LogRecord, Purchase, State} from './state.js' */
-
-/**
- * The event that has to precede each of the others.
- * @type {Record<string, string>}
- */
-const causes = {
-  forwarded: 'received',
-  charging: 'forwarded',
-  charged: 'charging',
-  confirmed: 'charged',
-  answered: 'confirmed',
-};
 
 const titles = { you: 'your purchase', person: 'a purchase', crowd: 'a purchase by the crowd' };
 
@@ -34,15 +22,6 @@ export function serversOnTrail({ purchase, servers }) {
   return servers.filter(({ name, tier }) =>
     tier === 'providers' ? wasCharged : names.includes(name),
   );
-}
-
-/**
- * Returns the records that come before the first record of their cause.
- * @param {LogRecord[]} records
- */
-function prematureIn(records) {
-  const events = records.map(({ event }) => event);
-  return records.filter(({ event }, index) => events.indexOf(causes[event]) > index);
 }
 
 /**
@@ -65,20 +44,6 @@ function fillTable(selector, records, formatTime) {
   find(selector).hidden = rows.length === 0;
 }
 
-/**
- * @param {string} clock
- * @param {LogRecord[]} records in the order of that clock
- */
-function describeCausality(clock, records) {
-  if (records.length === 0) return '';
-
-  const { length } = prematureIn(records);
-  if (length === 0) return `The ${clock} put every effect after its cause.`;
-
-  const noun = length === 1 ? 'its cause' : 'their causes';
-  return `The ${clock} put ${countOf(length, 'effect')} before ${noun} (✗).`;
-}
-
 /** @param {LogRecord[]} records */
 function showRecords(records) {
   const startUs = Math.min(...records.map(({ wallUs }) => wallUs));
@@ -90,7 +55,7 @@ function showRecords(records) {
   fillTable('#by-wall-clock', byWallClock, ({ wallUs }) => `${msSinceStart(wallUs)}`);
 
   const stamped = records.filter(({ timeUs }) => timeUs !== 0);
-  const byHybridClock = stamped.toSorted((a, b) => a.timeUs - b.timeUs || a.counter - b.counter);
+  const byHybridClock = stamped.toSorted(compareTimestamps);
   fillTable(
     '#by-hybrid-clock',
     byHybridClock,
@@ -98,8 +63,8 @@ function showRecords(records) {
   );
 
   const findings = [
-    describeCausality('wall clocks', byWallClock),
-    describeCausality('hybrid clocks', byHybridClock),
+    describeCausality('wall', byWallClock),
+    describeCausality('hybrid', byHybridClock),
   ];
   find('#causality').textContent = findings.join(' ');
 }

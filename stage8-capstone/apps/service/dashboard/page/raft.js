@@ -33,6 +33,21 @@ const lastReports = new Map();
 /** @type {Map<number, Set<string>>} the servers that have claimed to lead each term */
 const leadersByTerm = new Map();
 
+/** The hall that these reports come from. */
+let reportedHallId = 0;
+
+/**
+ * The store of another hall counts its terms from 1 again.
+ * @param {number} hallId
+ */
+function forgetOtherHalls(hallId) {
+  if (hallId === reportedHallId) return;
+
+  reportedHallId = hallId;
+  lastReports.clear();
+  leadersByTerm.clear();
+}
+
 /** @param {Server} server */
 function remember({ name, log }) {
   if (!log) return;
@@ -122,19 +137,23 @@ function showLeaders() {
 function describeConsensus(group) {
   if (!hasMajority(group)) return 'Without a majority, nothing can be committed.';
 
+  const reportCount = group.filter(({ log }) => log !== null).length;
+  if (reportCount <= group.length / 2) return 'Too few servers report for us to know the leader.';
+
   const leader = group.find((server) => isConfirmedLeader(server, group));
-  if (!leader?.log) return 'No leader has a majority in its term.';
+  if (!leader?.log) return 'We see no leader with a majority in its term.';
 
   const { term, commit_index: commitIndex } = leader.log;
   return `${leader.name} leads term ${term}, and has committed the log up to index ${commitIndex}.`;
 }
 
 /** @param {State} state */
-export function showRaft({ servers }) {
+export function showRaft({ servers, hall }) {
+  forgetOtherHalls(hall.id);
   const group = servers.filter(({ tier }) => tier === 'database');
   for (const server of group) remember(server);
 
-  // We get no reports from other databases, from other hosts, or from a store that is unwritten.
+  // We get no reports from other databases, or from a store that is unwritten.
   const hasReports = lastReports.size > 0;
   find('#raft').hidden = !hasReports;
   if (!hasReports) return;

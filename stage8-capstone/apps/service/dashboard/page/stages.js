@@ -28,6 +28,7 @@ function troubleOf({ number, origin, problem }, servers) {
 
 /** @param {Stage} stage */
 function describeJob({ origin, job, degradation }) {
+  if (origin === 'unknown') return 'not seen at work yet';
   if (origin === 'unused') return 'replaced by another store';
   return origin === 'missing' ? degradation : job;
 }
@@ -72,7 +73,11 @@ function greetingFor(stages) {
 
   if (ownCount === stages.length) return 'All eight stages are yours';
   if (ownCount === 0) return 'The service';
-  return `${ownCount} of ${stages.length} stages ${ownCount === 1 ? 'is' : 'are'} yours`;
+
+  const count = stages.some(({ origin }) => origin === 'unknown')
+    ? `At least ${ownCount}`
+    : ownCount;
+  return `${count} of ${stages.length} stages ${ownCount === 1 ? 'is' : 'are'} yours`;
 }
 
 /** @param {State} state */

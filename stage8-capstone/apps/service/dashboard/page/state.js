@@ -34,7 +34,8 @@
  * @property {string} tier
  * @property {'up' | 'paused' | 'down'} condition
  * @property {string} problem
- * @property {string} role its role in a Raft group, if it belongs to one
+ * @property {boolean} isReplica whether it belongs to a Raft group
+ * @property {string} role its role in that group, if it reports one
  * @property {LogStatus | null} log null unless it is a responsive server of stage 4's store
  * @property {string} balances the tier that it sends requests to, if it is a balancer
  * @property {string} algorithm empty unless it is a balancer
@@ -111,7 +112,7 @@
  * @property {number} number
  * @property {string} topic
  * @property {string} parts
- * @property {'yours' | 'borrowed' | 'missing' | 'unused'} origin
+ * @property {'yours' | 'borrowed' | 'missing' | 'unknown' | 'unused'} origin
  * @property {string} job
  * @property {string} degradation what happens if it is missing
  * @property {string} problem

@@ -27,7 +27,7 @@ const jobs = {
 const jobInGroup = 'A replica of the shards that its group holds.';
 
 /** @param {Server} server */
-function sectionIdOf({ tier, balances }) {
+export function sectionIdOf({ tier, balances }) {
   return balances ? `to-${balances}` : tier;
 }
 

@@ -1,8 +1,8 @@
 // Says in one sentence how the service's users are doing, and lists the alerts that fire. We judge
-// only by requests that someone has measured, so an idle service gets no verdict.
+// only by requests that someone has measured, and by tiers that we know to be out.
 
 import { announce, find } from './dom.js';
-import { isReachable, outerBalancers } from './tiers.js';
+import { describeOutage } from './outages.js';
 
 /** @import {Sample, State} from './state.js' */
 
@@ -31,14 +31,10 @@ function recentTraffic(history) {
 
 /**
  * The sentences contain no numbers, because a screen reader announces every change.
- * @param {State} state
+ * @param {Sample[]} history
  * @returns {Verdict}
  */
-function judge({ history, servers }) {
-  if (!outerBalancers(servers).some(isReachable)) {
-    return { tone: 'bad', text: 'Both outer balancers are out, so no one can reach the shop.' };
-  }
-
+function judgeTraffic(history) {
   const { isFromCrowd, requests, successes } = recentTraffic(history);
   if (requests === 0) {
     const advice = isFromCrowd ? '' : ' Send in a crowd to see whether the service works.';
@@ -51,6 +47,21 @@ function judge({ history, servers }) {
   if (successes < requests / 2)
     return { tone: 'bad', text: `Most of ${subject} fail or are late.` };
   return { tone: 'warn', text: `Some of ${subject} fail or are late.` };
+}
+
+/**
+ * Successes prove nothing during an outage. They may be older than it is, or may not have needed
+ * the missing tier, and a balancer without servers doesn't count the requests that it rejects.
+ * @param {State} state
+ * @returns {Verdict}
+ */
+function judge({ history, servers }) {
+  const traffic = judgeTraffic(history);
+  const outage = describeOutage(servers);
+  if (outage === '') return traffic;
+
+  const hasFailures = traffic.tone === 'warn' || traffic.tone === 'bad';
+  return { tone: 'bad', text: hasFailures ? `${outage} ${traffic.text}` : outage };
 }
 
 /** @param {string[]} alerts */

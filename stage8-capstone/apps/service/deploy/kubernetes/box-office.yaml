@@ -1,5 +1,5 @@
 # The nodes of part 8k keep nothing on disk, but need stable names. The members are fixed, so do not scale these.
-# tiers.yaml explains preStop.
+# tiers.yaml explains preStop and minReadySeconds.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: gateway}
@@ -8,6 +8,7 @@ spec:
   replicas: 2
   ordinals: {start: 1}
   podManagementPolicy: Parallel
+  minReadySeconds: 40
   selector: {matchLabels: {app: gateway}}
   template:
     metadata: {labels: {app: gateway}}
@@ -36,6 +37,7 @@ spec:
   replicas: 4
   ordinals: {start: 1}
   podManagementPolicy: Parallel
+  minReadySeconds: 40
   selector: {matchLabels: {app: server}}
   template:
     metadata: {labels: {app: server}}

@@ -12,6 +12,7 @@ spec:
   serviceName: collector
   replicas: 2
   podManagementPolicy: Parallel
+  minReadySeconds: 40
   selector: {matchLabels: {app: collector}}
   template:
     metadata: {labels: {app: collector}}

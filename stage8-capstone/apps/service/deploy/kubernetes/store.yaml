@@ -7,7 +7,7 @@ spec:
   replicas: 3  # the members are fixed, so do not scale this
   ordinals: {start: 1}
   podManagementPolicy: Parallel
-  minReadySeconds: 10  # lets a replica catch up before a rolling update stops the next one
+  minReadySeconds: 40  # see tiers.yaml; this also lets a replica catch up
   selector: {matchLabels: {app: store}}
   template:
     metadata: {labels: {app: store}}
@@ -19,7 +19,7 @@ spec:
           image: octet-service
           command: [kv_node, --id, $(INDEX), --data, /data/server, --control, "7702"]
           args: &cluster [
-            --certificates, /certificates,
+            --certificates, /certificates, --watchdog, "6",
             --nodes, "1=store-1.store:7700", "2=store-2.store:7700", "3=store-3.store:7700",
             --clients, "101=store-1.store:7701", "102=store-2.store:7701", "103=store-3.store:7701"]
           env: &index

@@ -2,23 +2,22 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "runtime/clock.h"
-#include "runtime/tcp/control_connection.h"
 #include "stage8-capstone/apps/service/fleet/fleet.h"
 
 namespace octet::service::app {
 
-/// Polls the views of the store's servers, which they offer only on the loopback.
+/// Polls the views of the store's servers.
 class StoreViews {
  public:
   StoreViews(asio::io_context& io, const Fleet& fleet);
 
-  /// Returns a kv::View or shards::View, or null if the server is down, paused or on another host.
+  /// Returns a kv::View or shards::View, or null if the server hasn't reported a recent one.
   nlohmann::json of(const std::string& server) const;
 
   /// Returns the consensus::Status in a kv::View, or null if there is no such view.
@@ -32,13 +31,13 @@ class StoreViews {
 
  private:
   struct Probe {
-    std::unique_ptr<tcp::ControlConnection> connection;
     nlohmann::json view;
-    Clock::time_point asked_at;
+    std::uint64_t hall = 0;  // the Fleet::hall_id() that the view belongs to
+    bool is_waiting = false;
   };
 
   asio::awaitable<void> watch();
-  void poll(const Server& server);
+  asio::awaitable<void> poll(std::shared_ptr<Server> server);
 
   asio::io_context& io_;
   const Fleet& fleet_;

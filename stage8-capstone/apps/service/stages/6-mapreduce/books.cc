@@ -57,6 +57,7 @@ std::string store_lines(const StoreContents& store) {
   for (const auto& [order, holder] : store.holders) {
     lines += fmt::format("store {} {}\n", order, holders.at(static_cast<std::size_t>(holder)));
   }
+  for (const std::uint32_t seat : store.taken) lines += fmt::format("taken {}\n", seat);
   return lines;
 }
 

@@ -12,12 +12,13 @@
 #include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 
 /// The MapReduce job that closes the books. Its input consists of log records, in any order and
-/// with duplicates, and of facts about orders from three other sources:
+/// with duplicates, and of facts from three other sources:
 ///
 ///     told ORDER confirmed            what a customer in the crowd has heard, or "sold-out"
 ///     ledger ORDER CHARGES settled    the provider's charges, old enough to have been logged
 ///     ledger ORDER CHARGES recent     their log record may still be on its way
 ///     store ORDER this-order          who has the seat, or "another-order" or "no-one"
+///     taken SEAT                      the store's seat maps show this seat as taken
 ///
 /// Keying all of them by section makes each reduce call a *join* of the sources. Every output value
 /// is a JSON object with "counts", which can be added up. A section's also lists its "wrongSeats".
@@ -43,8 +44,9 @@ inline void map_line(const std::string& line, const mapreduce::Emit& emit) {
 
   std::string source;
   std::uint64_t order = 0;
-  const bool is_fact = std::istringstream(line) >> source >> order &&
-                       (source == "told" || source == "ledger" || source == "store");
+  const bool is_fact =
+      std::istringstream(line) >> source >> order &&
+      (source == "told" || source == "ledger" || source == "store" || source == "taken");
   if (is_fact) {
     emit(section_key(order), line);
   } else {
@@ -82,14 +84,30 @@ struct WrongSeat {
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(WrongSeat, seat, discrepancies, orders)
 
-/// Returns the facts about each order, grouped by seat.
-inline std::map<std::uint32_t, std::vector<OrderFacts>> join(const mapreduce::Values& values) {
+struct SeatFacts {
+  bool is_taken = false;
+  std::vector<OrderFacts> orders;
+
+  /// A customer has claimed the seat, but hasn't finished her purchase. That breaks no rule.
+  bool is_unpaid() const {
+    return is_taken &&
+           std::ranges::none_of(orders, [](const auto& each) { return each.charges > 0; });
+  }
+};
+
+/// Groups the facts by seat.
+inline std::map<std::uint32_t, SeatFacts> join(const mapreduce::Values& values) {
+  std::map<std::uint32_t, SeatFacts> seats;
   std::map<std::uint64_t, OrderFacts> orders;
   while (const auto value = values()) {
     std::istringstream fields{std::string(*value)};
     std::string source;
     std::uint64_t order = 0;
     fields >> source >> order;
+    if (source == "taken") {
+      seats[hall_seat_of(order)].is_taken = true;
+      continue;
+    }
 
     OrderFacts& facts = orders[order];
     facts.order = order;
@@ -100,8 +118,7 @@ inline std::map<std::uint32_t, std::vector<OrderFacts>> join(const mapreduce::Va
     if (source == "store") fields >> facts.holder;
   }
 
-  std::map<std::uint32_t, std::vector<OrderFacts>> seats;
-  for (const auto& [order, facts] : orders) seats[hall_seat_of(order)].push_back(facts);
+  for (const auto& [order, facts] : orders) seats[hall_seat_of(order)].orders.push_back(facts);
   return seats;
 }
 
@@ -112,7 +129,7 @@ inline std::set<std::string> find_discrepancies(const std::vector<OrderFacts>& o
 
   for (const OrderFacts& facts : orders) {
     if (facts.charges > 1) found.insert("chargedTwice");
-    if (facts.is_sale() && facts.charges == 0) found.insert("unpaid");
+    if (facts.is_sale() && facts.charges == 0) found.insert("uncharged");
 
     const bool was_turned_away = facts.told.contains("sold-out");
     if (was_turned_away && facts.charges > 0) found.insert("paidForNothing");
@@ -127,7 +144,10 @@ inline std::set<std::string> find_discrepancies(const std::vector<OrderFacts>& o
 inline nlohmann::json reconcile_section(const mapreduce::Values& values) {
   std::map<std::string, std::uint64_t> counts;
   std::vector<WrongSeat> wrong_seats;
-  for (const auto& [seat, orders] : join(values)) {
+  for (const auto& [seat, seat_facts] : join(values)) {
+    if (seat_facts.is_unpaid()) ++counts["unpaid"];
+
+    const std::vector<OrderFacts>& orders = seat_facts.orders;
     for (const OrderFacts& facts : orders) {
       if (!facts.has_bought()) continue;  // any charge belongs to the next report
       counts["charges"] += facts.charges;

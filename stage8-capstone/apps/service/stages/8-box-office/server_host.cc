@@ -18,6 +18,9 @@ namespace {
 /// Since a lost host does not close its connections, we need a timeout in order to fail over.
 constexpr Clock::duration call_timeout = std::chrono::seconds(3);
 
+/// An idle server makes no calls, so it wouldn't notice that the store has recovered.
+constexpr Clock::duration store_failure_memory = 2 * call_timeout;
+
 /// Converts errors to nullopt. If we threw instead, the `||` in perform() would keep waiting for
 /// the timeout.
 asio::awaitable<std::optional<kv::Result>> try_execute(Store& store, kv::Operation operation) {
@@ -83,7 +86,7 @@ asio::awaitable<void> ServerHost::perform(kv::Call call) {
   --store_calls_;
 
   const std::optional<kv::Result> result = first.index() == 0 ? std::get<0>(first) : std::nullopt;
-  is_store_failing_ = !result;
+  store_fails_until_ = result ? Clock::time_point() : Clock::now() + store_failure_memory;
   if (result) {
     deliver(kv::Done{call.number, *result});
     co_return;
@@ -105,8 +108,8 @@ Metrics ServerHost::metrics(const std::string& server) const {
   all.push_back(gauge("octet_queued_work", "Work that waits for a core.", server,
                       static_cast<double>(queued)));
   all.push_back(gauge("octet_store_calls", "Calls to the store in flight.", server, store_calls_));
-  all.push_back(gauge("octet_store_failing", "Whether the latest call to the store failed.", server,
-                      is_store_failing_ ? 1 : 0));
+  all.push_back(gauge("octet_store_failing", "Whether a call to the store has just failed.", server,
+                      Clock::now() < store_fails_until_ ? 1 : 0));
   return all;
 }
 

@@ -46,8 +46,8 @@ class ServerHost {
   http::Client payments_;
   UpstreamStats work_;
   int open_outputs_ = 0;
-  int store_calls_ = 0;  // calls to the store that have not completed
-  bool is_store_failing_ = false;
+  int store_calls_ = 0;                  // calls to the store that have not completed
+  Clock::time_point store_fails_until_;  // when the latest call's failure stops being news
 };
 
 }  // namespace octet::service::app
