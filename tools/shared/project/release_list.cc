@@ -60,7 +60,7 @@ ReleaseList::ReleaseList(const Project& project) : stages_(project.stages()) {
     ++number;
     std::istringstream words(line.substr(0, line.find('#')));
     std::string when, folder;
-    if (!(words >> when)) continue;
+    if (!(words >> when) || when == "private") continue;  // only the book cares about those
     words >> folder;
 
     rules_.push_back({stage_named(when), folder, {std::istream_iterator<std::string>(words), {}}});

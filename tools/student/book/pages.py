@@ -11,15 +11,13 @@ from pathlib import Path
 
 import sandboxes
 from modules import script_for
+from release_list import is_secret
 from repository import with_clone_command
 
 ROOT = Path(__file__).resolve().parents[3]
 RULE = r"\d[a-z]\.\d+"
 DEFINITION = rf"(?<=^- )\*\*({RULE}) [^*]*\*\*"
 LINK = r"\[((?:`[^`]*`|[^]`[])*)\]\(([^)#\s]*)(#[^)\s]*)?\)"
-# Since the book might be published, we exclude solutions and any file that quotes or describes ours.
-PRIVATE = {"starter", "reference", "attacks", "mutants.md", "alternatives.md", "survivors.md", "plain.md",
-           "checkpoints.md", "symptoms.txt", "runs.yaml", "sandbox.json"}
 PICTURES = (".svg", ".png", ".gif")
 PHONE_WIDTH = 480  # a picture of up to this many pixels is still legible when it shrinks to fit a phone
 COLUMN_WIDTH = 680  # the narrowest that a page gets on a laptop
@@ -29,12 +27,6 @@ LESSON_PAGES = {"README.md": "Chapter", "lab.md": "Lab", "hints.md": "Hints"}
 
 def find(folder, patterns):
     return list(dict.fromkeys(file for pattern in patterns.split() for file in sorted(folder.glob(pattern))))
-
-
-def is_private(file: Path) -> bool:
-    """The guides are public, even those that share a name with a catalog."""
-    parts = file.relative_to(ROOT).parts
-    return parts[:1] != ("docs",) and not PRIVATE.isdisjoint(parts)
 
 
 def main_path(stage: Path) -> list[str]:
@@ -208,14 +200,14 @@ class Book:
             return with_experiment(file, text) + switches(file) + opening_story(file)
         title = f"# {file.relative_to(ROOT)}\n\n"
         if file.is_dir():
-            entries = [entry for entry in find(file, "[!.]*") if not is_private(entry)]
+            entries = [entry for entry in find(file, "[!.]*") if not is_secret(entry)]
             return title + "".join(f"- {self.link(file, f'`{entry.name}`', entry)}\n" for entry in entries)
         language = "cpp" if file.suffix == ".h" else file.suffix[1:]
         return f"{title}````{language}\n{file.read_text(errors='replace')}\n````\n"
 
     def link(self, page, text, target, anchor=""):
         target = target.resolve()
-        if not target.is_relative_to(ROOT) or not target.exists() or is_private(target):
+        if not target.is_relative_to(ROOT) or not target.exists() or is_secret(target):
             return text
         return f"[{text}]({os.path.relpath(self.add(target), place_of(page).parent)}{anchor}){attributes_of(target)}"
 
