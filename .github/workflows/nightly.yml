@@ -1,5 +1,8 @@
 # Runs every task of ./lab test all, from scratch and without any cache, and the README's quick start on Ubuntu
 # (docs/maintain/build.md).
+#
+# A schedule also runs in private copies, where a few nights would use up a month's minutes. There it runs only if you
+# start it, or once the variable OCTET_NIGHTLY is "true".
 name: nightly
 on:
   schedule: [{cron: '17 3 * * *'}]
@@ -10,6 +13,7 @@ permissions:
 
 jobs:
   shard:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch' || vars.OCTET_NIGHTLY == 'true'
     strategy:
       fail-fast: false
       matrix:
@@ -34,6 +38,7 @@ jobs:
 
   # Unlike the other jobs, this one runs outside a container, as an ordinary user with sudo.
   quick-start:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch' || vars.OCTET_NIGHTLY == 'true'
     strategy:
       fail-fast: false
       matrix:

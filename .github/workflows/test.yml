@@ -1,9 +1,13 @@
 # Runs the fixed gate on each pull request, and again once it is merged. nightly.yml runs everything else.
+#
+# A private repository pays for its minutes, so there it runs only if you start it, or once the variable OCTET_ACTIONS is
+# "true".
 name: test
 on:
   pull_request:
   push:
     branches: [main]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,6 +19,7 @@ concurrency:
 
 jobs:
   gate:
+    if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch' || vars.OCTET_ACTIONS == 'true'
     strategy:
       fail-fast: false
       matrix:

@@ -12,6 +12,10 @@ import sys
 import tempfile
 from pathlib import Path
 
+# Classroom 50 kills a job after 15 minutes, which include its own steps before and after ours.
+MAX_MINUTES = 12
+TIMED_OUT = 124  # the status of timeout(1)
+
 assignment = os.environ["ASSIGNMENT"]
 line = re.search(rf"  {re.escape(assignment)}: (.+)", Path("deadlines.txt").read_text())
 if not line:
@@ -21,10 +25,14 @@ parts = line[1].split(", ")
 with tempfile.TemporaryDirectory() as folder:
     results = Path(folder, "results.json")
     options = [word for part in parts for word in ("--part", part)]
-    status = subprocess.run(["./lab", "grade", parts[0][0], *options, "--json", results]).returncode
-    if status > 1 or not results.exists():
+    timeout = ["timeout", "--signal=INT", "--kill-after=15", f"{MAX_MINUTES}m"]
+    status = subprocess.run([*timeout, "./lab", "grade", parts[0][0], *options, "--json", results]).returncode
+    if status == TIMED_OUT:
+        print(f"::warning::Grading stopped after {MAX_MINUTES} minutes, and unfinished tests earned no points.")
+    report = json.loads(results.read_text() or "{}") if results.exists() else {}
+    if status not in (0, 1, TIMED_OUT) or "score" not in report:
         sys.exit("grading failed without producing a score; see the output above")
-    graded = json.loads(results.read_text())["parts"]
+    graded = report["parts"]
 
 # Classroom 50 accepts only integers, so we report hundredths of a point.
 tests = [
