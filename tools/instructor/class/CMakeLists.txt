@@ -12,7 +12,7 @@ list(REMOVE_ITEM sources grade_class.cc reports/kgrams.cc)
 add_library(octet_classroom STATIC ${sources})
 target_link_libraries(octet_classroom
   PUBLIC octet_lab octet_plan
-  PRIVATE octet_jailed octet_keys octet_kgrams octet_quiz octet_view octet_strict LibArchive::LibArchive)
+  PRIVATE octet_exam_key octet_jailed octet_keys octet_kgrams octet_quiz octet_view octet_strict LibArchive::LibArchive)
 target_compile_definitions(octet_classroom PRIVATE OCTET_COMPILER="${CMAKE_CXX_COMPILER}")
 add_dependencies(octet_classroom octet_jail)
 

@@ -10,6 +10,7 @@
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/exam/dealt.h"
+#include "tools/instructor/exam/key.h"
 #include "tools/instructor/exam/pool.h"
 #include "tools/instructor/release/students_tree.h"
 #include "tools/shared/project/graded_tests.h"
@@ -96,20 +97,21 @@ void check_deadlines(const release::Stages& all, const release::Request& request
 
 /// Writes the students' folders and the key.
 void write_hands(const std::vector<Seat>& seats, const fs::path& out) {
-  std::string key;
-  for (const auto& [student, hand] : seats) {
-    key += nlohmann::json(student).dump() + ":\n";
-    int number = 0;
-    for (const Question& question : hand) {
-      const std::string bug = fmt::format("bug-{}", ++number);
+  std::vector<Hand> key;
+  for (const auto& [student, questions] : seats) {
+    Hand& hand = key.emplace_back(Hand{.student = student});
+    for (const Question& question : questions) {
+      const std::string bug = fmt::format("bug-{}", hand.bugs.size() + 1);
       const fs::path folder = out / "students" / student / bug;
       write_drill(question.stage, question.part, question.drill, folder);
-      key += fmt::format("  {}: {{part: {}, mutant: {}, dealt: {}, incident: {}}}\n", bug,
-                         question.part.id, question.drill.bug.name, digest_of_bug(folder),
-                         digest_of_incident(folder));
+      hand.bugs.push_back({.folder = bug,
+                           .part = question.part.id,
+                           .mutant = question.drill.bug.name,
+                           .dealt = digest_of_bug(folder),
+                           .incident = digest_of_incident(folder)});
     }
   }
-  lab::write_file(out / "key.yaml", key);
+  write_key(out / "key.yaml", key);
 }
 
 std::string summary_of(const std::vector<Seat>& seats) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <mutex>
 
+#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
@@ -16,10 +17,10 @@
 #include "tools/instructor/class/reports/reports.h"
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/exam/dealt.h"
+#include "tools/instructor/exam/key.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/system/csv_cell.h"
 #include "tools/shared/system/interrupt.h"
-#include "tools/shared/system/yaml_value.h"
 
 namespace octet::classroom {
 namespace {
@@ -87,19 +88,20 @@ class ExamRun {
       throw lab::UsageError("all exam submissions must be in a single folder");
     if (!fs::is_directory(folder_)) throw lab::Failure("there is no folder " + folder_.string());
 
-    const auto key = lab::YamlValue::load(job.assignment.exam_key).entries();
+    const std::vector<exam::Hand> key = exam::read_key(job.assignment.exam_key);
     std::string problems;
     for (const fs::path& entry : fs::directory_iterator(folder_)) {
-      if (key.contains(entry.filename()) || lab::is_tool_artifact(entry.filename())) continue;
+      const std::string name = entry.filename();
+      if (contains(key, name, &exam::Hand::student) || lab::is_tool_artifact(name)) continue;
       problems += fmt::format("\n{} is not in the roster", printable_line(entry.string()));
     }
 
     std::optional<KnownStudents> known;
     if (!job.course.file.empty()) known.emplace(job.course, job.root);
-    for (const auto& [student, bugs] : key) {
-      if (const std::string problem = known ? known->problem_with(student) : ""; !problem.empty())
-        problems += fmt::format("\n{}: {}", bugs.where(), problem);
-      add_repairs(student, bugs);
+    for (const exam::Hand& hand : key) {
+      const std::string problem = known ? known->problem_with(hand.student) : "";
+      if (!problem.empty()) problems += fmt::format("\n{}: {}", hand.where, problem);
+      add_repairs(hand);
     }
     if (!problems.empty())
       throw lab::Failure("no grade was changed; correct these names in the key and the folders:" +
@@ -121,7 +123,7 @@ class ExamRun {
       } else if (is_of_another_bug(repair)) {
         repair.verdict.reason =
             "its incident.yaml describes another bug; check the folder and the key";
-      } else if (!collected_.contains(repair.student)) {
+      } else if (!collected_.contains(repair.student) && !repair.dealt.empty()) {
         repair.verdict.reason = "her folders are unchanged; collect them, or add a correction";
       } else {
         read(folder_of(repair), repair);
@@ -162,7 +164,8 @@ class ExamRun {
   void report() const {
     std::string table = "name,bug,part,result,reason\n";
     plan::Names without_result;
-    for (const Repair& repair : repairs_) {
+    for (const Repair& graded : repairs_) {
+      const Repair repair = as_reported(graded);
       table +=
           fmt::format("{},{},{},{},{}\n", lab::csv_cell(repair.student), lab::csv_cell(repair.bug),
                       repair.part, repair.verdict.word(), lab::csv_cell(repair.verdict.reason));
@@ -185,21 +188,19 @@ class ExamRun {
   }
 
  private:
-  void add_repairs(const std::string& student, const lab::YamlValue& bugs) {
-    if (student.find('/') != student.npos) bugs.fail("a student's name cannot have a slash");
-    if (std::ssize(bugs.entries()) != plan::exam_points)
-      bugs.fail(fmt::format("each student needs {} bugs", plan::exam_points));
+  void add_repairs(const exam::Hand& hand) {
+    if (std::ssize(hand.bugs) != plan::exam_points) {
+      throw lab::Failure(
+          fmt::format("{}: each student needs {} bugs", hand.where, plan::exam_points));
+    }
 
-    for (const auto& [bug, question] : bugs.entries()) {
-      const std::string part = question.at("part").text();
-      check_part_ids(project_.stage(part.substr(0, 1)), {part});
-      const auto dealt = question.find("dealt");
-      const auto incident = question.find("incident");
-      repairs_.push_back({.student = student,
-                          .bug = bug,
-                          .part = part,
-                          .dealt = dealt ? dealt->text() : "",
-                          .incident = incident ? incident->text() : ""});
+    for (const exam::DealtBug& bug : hand.bugs) {
+      check_part_ids(project_.stage(bug.part.substr(0, 1)), {bug.part});
+      repairs_.push_back({.student = hand.student,
+                          .bug = bug.folder,
+                          .part = bug.part,
+                          .dealt = bug.dealt,
+                          .incident = bug.incident});
     }
   }
 
@@ -216,11 +217,27 @@ class ExamRun {
   bool is_edited(const Repair& repair) const {
     if (!is_real_folder(folder_ / repair.student) || !is_real_folder(folder_of(repair)))
       return false;
-    if (is_of_another_bug(repair)) return false;
+    if (is_of_another_bug(repair) || repair.dealt.empty()) return false;
 
     std::string digest;
     const auto error = run_contained([&] { digest = exam::digest_of_bug(folder_of(repair)); });
     return error || digest != repair.dealt;
+  }
+
+  /// If the key has no digests, only a repaired bug shows that a student's folders were collected.
+  void settle(Repair& repair, const Verdict& verdict) {
+    repair.verdict = verdict;
+    if (verdict.kind == Verdict::Kind::pass) collected_.insert(repair.student);
+  }
+
+  /// Withdraws a failure until we know that the folder is the student's work.
+  Repair as_reported(Repair repair) const {
+    if (repair.verdict.kind == Verdict::Kind::fail && !collected_.contains(repair.student)) {
+      repair.verdict = {.reason =
+                            "no bug is fixed, and this older key can't show whether her folders "
+                            "were collected; collect them, or add a correction"};
+    }
+    return repair;
   }
 
   ExamPart& part_named(const std::string& id) {
@@ -245,7 +262,7 @@ class ExamRun {
 
     const std::optional<AttemptResults> saved = part.results.find(repair.attempt, options_);
     if (saved && !job_.regrade) {
-      repair.verdict = verdict_of(*saved);
+      settle(repair, verdict_of(*saved));
     } else {
       ungraded_.push_back(&repair);
     }
@@ -265,7 +282,7 @@ class ExamRun {
 
     const std::lock_guard lock(mutex_);
     for (Repair* const repair : repairs) {
-      repair->verdict = verdict;
+      settle(*repair, verdict);
       repair->has_run = true;
     }
     return describe(first);
@@ -282,7 +299,9 @@ class ExamRun {
   Marks marks() const {
     const std::lock_guard lock(mutex_);
     Marks marks;
-    for (const Repair& repair : repairs_) {
+    for (const Repair& graded : repairs_) {
+      const Repair repair = as_reported(graded);
+
       // If we have graded her before, this folder is probably from another room or day.
       if (!collected_.contains(repair.student) && earlier_.contains(repair.student)) continue;
 
@@ -305,7 +324,7 @@ class ExamRun {
   std::map<std::string, ExamPart> parts_;  // by id
   std::vector<Repair> repairs_;
   std::vector<Repair*> ungraded_;
-  mutable std::mutex mutex_;  // guards the verdicts while tasks run
+  mutable std::mutex mutex_;  // guards the verdicts and collected_ while tasks run
 };
 
 }  // namespace

@@ -161,6 +161,18 @@ TEST_F(MarkedTerm, FoldersThatAreAsDealtNeitherScoreZeroNorReplaceAResult) {
   EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\nbob,40,,,1,midterm is pending\n");
 }
 
+TEST_F(MarkedTerm, WithoutDigestsOnlyAFixedBugShowsThatAnExamWasCollected) {
+  take_exam("ann", {"dealt", "dealt", "fixed"});
+  take_exam("bob", {"dealt", "dealt", "dealt"});
+  const std::string bugs = "{bug-1: {part: 1a}, bug-2: {part: 1a}, bug-3: {part: 1a}}";
+  write_with_folders(path("key.yaml"), fmt::format("ann: {0}\nbob: {0}\n", bugs));
+
+  for (const int expected_runs : {2, 0}) {
+    EXPECT_EQ(grade_midterm(), expected_runs);
+    EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\nbob,40,,,1,midterm is pending\n");
+  }
+}
+
 TEST_F(MarkedTerm, TheFolderOfAnotherBugHasNoResult) {
   for (const char* student : {"ann", "bob"}) take_exam(student, {"fixed", "fixed", "broken"});
   write_with_folders(path("exam/ann/bug-3/incident.yaml"), "part: 1a");
