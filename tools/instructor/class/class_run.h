@@ -23,6 +23,7 @@ struct Job {
   std::vector<std::filesystem::path> sources = {};  // see read_class()
   std::filesystem::path root = {};                  // results folder for the term (--out)
   bool is_sealed = false;  // run each solution in a separate process from the tests
+  bool accepts_weak_jail = false;
   GradingOptions grading = {};
   Shard shard = {};
   std::chrono::milliseconds budget = std::chrono::minutes(15);  // for each student (budgets.h)

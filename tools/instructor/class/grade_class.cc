@@ -66,6 +66,7 @@ void grade_with_slurm(const Project& project, const classroom::Job& job, const O
   if (!options.deadline.empty()) command += " --deadline " + shell_quote(options.deadline);
   if (options.minutes) command += fmt::format(" --minutes {}", *options.minutes);
   if (!job.is_sealed) command += " --unsealed";
+  if (job.accepts_weak_jail) command += " --weak-jail";
   if (job.regrade) command += " --regrade";
   if (options.early) command += " --early";
   if (job.grading.has_questions) command += " --oral";
@@ -188,6 +189,7 @@ void define(CLI::App& app, Options& options) {
       ->check(CLI::IsMember(classroom::tables_for_platforms()))
       ->allow_extra_args(false);
   app.add_flag("--unsealed{false}", options.job.is_sealed);
+  app.add_flag("--weak-jail", options.job.accepts_weak_jail)->excludes("--unsealed");
 
   app.add_option("--minutes", options.minutes)->check(CLI::Range(1, max_minutes));
   app.add_option("--shard", options.shard);

@@ -11,7 +11,7 @@ Grader make_grader(const lab::Project& project, const Job& job, const lab::Stage
   const auto compiler =
       std::make_shared<const lab::SubmissionCompiler>(project, stage, job.is_sealed);
   if (job.is_sealed) {
-    lab::check_jail();
+    lab::check_jail(job.accepts_weak_jail);
     std::vector<std::filesystem::path> secrets = job.sources;
     secrets.insert(secrets.end(), {job.out(), job.root, job.assignment.exam_key});
     lab::check_hidden(project, stage, secrets);

@@ -19,12 +19,13 @@ std::string other_release() {
   return is_trixie ? "bookworm" : "trixie";
 }
 
-/// Returns a command that grades the reference directly and then as a jailed submission, printing
-/// `mark`, the stage number and the last line of output.
+/// Returns a command that grades the reference directly and then as a submission, printing `mark`,
+/// the stage number and the last line of output. A chroot doesn't allow a complete jail.
 std::string grade(const lab::StageFolder& stage) {
   return fmt::format(
       "chroot \"$1\" sh -c 'cd /octet; ./lab grade {1} --reference >log 2>&1 && "
-      "./lab grade {1} --submission {2}/reference >log 2>&1; echo \"{0}{1}: $(tail -n 1 log)\"'",
+      "./lab grade {1} --submission {2}/reference --unsealed >log 2>&1; "
+      "echo \"{0}{1}: $(tail -n 1 log)\"'",
       mark, stage.number, stage.folder.filename().string());
 }
 

@@ -62,15 +62,22 @@ Command sealed_grader(const StageFolder& stage, const std::filesystem::path& jud
   return command;
 }
 
-void check_jail() {
+void check_jail(bool accepts_weak_jail) {
   const std::string& weakness = jail::weakness();
   if (weakness.empty()) return;
   if (capture(jail::jailed({"true"}, {.best_effort = true})).status != 0) throw NoResult(weakness);
 
-  // Weak isolation is acceptable for root, which can run the solution as a different user.
+  // Without namespaces, only root can protect the grader, by running the solution as another user.
   if (geteuid() != 0) {
+    throw NoResult(
+        fmt::format("{}, so it could change its grade; run this as root, or use --unsealed to run "
+                    "it with your own privileges (docs/teach/isolation.md)",
+                    weakness));
+  }
+  if (!accepts_weak_jail) {
     throw NoResult(fmt::format(
-        "{}, so it could change its grade: run this as root, or without sealing", weakness));
+        "{}; use another machine, or add --weak-jail to accept that risk (docs/teach/isolation.md)",
+        weakness));
   }
   fmt::print(stderr, "{}\n", weakness);
 }

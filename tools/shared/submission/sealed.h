@@ -16,9 +16,10 @@ Command sealed_grader(const StageFolder& stage, const std::filesystem::path& jud
                       const std::filesystem::path& worker,
                       const std::vector<std::string>& environment = {});
 
-/// Warns on stderr if isolation is weak. Throws NoResult if the jail can't start or couldn't
-/// prevent a solution from altering its grade.
-void check_jail();
+/// Decides whether untrusted code may run on this machine. Throws NoResult unless the jail is
+/// complete. With `accepts_weak_jail` (the option --weak-jail), it only warns about an incomplete
+/// one, provided that a solution still can't alter its grade.
+void check_jail(bool accepts_weak_jail);
 
 /// Throws NoResult if a submission or its compiler could read the graders, the reference, their
 /// build output or any of `others`. Folders are checked by sampling a few files.

@@ -30,6 +30,7 @@ struct Options {
   GradingJob::Selection selection;
   std::optional<int> step;
   GradingJob::Settings settings;
+  bool unsealed = false;
   bool watch = false;
 };
 
@@ -60,6 +61,8 @@ GradingJob resolve(const Project& project, const Options& options) {
                  .build = options.build,
                  .selection = options.selection,
                  .settings = options.settings};
+
+  if (job.kind == Kind::submission) job.build.sealed = !options.unsealed;
 
   auto& [parts, tests, seeds] = job.selection;
   parts = named;
@@ -154,6 +157,8 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--submission", options.submission)->excludes("--reference");
   app.add_flag("--on-reference", options.build.on_reference);
   app.add_flag("--sealed", options.build.sealed);
+  app.add_flag("--unsealed", options.unsealed)->excludes("--sealed");
+  app.add_flag("--weak-jail", options.settings.accepts_weak_jail)->excludes("--unsealed");
 
   app.add_flag("--list", options.settings.only_lists);
   app.add_option("--json", options.settings.json);

@@ -37,7 +37,7 @@ int compile_and_grade(const GradingJob& job, const Submission& submission) {
   const SubmissionCompiler compiler(job.project, with_only(job.stage, job.parts()),
                                     job.build.sealed);
   if (job.build.sealed) {
-    check_jail();
+    check_jail(job.settings.accepts_weak_jail);
     check_hidden(job.project, job.stage);
   }
 
@@ -64,7 +64,7 @@ std::string zero_score(const std::vector<Part>& parts) {
   return core > 0 ? fmt::format("0/{}", core) : fmt::format("0/{} bonus", bonus);
 }
 
-/// Such a submission gets no score rather than 0, although the machine isn't at fault.
+/// Only the student can tell which of her solutions she meant, so we grade none of them.
 class AmbiguousSubmission : public Failure {
  public:
   using Failure::Failure;
@@ -96,7 +96,9 @@ int grade_submission(const GradingJob& job) {
                       {{"score", 0}, {"output", reason}, {"stdout_visibility", "visible"}});
     throw;
   } catch (const AmbiguousSubmission& problem) {
-    gradescope::write(job.settings.gradescope, {{"output", problem.what()}});
+    // Without a score, Gradescope would blame the autograder and she would never upload again.
+    const std::string reason = fmt::format("Nothing was graded, because {}.", problem.what());
+    gradescope::write(job.settings.gradescope, {{"score", 0}, {"output", reason}});
     throw;
   } catch (const std::exception& problem) {
     // Omitting the score makes Gradescope report an autograder failure.

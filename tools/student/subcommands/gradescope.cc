@@ -14,6 +14,7 @@ using Results = nlohmann::ordered_json;
 
 void write(const std::string& file, Results results) {
   if (file.empty()) return;
+  results["output_format"] = "text";  // the default is HTML, which would swallow <int>
   results["extra_data"]["version"] = octet_version;
   // We replace invalid UTF-8, which can occur in a student's file names.
   write_file(file, results.dump(/*indent=*/2, ' ', /*ensure_ascii=*/false,

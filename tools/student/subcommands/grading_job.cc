@@ -368,7 +368,7 @@ int build_and_grade(const GradingJob& job) {
   GraderRequest request = job.build;
   request.parts = parts_to_build(job);
   const GraderProgram program(job.project, job.stage, request);
-  if (job.build.sealed) check_jail();
+  if (job.build.sealed) check_jail(/*accepts_weak_jail=*/true);  // the code is the user's own
 
   Command grader = program.command();
   for (const Part& part : job.parts()) {

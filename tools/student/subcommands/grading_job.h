@@ -24,7 +24,8 @@ struct GradingJob {
   struct Settings {
     bool only_lists = false;
     bool has_safety_cap = true;  // false for --step and drills
-    Command forwarded;           // passed through to the grader
+    bool accepts_weak_jail = false;
+    Command forwarded;  // passed through to the grader
     std::string json;
     std::string junit;
     std::string gradescope;

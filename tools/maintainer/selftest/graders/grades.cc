@@ -98,7 +98,12 @@ std::string selected_digests(const Request& request, const lab::StageFolder& sta
   for (const std::string& line : lab::lines_of(current)) {
     const std::string folder = folder_of(line);
     const auto part = std::ranges::find(stage.parts, folder, &lab::Part::folder);
-    const bool has_part = request.has_part(part == stage.parts.end() ? "" : part->id);
+
+    // A folder such as my-tests/ belongs to no part, so selecting a stage or a part leaves it out
+    // unless --only names it.
+    const bool has_part = part != stage.parts.end()
+                              ? request.has_part(part->id)
+                              : request.parts.empty() || request.only == folder;
 
     if (has_part && request.has_name(folder)) {
       text += line + '\n';
