@@ -1,5 +1,5 @@
 eval titled(360, "An old leader steps down when it sees a higher term")
-eval lane(66, "server 37").lane(220, "server 4").lane(374, "server 2")
+eval lane(66, "server 21").lane(220, "server 9").lane(374, "server 4")
 eval note(66, 53, 112, blue, "leader of term 1")
 eval lost(66, 90, 194, 98, "heartbeats lost").note(374, 87, 70, yellow, "times out")
 eval note(66, 129, 112, gray, "isolated; still|leader of term 1")

@@ -87,3 +87,14 @@ for (const policy of ['bounded at 50', 'LIFO with expiry']) {
     assertNear(measureSteadyState(server).offered, 60, { margin: 3 });
   });
 }
+
+test('8j: "FIFO with expiry" ends the retry storm at 60 customers per second, but not 90', () => {
+  const goodputAt = (/** @type {number} */ rate) => {
+    const server = serverAfterSpike({ attempts: 3 });
+    Object.assign(server.settings, { policy: 'FIFO with expiry', rate });
+    return measureSteadyState(server).served;
+  };
+
+  assertNear(goodputAt(60), 60, { margin: 3 });
+  assertNear(goodputAt(90), 20, { margin: 6 });
+});
