@@ -1,6 +1,8 @@
 # Checks client histories for linearizability and transaction isolation.
 add_library(octet_history STATIC
   edn.cc
+  jepsen_entries.cc
+  trace_operations.cc
   linearizability/check_history.cc
   linearizability/history.cc
   linearizability/linearizability.cc
@@ -13,6 +15,7 @@ add_library(octet_history STATIC
   linearizability/explain/value_text.cc
   linearizability/explain/violation.cc
   linearizability/formats/json_history.cc
+  linearizability/formats/spellings.cc
   linearizability/formats/text_history.cc
   linearizability/formats/vocabulary.cc
   linearizability/models/value_model.cc
@@ -40,6 +43,7 @@ optimize(octet_history)  # keeps long histories fast in development builds
 
 add_unit_tests(history_test
   linearizability/tests/brute_force.cc
+  linearizability/tests/evidence_test.cc
   linearizability/tests/linearizability_test.cc
   linearizability/tests/random_history.cc
   linearizability/tests/read_test.cc
@@ -54,3 +58,5 @@ add_unit_tests(history_test
 if(TARGET history_test)
   optimize(history_test)  # brute-forces thousands of histories
 endif()
+
+add_folders(fuzz)

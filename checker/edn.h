@@ -1,6 +1,9 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "runtime/trace/json_lines.h"
@@ -8,6 +11,11 @@
 namespace octet::checker {
 
 using trace::ParseError;
+
+/// The input is malformed, as opposed to being well formed but meaningless.
+struct SyntaxError : ParseError {
+  using ParseError::ParseError;
+};
 
 /// One value in EDN, the Clojure notation that Jepsen uses for histories. `text` points into the
 /// input.
@@ -23,6 +31,15 @@ struct Form {
   std::string_view text = {};
 };
 
+/// Returns true for EDN's nil and JSON's null.
+bool is_nil(const Form& form);
+
+std::optional<std::int64_t> integer_of(const Form& form);
+
+/// Returns the canonical spelling of a scalar: strings are unescaped, and 1N, +1 and 1.0 all become
+/// 1. Throws ParseError for any other form.
+std::string canonical_text(const Form& form);
+
 /// Reads a sequence of EDN forms, skipping commas, comments, forms discarded with #_, and tags such
 /// as #jepsen.history.Op.
 class FormReader {
@@ -33,11 +50,14 @@ class FormReader {
   /// complete.
   bool has_next();
 
-  /// Throws ParseError if the form is truncated.
+  /// Throws SyntaxError if the form is truncated.
   Form next();
 
-  /// Consumes and returns the rest of the current line.
+  /// Consumes and returns the rest of the current line, which ends at LF or CR.
   std::string_view line();
+
+  /// Consumes one LF or CR, and returns true if it comes next.
+  bool skip_line_break();
 
   /// Consumes `character` and returns true if it comes next.
   bool skip(char character);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <sstream>
 
 #include "checker/linearizability/formats/json_history.h"
@@ -15,9 +16,34 @@ std::string_view name_of(Model model) {
   return names[static_cast<std::size_t>(model)];
 }
 
+bool implies_nil(const Operation& operation) {
+  const bool is_on_register =
+      operation.kind == Operation::Kind::read || operation.kind == Operation::Kind::write;
+  return is_on_register || operation.argument == nil || operation.expected == nil ||
+         operation.result == nil;
+}
+
+/// Whether the first line is a JSON object that mentions `field`. Tools such as jq can reorder the
+/// fields and add spaces.
+bool has_header(std::string_view text, std::string_view field) {
+  constexpr std::string_view blanks_and_byte_order_mark = " \t\r\n\xef\xbb\xbf";
+  text.remove_prefix(std::min(text.find_first_not_of(blanks_and_byte_order_mark), text.size()));
+  const std::string_view line = text.substr(0, text.find('\n'));
+  return line.starts_with('{') && line.find(field) != std::string_view::npos;
+}
+
 }  // namespace
 
-void History::add(std::string_view object, const Operation& operation) {
+void History::add(std::optional<std::string_view> key, const Operation& operation) {
+  const auto model = static_cast<std::size_t>(model_of(operation.kind));
+  std::size_t& first = key ? first_with_key[model] : first_without_key[model];
+  if (first == 0) first = operation.line;
+  if (first_with_key[model] != 0 && first_without_key[model] != 0) {
+    throw ParseError(fmt::format("{0} {1}: this operation has no key, unlike that of {0} {2}", unit,
+                                 first_without_key[model], first_with_key[model]));
+  }
+
+  const std::string_view object = key.value_or("");
   auto position = objects.find(object);
   if (position == objects.end()) position = objects.emplace(object, Operations()).first;
   Operations& all = position->second;
@@ -30,6 +56,17 @@ void History::add(std::string_view object, const Operation& operation) {
   all.push_back(operation);
 }
 
+void History::choose_initial_value() {
+  bool starts_as_nil = false;
+  for (const auto& [name, operations] : objects) {
+    starts_as_nil = starts_as_nil || std::ranges::any_of(operations, implies_nil);
+  }
+
+  for (auto& [name, operations] : objects) {
+    for (Operation& operation : operations) operation.starts_as_nil = starts_as_nil;
+  }
+}
+
 std::size_t History::count() const {
   std::size_t count = 0;
   for (const auto& [name, operations] : objects) count += operations.size();
@@ -37,20 +74,21 @@ std::size_t History::count() const {
 }
 
 bool is_trace(std::string_view text) {
-  return text.starts_with("{\"octet_trace\"");
+  return has_header(text, "\"octet_trace\"");
+}
+
+bool is_json_history(std::string_view text) {
+  return has_header(text, "\"octet_history\"");
 }
 
 History read_history(std::string text) {
-  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-  if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
-
   if (text.empty()) throw ParseError("the history is empty");
-  if (text.starts_with("{\"octet_history\"")) return read_json_history(text);
+  if (is_json_history(text)) return read_json_history(text);
   if (is_trace(text)) {
     std::istringstream in(std::move(text));
     return history_of(trace::read_json_lines(in));
   }
-  if (text.starts_with("{:") || text.find(":invoke") != std::string::npos) {
+  if (text.starts_with("{:") || text.find("invoke") != std::string::npos) {
     return read_text_history(std::move(text));
   }
 

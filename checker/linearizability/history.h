@@ -1,7 +1,9 @@
 #pragma once
 
+#include <array>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -19,9 +21,18 @@ struct History {
   std::string unit = "line";      // what Operation::line refers to, such as "event"
   std::deque<std::string> texts;  // owns the strings that the operations point to
 
-  /// Adds an operation, throwing ParseError if earlier operations on the object use a different
-  /// Model.
-  void add(std::string_view object, const Operation& operation);
+  /// For each Model, the first line with a key and the first without one, or 0.
+  std::array<std::size_t, 3> first_with_key = {};
+  std::array<std::size_t, 3> first_without_key = {};
+
+  /// Adds an operation to the object `key`, or else to the one named "". Throws ParseError if
+  /// earlier operations on the object use a different Model, or if only some have keys.
+  void add(std::optional<std::string_view> key, const Operation& operation);
+
+  /// Sets Operation::starts_as_nil, once all operations have been added. Values start as nil,
+  /// except in a history that has neither a register nor any nil: many key-value stores return ""
+  /// for a missing key.
+  void choose_initial_value();
 
   std::size_t count() const;
 };
@@ -35,5 +46,8 @@ History read_history(std::string text);
 
 /// Returns true if the input starts with a trace header.
 bool is_trace(std::string_view text);
+
+/// Returns true if the input starts with the header of our own JSON history.
+bool is_json_history(std::string_view text);
 
 }  // namespace octet::checker

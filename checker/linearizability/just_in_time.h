@@ -16,7 +16,7 @@ namespace octet::checker {
 /// that no later operation can distinguish.
 template <class M>
 concept SequentialModel = requires(const M& model, const typename M::State& state, std::size_t i) {
-  typename M::State;  // State{} is the initial state
+  { model.initial_state() } -> std::same_as<typename M::State>;
   { M::hash(state) } -> std::convertible_to<std::size_t>;
   /// False if no other operation depends on operation i, so that we can linearize it as late as
   /// possible, or drop it if its outcome is unknown.
@@ -50,7 +50,9 @@ class JustInTime {
       : operations_(operations), model_(model), width_(width), budget_(budget) {}
 
   Linearizability run() {
-    configurations_.add(Config());
+    Config first;
+    first.state = model_.initial_state();
+    configurations_.add(std::move(first));
     for (const auto& [when, operation] : events()) {
       result_.visited += configurations_.size();
       const bool is_call = operations_[operation].called == when;

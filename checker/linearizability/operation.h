@@ -11,17 +11,21 @@ namespace octet::checker {
 
 /// Supported types of objects and their operations.
 enum class Model : std::uint8_t {
-  value,  // key or register, initially empty: get, put, append, cas, read, write
+  value,  // key or register: get, put, append, cas, read, write
   queue,  // FIFO queue, initially empty: enqueue, dequeue
   lock,   // initially free: acquire, release
 };
+
+/// Stands for the absence of a value, as opposed to "", in an object that starts_as_nil. No valid
+/// UTF-8 contains this byte.
+inline constexpr std::string_view nil = "\xff";
 
 /// One operation on one object, which either returned or has an unknown outcome. In the latter
 /// case, it can take effect at any time after its call, or never. Operations that definitely failed
 /// are left out of the history.
 struct Operation {
   enum class Kind : std::uint8_t {
-    get,      // returns the value, which is empty for an absent key
+    get,      // returns the value
     put,      // sets the value to `argument`
     append,   // adds `argument` to the end of the value
     cas,      // sets the value to `argument` if it was `expected` (compare and swap)
@@ -45,6 +49,8 @@ struct Operation {
   std::string_view expected = {};
   std::string_view result = {};  // of a get, read or dequeue
   std::size_t line = 0;          // its line in the file, or its event in the trace
+  /// Whether a key or register is initially nil rather than "". An object's operations all agree.
+  bool starts_as_nil = false;
 
   bool is_known() const { return returned != never; }
   bool may_succeed() const { return succeeded || !is_known(); }

@@ -3,79 +3,63 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "checker/transactions/jepsen_steps.h"
 
 namespace octet::checker {
 namespace {
 
-/// A call or a return.
-struct Entry {
-  Form process = {Form::Kind::word, "0"};
-  Form index = {};
-  Form type = {};
-  Form function = {};
-  Form value = {};  // set if the :value isn't a list of steps
+/// A call or a return, with its steps parsed.
+struct StepsEntry : Entry {
   std::vector<Step> steps = {};
+  bool omits_a_result = false;  // some read has the form [:r key]
 
+  /// A history of a single client doesn't have to name it.
+  Form client() const { return process.value_or(Form{Form::Kind::word, "0"}); }
+
+  bool has_no_value() const { return steps.empty() && (!value || is_nil(*value)); }
+
+  /// Returns true if the :value is neither missing nor a list of steps, which can be empty.
   bool has_other_value() const {
-    return !is_nil(value) && (value.kind != Form::Kind::list || FormReader(value.text).has_next());
-  }
-
-  bool has_known_type() const {
-    return type.text == "invoke" || type.text == "ok" || type.text == "fail" || type.text == "info";
+    if (has_no_value() || !steps.empty()) return false;
+    return value->kind != Form::Kind::list || FormReader(value->text).has_next();
   }
 
   /// Returns true for fault injections and for client initialization without data.
   bool is_ignored() const {
-    const bool has_no_data = steps.empty() && (is_nil(value) || value.kind == Form::Kind::word);
-    return process.text == "nemesis" || (function.text == "init" && has_no_data);
+    const bool has_no_data = has_no_value() || (steps.empty() && value->kind == Form::Kind::word);
+    return is_nemesis() || (calls("init") && has_no_data);
   }
 };
 
-void read_value(FormReader& forms, StepReader& steps, Entry& entry) {
-  if (entry.process.text != "nemesis" && StepReader::is_next(forms)) {
-    entry.steps = steps.read(forms);
-  } else {
-    entry.value = forms.next();
+/// Parses steps in the same pass as their entries, because they make up most of a history.
+class StepsEntryReader {
+ public:
+  StepsEntryReader(std::string_view text, StepReader& steps)
+      : steps_(steps), entries_(text, std::bind_front(&StepsEntryReader::read_value, this)) {}
+
+  std::optional<StepsEntry> next() {
+    const std::optional<Entry> entry = entries_.next();
+    if (!entry) return std::nullopt;
+    return StepsEntry{*entry, std::exchange(pending_, {}), std::exchange(omits_a_result_, false)};
   }
-}
 
-/// Parses a line of history.txt, such as "1 :invoke :txn [[:r :x nil]]", ignoring any trailing
-/// error.
-Entry read_columns(FormReader columns, StepReader& steps) {
-  const auto column = [&] { return columns.has_next() ? columns.next() : Form(); };
-  Entry entry{.process = column(), .type = column(), .function = column()};
-  if (!entry.has_known_type()) {
-    throw ParseError("expected a map such as {:process 1, :type :invoke, :value [[:r :x nil]]}");
+  std::size_t line() { return entries_.line(); }
+
+ private:
+  Form read_value(FormReader& forms, const Entry& entry) {
+    if (entry.is_nemesis() || !StepReader::is_next(forms)) return forms.next();
+    pending_ = steps_.read(forms);
+    omits_a_result_ = steps_.has_omitted_a_result();
+    return {};
   }
-  if (entry.process.text != "nemesis") read_value(columns, steps, entry);
-  return entry;
-}
 
-Entry read_entry(FormReader& forms, StepReader& steps) {
-  if (!forms.skip('{')) return read_columns(FormReader(forms.line()), steps);
-
-  Entry entry;
-  while (!forms.skip('}')) {
-    const Form field = forms.next();
-    if (field.kind == Form::Kind::text) forms.skip(':');  // JSON separator
-    std::string_view name = field.text;
-    if (name.starts_with("jepsen")) name.remove_prefix(name.rfind('/') + 1);  // :jepsen.op/type
-
-    if (name == "value") {
-      read_value(forms, steps, entry);
-      continue;
-    }
-
-    const Form value = forms.next();
-    if (name == "process") entry.process = value;
-    if (name == "index") entry.index = value;
-    if (name == "type") entry.type = value;
-    if (name == "f") entry.function = value;
-  }
-  return entry;
-}
+  StepReader& steps_;
+  EntryReader entries_;
+  std::vector<Step> pending_;  // of the entry that is being read
+  bool omits_a_result_ = false;
+};
 
 bool is_same_request(const Step& one, const Step& other) {
   return one.kind == other.kind && one.key == other.key &&
@@ -85,34 +69,29 @@ bool is_same_request(const Step& one, const Step& other) {
 /// Builds transactions by matching calls with returns.
 class Pairing {
  public:
-  void take(Entry entry) {
-    ++now_;
-    const std::optional<std::int64_t> process = integer_of(entry.process);
-    const bool is_client = process || !entry.steps.empty() || entry.function.text == "txn" ||
-                           clients_.contains(entry.process.text);
-    if (!is_client || entry.is_ignored()) return;
+  explicit Pairing(Chronology::Scope scope) : chronology_(scope) {}
 
-    const std::string_view type = entry.type.text;
-    if (!entry.has_known_type()) {
-      throw ParseError(fmt::format("{:?} is not a :type; use invoke, ok, fail or info", type));
-    }
+  void take(StepsEntry entry) {
+    ++now_;
+    if (entry.is_ignored()) return;
+    entry.check_type();
+
+    const Form name = entry.client();
+    const std::optional<std::int64_t> process = integer_of(name);
+    const bool is_client =
+        process || !entry.steps.empty() || entry.calls("txn") || clients_.contains(name.text);
+    if (!is_client && entry.is("info")) return;  // a nemesis under another name
+    chronology_.add(entry);
 
     const std::uint64_t id = process.value_or(first_named_id + clients_.size());
-    Client& client = clients_.try_emplace(entry.process.text, Client{id}).first->second;
-    const bool is_new = type == "invoke" || client.open.empty();
-    if (entry.has_other_value() && (type == "ok" || is_new)) {
+    Client& client = clients_.try_emplace(name.text, Client{id}).first->second;
+    const bool is_new = entry.is("invoke") || client.open.empty();
+    if (entry.has_other_value() && (entry.is("ok") || is_new)) {
       throw ParseError("a :value must be a list of steps, such as [[:append :x 1] [:r :y nil]]");
     }
 
-    if (is_new) {
-      client.open.push_back(history_.size());
-      history_.push_back(
-          {.client = client.id,
-           .called = type == "invoke" ? now_ : client.last_return + 1,
-           .steps = entry.steps,
-           .number = static_cast<std::size_t>(integer_of(entry.index).value_or(now_ - 1))});
-    }
-    if (type != "invoke") end(client, std::move(entry));
+    if (is_new) begin(client, entry);
+    if (!entry.is("invoke")) end(client, std::move(entry));
   }
 
   Transactions history() && {
@@ -124,13 +103,30 @@ class Pairing {
   // First id assigned to processes that have a name rather than a number.
   static constexpr std::uint64_t first_named_id = 1000;
 
+  // Each return is compared with all open calls of its process.
+  static constexpr std::size_t max_open_calls = 1000;
+
   struct Client {
     std::uint64_t id = 0;
     std::vector<std::size_t> open = {};  // transactions awaiting a return
     std::size_t last_return = 0;
   };
 
-  void end(Client& client, Entry entry) {
+  void begin(Client& client, const StepsEntry& entry) {
+    if (client.open.size() == max_open_calls) {
+      throw ParseError(
+          fmt::format("this process has too many open calls; the limit is {}", max_open_calls));
+    }
+
+    const auto number = integer_of(entry.index.value_or(Form())).value_or(now_ - 1);
+    client.open.push_back(history_.size());
+    history_.push_back({.client = client.id,
+                        .called = entry.is("invoke") ? now_ : client.last_return + 1,
+                        .steps = entry.steps,
+                        .number = static_cast<std::size_t>(number)});
+  }
+
+  void end(Client& client, StepsEntry entry) {
     const auto call = std::ranges::find_if(client.open, [&](std::size_t index) {
       return client.open.size() == 1 ||
              std::ranges::equal(history_[index].steps, entry.steps, is_same_request);
@@ -149,50 +145,34 @@ class Pairing {
     client.open.erase(call);
     client.last_return = now_;
     transaction.returned = now_;
-    if (entry.type.text == "fail") transaction.outcome = Transaction::Outcome::aborted;
-    if (entry.type.text != "ok") return;
+    if (entry.is("fail")) transaction.outcome = Transaction::Outcome::aborted;
+    if (!entry.is("ok")) return;
 
-    if (entry.steps.empty() && !transaction.steps.empty()) {
+    const bool omits_steps = entry.steps.size() < transaction.steps.size();
+    if (entry.has_no_value() || omits_steps || entry.omits_a_result) {
       throw ParseError("the :value of :ok must repeat the steps, with the results of the reads");
     }
     transaction.outcome = Transaction::Outcome::committed;
     transaction.steps = std::move(entry.steps);
   }
 
+  Chronology chronology_;
   Transactions history_;
   std::unordered_map<std::string_view, Client> clients_;
   std::size_t now_ = 0;
 };
 
-std::string_view without_byte_order_mark(std::string_view text) {
-  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-  return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
-}
-
 }  // namespace
 
-Transactions read_transactions(std::string_view text) {
-  text = without_byte_order_mark(text);
-  FormReader forms(text);
+Transactions read_transactions(std::string_view text, Chronology::Scope scope) {
   StepReader steps;
-  Pairing pairing;
-  std::size_t begin = 0;  // offset of the current entry
+  StepsEntryReader entries(text, steps);
+  Pairing pairing(scope);
 
   try {
-    bool is_in_brackets = forms.enter_list();
-    if (!is_in_brackets && !forms.has_next()) throw ParseError("the history is empty");
-    while (forms.has_next()) {
-      begin = forms.offset();
-      if (is_in_brackets && forms.leave_list()) {
-        is_in_brackets = false;
-      } else {
-        pairing.take(read_entry(forms, steps));
-      }
-    }
-    if (is_in_brackets) throw ParseError("unexpected end of input");
+    while (std::optional<StepsEntry> entry = entries.next()) pairing.take(std::move(*entry));
   } catch (const ParseError& problem) {
-    const auto line = std::ranges::count(text.substr(0, begin), '\n') + 1;
-    throw ParseError(fmt::format("line {}: {}", line, problem.what()));
+    throw ParseError(fmt::format("line {}: {}", entries.line(), problem.what()));
   }
 
   Transactions history = std::move(pairing).history();
@@ -201,19 +181,16 @@ Transactions read_transactions(std::string_view text) {
 }
 
 bool has_transactions(std::string_view text) {
-  FormReader forms(without_byte_order_mark(text));
   StepReader steps;
-  forms.enter_list();
+  StepsEntryReader entries(text, steps);
 
   try {
-    for (;;) {
-      const Entry entry = read_entry(forms, steps);
-      if (entry.is_ignored()) continue;
-      if (!entry.steps.empty() || entry.function.text == "txn") return true;
-      if (integer_of(entry.process) && (entry.has_other_value() || is_nil(entry.type))) {
-        return false;
-      }
+    while (const std::optional<StepsEntry> entry = entries.next()) {
+      if (entry->is_ignored()) continue;
+      if (!entry->steps.empty() || entry->calls("txn")) return true;
+      if (integer_of(entry->client()) && (entry->has_other_value() || !entry->type)) return false;
     }
+    return false;
   } catch (const ParseError&) {
     return steps.has_begun();
   }

@@ -2,12 +2,12 @@
 
 #include <string_view>
 
+#include "checker/jepsen_entries.h"
 #include "checker/transactions/transaction.h"
 
 namespace octet::checker {
 
-/// Parses a Jepsen history in Elle's format, with one EDN or JSON map per call or return in
-/// chronological order, optionally enclosed in a list. We also accept lines from history.txt.
+/// Parses a Jepsen history in Elle's format, with one entry (jepsen_entries.h) per call or return.
 ///
 ///     {:index 4, :process 1, :type :invoke, :f :txn, :value [[:append :x 3] [:r :x nil]]}
 ///     {"index":5, "process":1, "type":"ok", "value":[["append","x",3], ["r","x",[1,3]]]}
@@ -24,8 +24,10 @@ namespace octet::checker {
 /// Keys are scalars or lists of scalars, and 1, 1N and 1.0 are equivalent. However, a key can't
 /// appear both quoted and unquoted, as with 1 and "1", or :x and "x".
 ///
-/// Throws ParseError, with a line number, if the input is malformed.
-Transactions read_transactions(std::string_view text);
+/// Throws ParseError, with a line number, if the input is malformed or its entries are out of order
+/// within `scope`.
+Transactions read_transactions(std::string_view text,
+                               Chronology::Scope scope = Chronology::Scope::all_processes);
 
 /// Returns true if the first client operation in the input is a transaction.
 bool has_transactions(std::string_view text);

@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
-#include "runtime/parse.h"
 
 namespace octet::checker {
 namespace {
@@ -19,37 +17,22 @@ std::optional<Step::Kind> kind_of(std::string_view name) {
   return name == "append" ? std::optional(Step::Kind::append) : std::nullopt;
 }
 
-/// Normalizes numbers, so that 1N, +1 and 1.0 all become 1.
-std::string plain_word(std::string_view word) {
-  const bool is_number = word.find_first_not_of("+-0123456789.eEN") == std::string_view::npos &&
-                         word.find_first_of("0123456789") <= 1;
-  if (!is_number) return std::string(word);
-
-  if (word.starts_with('+')) word.remove_prefix(1);
-  if (word.ends_with('N')) word.remove_suffix(1);
-  if (word.find_first_of(".eE") == std::string_view::npos) return std::string(word);
-  const auto number = nlohmann::json::parse(word, nullptr, /*allow_exceptions=*/false);
-  return number.is_number() ? fmt::format("{}", number.get<double>()) : std::string(word);
-}
-
-/// Returns the canonical spelling of a scalar, with strings unquoted and unescaped.
-std::string plain_text(const Form& form) {
-  if (form.kind == Form::Kind::word) return plain_word(form.text);
-  if (form.kind != Form::Kind::text) throw ParseError(invalid_value);
-  if (form.text.find('\\') == std::string_view::npos) return std::string(form.text);
-  const auto text =
-      nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, /*allow_exceptions=*/false);
-  if (!text.is_string()) throw ParseError("strings may use only JSON escape sequences");
-  return text.get<std::string>();
+/// Explanations quote keys and values in full.
+void check_size(const Form& form) {
+  constexpr std::size_t max_bytes = 10'000;
+  if (form.text.size() <= max_bytes) return;
+  throw ParseError(fmt::format("a key or value is too long; the limit is {} bytes", max_bytes));
 }
 
 std::string quoted_text(const Form& form) {
-  return form.kind == Form::Kind::text ? fmt::format("{:?}", plain_text(form)) : plain_text(form);
+  return form.kind == Form::Kind::text ? fmt::format("{:?}", canonical_text(form))
+                                       : canonical_text(form);
 }
 
 /// Returns the canonical spelling of a key, which can be a scalar or a list of scalars.
 std::string key_of(const Form& form) {
-  if (form.kind != Form::Kind::list) return plain_text(form);
+  check_size(form);
+  if (form.kind != Form::Kind::list) return canonical_text(form);
   std::string all;
   for (FormReader parts(form.text); parts.has_next();) {
     all += all.empty() ? "" : " ";
@@ -67,6 +50,7 @@ bool StepReader::is_next(FormReader forms) {
 
 std::vector<Step> StepReader::read(FormReader& forms) {
   has_begun_ = true;
+  has_omitted_a_result_ = false;
   std::vector<Step> steps;
   forms.enter_list();
   while (!forms.leave_list()) steps.push_back(read_step(forms));
@@ -108,7 +92,10 @@ Step StepReader::read_step(FormReader& forms) {
   }
 
   const bool reads = kind == Step::Kind::read;
-  if (reads && forms.leave_list()) return step;  // calls can omit the result
+  if (reads && forms.leave_list()) {
+    has_omitted_a_result_ = true;
+    return step;
+  }
   if (forms.leave_list()) throw ParseError(invalid_step);
   const Form value = forms.next_long();
   if (!forms.leave_list()) {
@@ -159,20 +146,12 @@ std::uint64_t StepReader::value_of(const Form& form) {
   constexpr std::uint64_t first_named = 1ULL << 63;  // above every integer that we parse
   if (const auto integer = integer_of(form); integer >= 0) return *integer;
   if (is_nil(form)) throw ParseError(invalid_value);
+  check_size(form);
 
   // Other spellings of an integer, such as 1N, parse only once they are normalized.
   const std::string text = quoted_text(form);
   if (const auto integer = integer_of({form.kind, text}); integer >= 0) return *integer;
   return numbers_.try_emplace(text, first_named + numbers_.size()).first->second;
-}
-
-bool is_nil(const Form& form) {
-  return form.kind == Form::Kind::nil || (form.kind == Form::Kind::word && form.text == "null");
-}
-
-std::optional<std::int64_t> integer_of(const Form& form) {
-  if (form.kind != Form::Kind::word) return std::nullopt;
-  return to_integer<std::int64_t>(form.text);
 }
 
 }  // namespace octet::checker

@@ -24,6 +24,9 @@ class StepReader {
 
   bool has_begun() const { return has_begun_; }
 
+  /// Whether the last call of read() met a read of the form [:r key].
+  bool has_omitted_a_result() const { return has_omitted_a_result_; }
+
  private:
   /// Longest read of a list so far. Since most reads are prefixes or extensions of it, we compare
   /// the raw text and parse and store just the new suffix.
@@ -49,11 +52,7 @@ class StepReader {
   /// Numbers that stand for values other than nonnegative integers, keyed by the value's text.
   std::unordered_map<std::string, std::uint64_t> numbers_;
   bool has_begun_ = false;
+  bool has_omitted_a_result_ = false;
 };
-
-/// Returns true for EDN's nil and JSON's null.
-bool is_nil(const Form& form);
-
-std::optional<std::int64_t> integer_of(const Form& form);
 
 }  // namespace octet::checker

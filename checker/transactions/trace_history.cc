@@ -6,7 +6,7 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
-#include "runtime/trace/history.h"
+#include "checker/trace_operations.h"
 #include "runtime/trace/json_lines.h"
 
 namespace octet::checker {
@@ -64,6 +64,13 @@ std::vector<Step> steps_of_call(const std::string& name, const json& fields, con
   return steps;
 }
 
+Transaction::Outcome outcome_after(const trace::Event& result) {
+  const trace::Outcome outcome = trace::outcome_of(result.name);
+  if (outcome == trace::Outcome::ok) return Transaction::Outcome::committed;
+  if (outcome == trace::Outcome::failed) return Transaction::Outcome::aborted;
+  return Transaction::Outcome::unknown;
+}
+
 }  // namespace
 
 std::vector<std::uint64_t> list_of(std::string_view value) {
@@ -86,20 +93,20 @@ bool has_transactions(const trace::Trace& run) {
 
 Transactions transactions_of(const trace::Trace& run) {
   Transactions history;
-  for (const auto [called, returned] : trace::operations(run)) {
+  for (const auto [called, returned] : all_operations(run)) {
     const trace::Event& call = run.events[called - 1];
-    const bool is_done =
-        returned != 0 && trace::outcome_of(run.events[returned - 1].name) == trace::Outcome::ok;
+    const Transaction::Outcome outcome =
+        returned == 0 ? Transaction::Outcome::unknown : outcome_after(run.events[returned - 1]);
+    const bool is_done = outcome == Transaction::Outcome::committed;
 
     try {
       const json result = is_done ? json::parse(run.events[returned - 1].json) : json();
-      history.push_back(
-          {.client = call.node.value,
-           .outcome = is_done ? Transaction::Outcome::committed : Transaction::Outcome::unknown,
-           .called = called,
-           .returned = returned,
-           .steps = steps_of_call(call.name, json::parse(call.json), result),
-           .number = history.size() + 1});
+      history.push_back({.client = call.node.value,
+                         .outcome = outcome,
+                         .called = called,
+                         .returned = returned,
+                         .steps = steps_of_call(call.name, json::parse(call.json), result),
+                         .number = history.size() + 1});
     } catch (const json::exception&) {
       throw trace::ParseError(fmt::format("event {}: missing or invalid fields", called));
     } catch (const trace::ParseError& problem) {

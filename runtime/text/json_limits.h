@@ -44,4 +44,11 @@ inline std::optional<std::string> exceeded_json_limit(std::string_view json) {
   return std::nullopt;
 }
 
+/// Like exceeded_json_limit(), for one line of a trace or a history.
+inline std::optional<std::string> exceeded_json_line_limit(std::string_view line) {
+  constexpr std::size_t max_megabytes = 10;  // parsing can take 30 times as much memory
+  if (line.size() <= max_megabytes * 1'000'000) return exceeded_json_limit(line);
+  return "is too long; the limit is " + std::to_string(max_megabytes) + " MB";
+}
+
 }  // namespace octet

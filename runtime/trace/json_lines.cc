@@ -3,10 +3,13 @@
 #include <fmt/format.h>
 
 #include <iterator>
+#include <limits>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "runtime/codec/json.h"
 #include "runtime/text/count_of.h"
+#include "runtime/text/json_limits.h"
 
 namespace octet::trace {
 namespace {
@@ -89,25 +92,18 @@ std::string event_line(const Event& event, std::size_t number) {
   return line + '}';
 }
 
-/// Guards against stack overflow, since a solution's view can be nested arbitrarily deep.
-bool is_shallow(std::string_view line) {
-  constexpr int max_depth = 500;
-  int depth = 0;
-  bool is_text = false;
-  for (std::size_t i = 0; i < line.size() && depth <= max_depth; ++i) {
-    const char byte = line[i];
-    if (byte == '\\') ++i;  // skip the escaped character
-    if (byte == '"') is_text = !is_text;
-    if (is_text) continue;
-    if (byte == '[' || byte == '{') ++depth;
-    if (byte == ']' || byte == '}') --depth;
+/// Reads the next line that isn't blank, counting all lines in `number`.
+bool next_line(std::istream& in, std::string& line, std::size_t& number) {
+  while (std::getline(in, line)) {
+    ++number;
+    if (line.find_first_not_of(" \t\r") != std::string::npos) return true;
   }
-  return depth <= max_depth;
+  return false;
 }
 
 json parse(const std::string& line, std::size_t number) {
-  if (!is_shallow(line)) {
-    throw ParseError(fmt::format("line {} of the trace is nested too deeply", number));
+  if (const auto excess = exceeded_json_line_limit(line)) {
+    throw ParseError(fmt::format("line {} of the trace {}", number, *excess));
   }
   try {
     return json::parse(line);
@@ -123,17 +119,37 @@ std::vector<Id> ids_of(const json& head, const char* field) {
   return std::vector<Id>(numbers.begin(), numbers.end());
 }
 
-NodeId node_of(const json& event, const char* field) {
-  return event.value(field, std::uint32_t{0});
+/// Returns 0 for a missing field. The library's conversion would round or wrap an invalid number.
+template <class Number>
+Number number_in(const json& fields, const char* name) {
+  const auto value = fields.find(name);
+  if (value == fields.end()) return 0;
+  if (value->is_number_unsigned() && std::in_range<Number>(value->get<std::uint64_t>())) {
+    return value->get<Number>();
+  }
+  throw std::invalid_argument(fmt::format("\"{}\" must be a whole number from 0 to {}", name,
+                                          std::numeric_limits<Number>::max()));
 }
 
-Event read_event(const json& fields) {
-  Event event{.kind = kind_of(fields.at("kind").get<std::string>()),
-              .at = Duration(fields.at("at").get<std::int64_t>()),
-              .node = node_of(fields, "node"),
-              .peer = node_of(fields, "peer"),
-              .id = fields.value("id", std::uint64_t{0}),
-              .cause = fields.value("cause", std::uint64_t{0}),
+Event::Kind kind_in(const json& fields) {
+  const auto name = fields.at("kind").get<std::string>();
+  if (name == name_of(kind_of(name))) return kind_of(name);
+  throw std::invalid_argument(fmt::format("{:?} is not a kind of event", name.substr(0, 40)));
+}
+
+/// Events refer to each other by position, so event `number` must still be in its place.
+Event read_event(const json& fields, std::uint64_t number) {
+  if (const auto n = number_in<std::uint64_t>(fields, "n"); n != 0 && n != number) {
+    throw std::invalid_argument(fmt::format("expected event {}, but found event {}", number, n));
+  }
+  if (!fields.contains("at")) throw std::invalid_argument("the field \"at\" is missing");
+
+  Event event{.kind = kind_in(fields),
+              .at = Duration(number_in<std::int64_t>(fields, "at")),
+              .node = number_in<std::uint32_t>(fields, "node"),
+              .peer = number_in<std::uint32_t>(fields, "peer"),
+              .id = number_in<std::uint64_t>(fields, "id"),
+              .cause = number_in<std::uint64_t>(fields, "cause"),
               .name = fields.value("name", ""),
               .text = fields.value("text", ""),
               .printed = fields.value("printed", "")};
@@ -142,6 +158,7 @@ Event read_event(const json& fields) {
   return event;
 }
 
+/// There has been only one version so far. Any migration belongs here and in read_event().
 Trace read_head(const json& head) {
   const int version = head.is_object() ? head.value("octet_trace", 0) : 0;
   if (version == 0) throw ParseError("not a trace file: the first line lacks \"octet_trace\"");
@@ -190,25 +207,30 @@ void write_json_lines(std::ostream& out, const Trace& trace) {
 
 Trace read_json_lines(std::istream& in) {
   std::string line;
-  if (!std::getline(in, line)) throw ParseError("the trace is empty");
+  std::size_t number = 0;
+  if (!next_line(in, line, number)) throw ParseError("the trace is empty");
 
   Trace trace;
-  std::size_t number = 1;
   try {
     trace = read_head(parse(line, number));
-    while (std::getline(in, line)) {
-      const json fields = parse(line, ++number);
+    while (next_line(in, line, number)) {
+      const json fields = parse(line, number);
       if (!fields.contains("events")) {
-        trace.events.push_back(read_event(fields));
-      } else if (fields["events"] == trace.events.size()) {
-        return trace;
-      } else {
-        throw ParseError(fmt::format("the trace has {}, not {} as its last line says",
+        trace.events.push_back(read_event(fields, trace.events.size() + 1));
+        continue;
+      }
+
+      if (fields["events"] != trace.events.size()) {
+        throw ParseError(fmt::format("the trace has {}, not {:.20} as its last line says",
                                      count_of(trace.events.size(), "event"),
                                      fields["events"].dump()));
       }
+      if (!next_line(in, line, number)) return trace;
+      throw ParseError(fmt::format("line {} follows the end of the trace", number));
     }
   } catch (const json::exception& error) {
+    throw ParseError(fmt::format("line {} of the trace: {}", number, error.what()));
+  } catch (const std::invalid_argument& error) {
     throw ParseError(fmt::format("line {} of the trace: {}", number, error.what()));
   }
   throw ParseError(fmt::format("the trace ends after {}, without its last line: it was cut off",

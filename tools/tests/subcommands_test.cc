@@ -102,12 +102,13 @@ TEST(CheckHistorySubcommand, AViolationIsExplained) {
   }
 }
 
-TEST(CheckHistorySubcommand, AHistoryWithoutSuccessIsNamed) {
+TEST(CheckHistorySubcommand, AHistoryWithoutSuccessIsUndecided) {
   const Terminal terminal;
   terminal.write("history",
                  "{:process 1, :type :invoke, :f :write, :value 1}\n"
                  "{:process 1, :type :info, :f :write, :value 1}\n");
-  EXPECT_TRUE(has(terminal.lab({"check-history", "history"}), "No operation has returned"));
+  EXPECT_TRUE(
+      has(terminal.lab({"check-history", "history"}), "3 undecided: no operation has succeeded"));
 }
 
 TEST(CheckHistorySubcommand, TransactionsAreCheckedAtALevelAndDrawn) {

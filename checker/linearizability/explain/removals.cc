@@ -67,6 +67,7 @@ std::vector<Group> by_critical_section(const Operations& operations) {
 bool sees(const Operation& reader, const Operation& writer) {
   if (reader.kind == Kind::acquire) return true;
   if (reader.kind == Kind::cas && reader.is_known() && !reader.succeeded) return true;
+  if (writer.argument == nil) return true;  // any later value may have been appended to it
   const std::string_view seen = reader.only_reads() ? reader.result : reader.expected;
   return seen.find(writer.argument) != std::string_view::npos;
 }
@@ -144,9 +145,10 @@ Operations erased(const Operations& operations, const Group& appends,
   Operations remaining;
   for (Operation each : operations) {
     if (each.kind == Kind::append && pieces.contains(each.argument)) continue;
-    if (!each.result.empty()) {
+    if (!each.result.empty() && each.result != nil) {
       each.result = texts.emplace_back(
           without_pieces(each.result, pieces, operations[appends.front()].argument.back()));
+      if (each.result.empty() && each.starts_as_nil) each.result = nil;
     }
     remaining.push_back(each);
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "checker/linearizability/explain/value_text.h"
 #include "checker/linearizability/models/sequential.h"
 
 namespace octet::checker {
@@ -18,7 +19,7 @@ std::string object_text(const History& history, const std::string& object, Model
   if (history.objects.size() == 1 && object.empty()) {
     return model == Model::value ? "the register" : fmt::format("the {}", name);
   }
-  return fmt::format("{} \"{}\"", name, object);
+  return fmt::format("{} {}", name, short_text(object));
 }
 
 std::string origin_text(const Operation& operation, const History& history) {
@@ -35,7 +36,7 @@ class ExplanationWriter {
         last_(violation.operations[violation.found.unexplained]),
         history_(history),
         explanation_(explanation),
-        contents_(initial_contents(model_of(last_.kind))) {}
+        contents_(initial_contents(last_)) {}
 
   std::string text() {
     write_steps();

@@ -89,6 +89,7 @@ void add_in_order(std::vector<TimedOperation> all, History& history) {
                     [](const TimedOperation& each) { return each.keyed.operation.called; });
   check_clients(all, by_event, history.unit);
   for (const TimedOperation& each : all) history.add(each.keyed.key, each.keyed.operation);
+  history.choose_initial_value();
 }
 
 }  // namespace octet::checker

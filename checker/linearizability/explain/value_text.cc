@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "checker/linearizability/operation.h"
 #include "runtime/codec/json.h"
 #include "runtime/text/utf8.h"
 
@@ -27,6 +28,7 @@ std::string around(std::string_view text, std::size_t position) {
 }  // namespace
 
 std::string short_text(std::string_view value) {
+  if (value == nil) return "nil";
   if (value.size() <= max_length) return to_json(value);
   const std::size_t front = character_boundary(value, context_length);
   const std::size_t back = character_boundary(value, value.size() - context_length);
@@ -35,7 +37,9 @@ std::string short_text(std::string_view value) {
 }
 
 std::pair<std::string, std::string> diff_excerpts(std::string_view one, std::string_view other) {
-  if (one.size() <= max_length && other.size() <= max_length) return {to_json(one), to_json(other)};
+  const bool are_short = one.size() <= max_length && other.size() <= max_length;
+  if (are_short || one == nil || other == nil) return {short_text(one), short_text(other)};
+
   const auto differ = std::ranges::mismatch(one, other);
   const auto position = static_cast<std::size_t>(differ.in1 - one.begin());
   return {around(one, position), around(other, position)};

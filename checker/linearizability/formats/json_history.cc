@@ -2,11 +2,15 @@
 
 #include <fmt/format.h>
 
+#include <array>
 #include <nlohmann/json.hpp>
 #include <utility>
 
 #include "checker/linearizability/explain/timeline.h"
 #include "checker/linearizability/formats/vocabulary.h"
+#include "checker/trace_operations.h"
+#include "runtime/contains.h"
+#include "runtime/text/json_limits.h"
 #include "runtime/trace/history.h"
 
 namespace octet::checker {
@@ -47,28 +51,49 @@ Outcome outcome_of(const json& fields) {
 Timestamp timestamp(const json& fields, const char* name, std::size_t position) {
   Timestamp when{.time = number(field(fields, name), name)};
   const json events = fields.value("events", json::array());
-  if (events.is_array() && position < events.size()) {
-    when.event = number(events[position], "events");
-  }
+  if (!events.is_array()) throw ParseError("\"events\" must be a list of event numbers");
+  if (position < events.size()) when.event = number(events[position], "events");
   return when;
+}
+
+/// Accepts an annotation such as "node":"n1", but not a field that may be an optional one under a
+/// wrong name. Those are the only fields that contain lists or objects.
+void check_unknown_fields(const json& fields) {
+  constexpr std::array<std::string_view, 8> known = {"client", "call",      "return", "op",
+                                                     "result", "arguments", "events", "outcome"};
+  for (const auto& each : fields.items()) {
+    if (contains(known, each.key())) continue;
+    for (const char* const name : {"arguments", "result", "events"}) {
+      const bool is_list = name == std::string_view("events");
+      const bool is_alike = is_list ? each.value().is_array() : each.value().is_object();
+      if (!is_alike || fields.contains(name) || each.key() == "error") continue;
+      throw ParseError(
+          fmt::format("the field {:?} is unknown, and \"{}\" is missing", each.key(), name));
+    }
+  }
 }
 
 /// Returns nullopt for a failed operation.
 std::optional<TimedOperation> timed_operation(const json& fields, std::size_t line,
-                                              History& history) {
+                                              OperationParser& parser) {
   const Outcome outcome = outcome_of(fields);
   if (outcome == Outcome::failed) return std::nullopt;
+  check_unknown_fields(fields);
 
   TimedOperation timed{.call = timestamp(fields, "call", /*position=*/0)};
   if (fields.contains("return")) timed.end = timestamp(fields, "return", /*position=*/1);
   timed.is_known = outcome == Outcome::ok && timed.end;
 
   const json result = fields.value("result", json::object());
-  timed.keyed = parse_operation(string_of(field(fields, "op"), "op"),
-                                fields.value("arguments", json::object()),
-                                timed.is_known ? &result : nullptr, history.texts);
+  timed.keyed =
+      parser.parse(string_of(field(fields, "op"), "op"), fields.value("arguments", json::object()),
+                   timed.is_known ? &result : nullptr);
   timed.keyed.operation.client = client_of(fields);
   timed.keyed.operation.line = line;
+
+  if (outcome == Outcome::ok && !timed.end) {
+    throw ParseError("the outcome is \"ok\", but the field \"return\" is missing");
+  }
   return timed;
 }
 
@@ -78,14 +103,14 @@ class JsonReader {
 
   History read() {
     read_head();
-    while (!is_finished_ && !rest_.empty()) read_line(next());
+    while (!is_finished_ && has_next()) read_line(next());
 
     if (!is_finished_) {
       throw ParseError(
           fmt::format("the history ends after line {}, without a trailer; was the file cut off?",
                       line_number_));
     }
-    if (rest_.find_first_not_of("\r\n") != std::string_view::npos) {
+    if (has_next()) {
       throw ParseError(fmt::format("line {} follows the end of the history", line_number_ + 1));
     }
 
@@ -94,10 +119,22 @@ class JsonReader {
   }
 
  private:
+  /// Skips blank lines, and returns true if another line follows.
+  bool has_next() {
+    const std::size_t first = rest_.find_first_not_of(" \t\r\n");
+    if (first == std::string_view::npos) return false;
+    line_number_ += std::ranges::count(rest_.substr(0, first), '\n');
+    rest_.remove_prefix(first);
+    return true;
+  }
+
   json next() {
     const std::string_view line = rest_.substr(0, rest_.find('\n'));
     rest_.remove_prefix(std::min(rest_.size(), line.size() + 1));
     ++line_number_;
+    if (const auto excess = exceeded_json_line_limit(line)) {
+      throw ParseError(fmt::format("line {} {}", line_number_, *excess));
+    }
 
     json fields = json::parse(line, nullptr, /*allow_exceptions=*/false);
     if (fields.is_object()) return fields;
@@ -106,6 +143,7 @@ class JsonReader {
   }
 
   void read_head() {
+    if (!has_next()) throw ParseError("the history is empty");
     const json head = next();
     const json version = head.value("octet_history", json());
     if (version == trace::history_version) return;
@@ -121,7 +159,7 @@ class JsonReader {
 
     ++count_;
     try {
-      if (auto timed = timed_operation(fields, line_number_, history_)) {
+      if (auto timed = timed_operation(fields, line_number_, parser_)) {
         all_.push_back(std::move(*timed));
       }
     } catch (const ParseError& error) {
@@ -142,6 +180,7 @@ class JsonReader {
   bool is_finished_ = false;
   std::vector<TimedOperation> all_;
   History history_;
+  OperationParser parser_{history_.texts};
 };
 
 json parsed(const std::string& text) {
@@ -154,7 +193,8 @@ Timestamp timestamp(const trace::Trace& trace, std::uint64_t number) {
 
 /// Returns nullopt for a failed operation.
 std::optional<TimedOperation> timed_operation(const trace::Trace& trace,
-                                              const trace::Operation& operation, History& history) {
+                                              const trace::Operation& operation,
+                                              OperationParser& parser) {
   const trace::Event& call = trace.events[operation.call - 1];
   TimedOperation timed{.call = timestamp(trace, operation.call)};
   json result;
@@ -168,8 +208,7 @@ std::optional<TimedOperation> timed_operation(const trace::Trace& trace,
     result = parsed(end.json);
   }
 
-  timed.keyed = parse_operation(call.name, parsed(call.json), timed.is_known ? &result : nullptr,
-                                history.texts);
+  timed.keyed = parser.parse(call.name, parsed(call.json), timed.is_known ? &result : nullptr);
   timed.keyed.operation.client = call.node.value;
   timed.keyed.operation.line = operation.call;
   return timed;
@@ -183,10 +222,11 @@ History read_json_history(std::string_view text) {
 
 History history_of(const trace::Trace& trace) {
   History history{.objects = {}, .unit = "event", .texts = {}};
+  OperationParser parser(history.texts);
   std::vector<TimedOperation> all;
-  for (const trace::Operation& operation : trace::operations(trace)) {
+  for (const trace::Operation& operation : all_operations(trace)) {
     try {
-      if (auto timed = timed_operation(trace, operation, history)) all.push_back(std::move(*timed));
+      if (auto timed = timed_operation(trace, operation, parser)) all.push_back(std::move(*timed));
     } catch (const ParseError& error) {
       throw ParseError(fmt::format("event {}: {}", operation.call, error.what()));
     }

@@ -21,11 +21,10 @@
 ///                Release  {}
 ///
 /// "key" names the object. Without it there is a single object with an empty name. Other arguments
-/// and results are ignored. Non-string values are compared by their JSON text, with 7 and 7.0
-/// both becoming "7".
+/// must be null, and other results are ignored. 7 equals 7.0, and null differs from "".
 ///
-/// - A failed operation is left out. An unknown one, or one without a return, may take effect at
-///   any time after its call, or never.
+/// - A failed operation is left out. An unknown one may take effect at any time after its call, or
+///   never. One that is "ok" must have a return.
 /// - We order operations by their "events" numbers if all are present, and otherwise by time,
 ///   treating equal times as concurrent.
 /// - A client has one operation at a time. After an operation without a return it may start
@@ -35,7 +34,8 @@ namespace octet::checker {
 /// Throws ParseError if the input is malformed.
 History read_json_history(std::string_view text);
 
-/// Extracts the client history from a trace, using event numbers for Operation::line.
+/// Extracts the client history from a trace, using event numbers for Operation::line. Throws
+/// ParseError.
 History history_of(const trace::Trace& trace);
 
 }  // namespace octet::checker

@@ -6,7 +6,7 @@
 
 namespace octet::checker {
 
-/// Parses a Jepsen history in EDN, with one map per call or return in chronological order.
+/// Parses a Jepsen history with one entry (jepsen_entries.h) per call or return.
 ///
 ///     {:process 9, :type :invoke, :f :append, :key "0", :value "x 9 0 y"}
 ///     {:process 9, :type :ok, :f :append, :key "0", :value "x 9 0 y"}
@@ -15,11 +15,10 @@ namespace octet::checker {
 ///
 /// :type is invoke, ok, fail (no effect) or info (unknown outcome), and :f is get, put, append,
 /// read, write, cas, enqueue, dequeue, acquire or release. The object is given by :key or by a
-/// :value of the form [key value]. Each process runs one operation at a time. We ignore other
-/// fields and non-numeric processes.
+/// :value of the form [key value]. Processes are numbered, and each runs one operation at a time.
+/// We ignore other fields and the nemesis.
 ///
-/// The maps can be tagged or enclosed in a list. We also accept lines such as "1 :invoke :read
-/// nil", with or without a log prefix. Throws ParseError if the input is malformed.
+/// Throws ParseError if the input is malformed or ambiguous.
 History read_text_history(std::string text);
 
 }  // namespace octet::checker

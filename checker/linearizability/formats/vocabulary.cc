@@ -28,29 +28,81 @@ Kind kind_of(std::string_view name) {
                   name));
 }
 
-}  // namespace
-
-std::string to_value(const json& value) {
-  if (value.is_null()) return "";
-  if (value.is_string()) return value.get<std::string>();
-  if (value.is_number_float()) {
-    const auto number = value.get<double>();
-    constexpr double max_whole = 1e18;  // fits in std::int64_t
-    const bool is_whole = std::trunc(number) == number && std::abs(number) < max_whole;
-    return is_whole ? std::to_string(static_cast<std::int64_t>(number)) : value.dump();
-  }
-  if (value.is_primitive()) return value.dump();
-  throw ParseError("a key or value must be a string, a number, true, false or null");
+std::string_view json_name(Kind kind) {
+  return names[static_cast<std::size_t>(kind)];
 }
 
-KeyedOperation parse_operation(std::string_view name, const json& arguments, const json* result,
-                               std::deque<std::string>& texts) {
-  const auto argument = [&](const char* field) -> std::string_view {
-    if (arguments.contains(field)) return texts.emplace_back(to_value(arguments[field]));
-    throw ParseError(fmt::format("{} needs \"{}\" in its arguments", name, field));
+/// Converts a scalar other than null to a string, treating 1 and 1.0 alike.
+std::string scalar_text(const json& value) {
+  if (value.is_string()) return value.get<std::string>();
+  if (value.is_structured()) {
+    throw ParseError("a key or value must be a string, a number, true, false or null");
+  }
+  if (!value.is_number_float()) return value.dump();
+
+  // An integer beyond 64 bits arrives here rounded, so different ones could look equal.
+  const auto number = value.get<double>();
+  constexpr double max_exact = 0x1p63;
+  if (std::abs(number) >= max_exact) {
+    throw ParseError("a number is too large to compare exactly; put it in quotes");
+  }
+  return std::trunc(number) == number ? std::to_string(static_cast<std::int64_t>(number))
+                                      : value.dump();
+}
+
+/// An argument that we don't know, such as a time to live, could change what the operation does.
+void check_argument_names(Kind kind, const json& arguments) {
+  if (!arguments.is_object()) throw ParseError("\"arguments\" must be an object");
+  for (const auto& argument : arguments.items()) {
+    const std::string& name = argument.key();
+    const bool is_known =
+        name == "key" || name == "value" || (name == "expected" && kind == Kind::cas);
+    if (is_known || argument.value().is_null()) continue;
+    throw ParseError(fmt::format("{} has the unknown argument {:?}", json_name(kind), name));
+  }
+}
+
+}  // namespace
+
+KeyedOperation OperationParser::parse(std::string_view name, const json& arguments,
+                                      const json* result) {
+  KeyedOperation keyed{.key = std::nullopt, .operation = {.kind = kind_of(name)}};
+  check_argument_names(keyed.operation.kind, arguments);
+
+  if (arguments.contains("key") && !arguments["key"].is_null()) {
+    keyed.key = scalar_text(arguments["key"]);
+    spellings_.add_key(*keyed.key, /*is_quoted=*/arguments["key"].is_string());
+  }
+
+  read_arguments(arguments, keyed);
+  if (result != nullptr) read_result(*result, keyed);
+  return keyed;
+}
+
+void OperationParser::read_arguments(const json& arguments, KeyedOperation& keyed) {
+  Operation& operation = keyed.operation;
+  const bool may_be_null = operation.kind == Kind::cas || operation.only_writes();
+  const auto argument = [&](const char* field) -> const json& {
+    if (arguments.contains(field) && (may_be_null || !arguments[field].is_null())) {
+      return arguments[field];
+    }
+    throw ParseError(
+        fmt::format("{} needs \"{}\" in its arguments", json_name(operation.kind), field));
   };
+
+  if (operation.kind == Kind::cas) operation.expected = value_of(argument("expected"), keyed);
+  if (operation.kind == Kind::append) {  // a piece of a string, whatever its own type is
+    operation.argument = texts_.emplace_back(scalar_text(argument("value")));
+  } else if (operation.kind == Kind::cas || operation.only_stores()) {
+    operation.argument = value_of(argument("value"), keyed);
+  }
+}
+
+void OperationParser::read_result(const json& result, KeyedOperation& keyed) {
+  Operation& operation = keyed.operation;
+  const std::string_view name = json_name(operation.kind);
   const auto returned = [&](const char* field) -> const json& {
-    if (result->contains(field)) return (*result)[field];
+    if (result.contains(field)) return result[field];
     throw ParseError(fmt::format("{} succeeded, so it needs \"{}\" in its result", name, field));
   };
   const auto is_true = [&](const char* field) {
@@ -58,23 +110,21 @@ KeyedOperation parse_operation(std::string_view name, const json& arguments, con
     throw ParseError(fmt::format("\"{}\" of {} must be true or false", field, name));
   };
 
-  const Kind kind = kind_of(name);
-  if (!arguments.is_object()) throw ParseError("\"arguments\" must be an object");
-  const std::string key = arguments.contains("key") ? to_value(arguments["key"]) : "";
-  Operation operation{.kind = kind};
-  if (kind == Kind::cas) operation.expected = argument("expected");
-  if (kind == Kind::cas || operation.only_stores()) operation.argument = argument("value");
-  if (result == nullptr) return {key, operation};
-
-  if (operation.only_reads() || kind == Kind::dequeue) {
-    operation.succeeded = kind != Kind::dequeue || !returned("value").is_null();
-    operation.result = texts.emplace_back(to_value(returned("value")));
-  } else if (kind == Kind::cas) {
+  if (operation.only_reads() || operation.kind == Kind::dequeue) {
+    operation.succeeded = operation.only_reads() || !returned("value").is_null();
+    if (operation.succeeded) operation.result = value_of(returned("value"), keyed);
+  } else if (operation.kind == Kind::cas) {
     operation.succeeded = is_true("swapped");
-  } else if (kind == Kind::acquire && result->contains("acquired")) {
+  } else if (operation.kind == Kind::acquire && !result.empty()) {
     operation.succeeded = is_true("acquired");
   }
-  return {key, operation};
+}
+
+std::string_view OperationParser::value_of(const json& value, const KeyedOperation& keyed) {
+  if (value.is_null()) return nil;
+  const std::string_view text = texts_.emplace_back(scalar_text(value));
+  spellings_.add_value(keyed.key.value_or(""), text, /*is_quoted=*/value.is_string());
+  return text;
 }
 
 }  // namespace octet::checker

@@ -2,25 +2,39 @@
 
 #include <deque>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 
+#include "checker/linearizability/formats/spellings.h"
 #include "checker/linearizability/operation.h"
 
 namespace octet::checker {
 
-/// Converts a JSON scalar to a string, treating 1 and 1.0 alike. Throws ParseError for an array or
-/// object.
-std::string to_value(const nlohmann::json& value);
-
 /// An operation together with the name of its object.
 struct KeyedOperation {
-  std::string key;
+  std::optional<std::string> key;
   Operation operation;
 };
-/// Parses one of the operations listed in json_history.h, storing its strings in `texts`. Pass a
-/// null `result` if the outcome is unknown. Throws ParseError for an invalid name or field.
-KeyedOperation parse_operation(std::string_view name, const nlohmann::json& arguments,
-                               const nlohmann::json* result, std::deque<std::string>& texts);
+
+/// Parses the operations listed in json_history.h. Use one parser for a whole history.
+class OperationParser {
+ public:
+  /// The operations will point into `texts`.
+  explicit OperationParser(std::deque<std::string>& texts) : texts_(texts) {}
+
+  /// Pass a null `result` if the outcome is unknown. Throws ParseError for an invalid name or
+  /// field.
+  KeyedOperation parse(std::string_view name, const nlohmann::json& arguments,
+                       const nlohmann::json* result);
+
+ private:
+  void read_arguments(const nlohmann::json& arguments, KeyedOperation& keyed);
+  void read_result(const nlohmann::json& result, KeyedOperation& keyed);
+  std::string_view value_of(const nlohmann::json& value, const KeyedOperation& keyed);
+
+  std::deque<std::string>& texts_;
+  Spellings spellings_;
+};
 
 }  // namespace octet::checker

@@ -15,6 +15,7 @@ class LockModel {
 
   explicit LockModel(const Operations& operations);
 
+  static State initial_state() { return {}; }
   static std::size_t hash(State state) { return state * 0xbf58476d1ce4e5b9; }
   bool enables_others(std::size_t operation) const;
   bool changes_nothing(State state, std::size_t operation) const;

@@ -33,6 +33,7 @@ class QueueModel {
 
   explicit QueueModel(const Operations& operations);
 
+  static State initial_state() { return {}; }
   static std::size_t hash(const State& state) { return std::hash<State>()(state); }
   bool enables_others(std::size_t operation) const;
   bool changes_nothing(const State& state, std::size_t operation) const;

@@ -56,8 +56,9 @@ std::string why_not_release(const Operation& operation, const Contents& contents
 
 }  // namespace
 
-Contents initial_contents(Model model) {
-  return model == Model::value ? Contents{""} : Contents{};
+Contents initial_contents(const Operation& operation) {
+  if (model_of(operation.kind) != Model::value) return {};
+  return {std::string(operation.starts_as_nil ? nil : "")};
 }
 
 std::string why_not(const Operation& operation, const Contents& contents) {
@@ -79,6 +80,7 @@ void take_effect(const Operation& operation, Contents& contents) {
       contents.front() = operation.argument;
       break;
     case Kind::append:
+      if (operation.starts_as_nil && contents.front() == nil) contents.front().clear();
       contents.front() += operation.argument;
       break;
     case Kind::cas:

@@ -12,7 +12,8 @@ namespace octet::checker {
 /// State of an object: a register's value, a queue's elements in order, or a lock's holder.
 using Contents = std::vector<std::string>;
 
-Contents initial_contents(Model model);
+/// Returns the initial state of the object that `operation` applies to.
+Contents initial_contents(const Operation& operation);
 
 /// Explains why the operation's result is impossible in this state, or returns "" if it is legal.
 /// Operations with unknown outcomes are always legal.

@@ -8,7 +8,8 @@ namespace octet::checker {
 
 using Kind = Operation::Kind;
 
-ValueModel::ValueModel(const Operations& operations) : operations_(operations) {
+ValueModel::ValueModel(const Operations& operations)
+    : operations_(operations), has_nil_(!operations.empty() && operations.front().starts_as_nil) {
   const std::size_t last = last_to_return(operations_);
   for (std::size_t i = 0; i < operations_.size(); ++i) {
     const Operation& each = operations_[i];
@@ -19,9 +20,19 @@ ValueModel::ValueModel(const Operations& operations) : operations_(operations) {
   }
 
   find_observed_writes(last);
-  for (const Operation& each : operations_) {
-    seen_.push_back(trie_.walk(ValueTrie::empty, seen(each)));
-  }
+  for (const Operation& each : operations_) seen_.push_back(state_of(seen(each)));
+}
+
+ValueModel::State ValueModel::initial_state() const {
+  return has_nil_ ? absent : ValueTrie::empty;
+}
+
+ValueModel::State ValueModel::canonicalize(State state, std::size_t now) const {
+  return state == absent ? absent : trie_.at(state, now);
+}
+
+ValueModel::State ValueModel::state_of(std::string_view value) const {
+  return has_nil_ && value == nil ? absent : trie_.walk(ValueTrie::empty, value);
 }
 
 /// Returns true if the operation might change the value.
@@ -93,8 +104,7 @@ bool ValueModel::changes_nothing(State state, std::size_t index) const {
   // An unobservable write changes nothing if it only turns one unseen value into another.
   if (!is_unobservable(index) || state != ValueTrie::unseen) return false;
   if (operation.kind == Kind::append) return true;
-  return operation.only_writes() &&
-         trie_.walk(ValueTrie::empty, operation.argument) == ValueTrie::unseen;
+  return operation.only_writes() && state_of(operation.argument) == ValueTrie::unseen;
 }
 
 std::optional<ValueModel::State> ValueModel::after(State state, std::size_t index,
@@ -103,8 +113,9 @@ std::optional<ValueModel::State> ValueModel::after(State state, std::size_t inde
   if (!writes(operation)) return std::nullopt;
   if (operation.kind == Kind::cas && state != seen_[index]) return std::nullopt;
 
-  const State base = operation.kind == Kind::append ? state : ValueTrie::empty;
-  const State next = trie_.at(trie_.walk(base, operation.argument), now);
+  const bool extends = operation.kind == Kind::append && state != absent;
+  const State next = canonicalize(
+      extends ? trie_.walk(state, operation.argument) : state_of(operation.argument), now);
   // Prune early: some result contains this write's text, but no remaining operation sees the value
   // that the write would produce in this order.
   if (observed_[index] == Observed::surely && next == ValueTrie::unseen) return std::nullopt;

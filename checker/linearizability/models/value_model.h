@@ -16,15 +16,20 @@ class ValueModel {
 
   explicit ValueModel(const Operations& operations);
 
+  State initial_state() const;
   static std::size_t hash(State state) { return state * 0xbf58476d1ce4e5b9; }
   bool enables_others(std::size_t operation) const;
   bool changes_nothing(State state, std::size_t operation) const;
   std::optional<State> after(State state, std::size_t operation, std::size_t now) const;
-  State canonicalize(State state, std::size_t now) const { return trie_.at(state, now); }
+  State canonicalize(State state, std::size_t now) const;
   bool overwrites(std::size_t operation) const { return operations_[operation].only_writes(); }
   bool may_be_overwritten(std::size_t operation) const;
 
  private:
+  /// The state of an object whose value is nil, which has no position in the trie.
+  static constexpr State absent = ValueTrie::unseen - 1;
+
+  State state_of(std::string_view value) const;
   static bool writes(const Operation& operation);
   static bool proves_value(const Operation& operation);
   static std::string_view seen(const Operation& operation);
@@ -37,6 +42,7 @@ class ValueModel {
   enum class Observed : std::uint8_t { never, maybe, surely };
 
   const Operations& operations_;
+  bool has_nil_;  // otherwise, the byte that stands for nil is an ordinary value
   ValueTrie trie_;
   std::vector<State> seen_;         // by operation: the value read or expected
   std::vector<Observed> observed_;  // by operation

@@ -45,13 +45,12 @@ struct Search {
 }  // namespace
 
 bool is_linearizable_by_brute_force(const Operations& operations) {
-  return operations.empty() ||
-         Search{operations}.succeeds(initial_contents(model_of(operations.front().kind)));
+  return operations.empty() || Search{operations}.succeeds(initial_contents(operations.front()));
 }
 
 bool is_linearization(const Operations& operations, const std::vector<std::size_t>& order) {
   Search search{operations};
-  Contents contents = initial_contents(model_of(operations.front().kind));
+  Contents contents = initial_contents(operations.front());
   for (const std::size_t next : order) {
     if (search.done[next] || !search.may_be_next(next)) return false;
     if (!why_not(operations[next], contents).empty()) return false;

@@ -24,7 +24,10 @@ std::vector<Kind> kinds_of(Model model, std::uint64_t seed) {
 }  // namespace
 
 RandomHistory::RandomHistory(Model model, std::uint64_t seed, bool unique, std::size_t long_count)
-    : random_(seed, "histories"), kinds_(kinds_of(model, seed)), unique_(unique) {
+    : random_(seed, "histories"),
+      kinds_(kinds_of(model, seed)),
+      unique_(unique),
+      has_nil_(model == Model::value && seed % 4 >= 2) {
   const std::size_t count = long_count > 0 ? long_count : 1 + random_.below(8);
   std::vector<std::pair<std::size_t, std::size_t>> effects;
   for (std::size_t i = 0; i < count; ++i) {
@@ -36,7 +39,7 @@ RandomHistory::RandomHistory(Model model, std::uint64_t seed, bool unique, std::
 
   failed_.resize(count);
   std::ranges::sort(effects);
-  Contents contents = initial_contents(model);
+  Contents contents = initial_contents(all_.front());
   for (const auto& [when, i] : effects) execute(when, i, contents);
 
   for (Operation& each : all_) {
@@ -56,6 +59,16 @@ Operation RandomHistory::draw(std::size_t number) {
   operation.argument = text(number);
   if (operation.kind == Kind::cas) {
     operation.expected = random_.below(3) == 0 ? "" : text(random_.below(8));
+  }
+  if (!has_nil_) return operation;
+
+  // Make the difference between nil and "" matter.
+  operation.starts_as_nil = true;
+  if (operation.expected.empty() && operation.kind == Kind::cas && random_.below(2) == 0) {
+    operation.expected = nil;
+  }
+  if (!unique_ && random_.below(3) == 0) {
+    operation.argument = operation.kind != Kind::append && random_.below(2) == 0 ? nil : "";
   }
   return operation;
 }

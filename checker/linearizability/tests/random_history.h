@@ -34,6 +34,7 @@ class RandomHistory {
   Random random_;
   std::vector<Operation::Kind> kinds_;
   bool unique_;
+  bool has_nil_;
   Operations all_;
   std::vector<bool> failed_;
   std::deque<std::string> texts_;

@@ -41,7 +41,7 @@ TEST(ReadHistory, OfJsonLines) {
   const Operations& y = history.objects.at("y");
   ASSERT_EQ(y.size(), 1U) << "failed operations must be omitted";
   EXPECT_EQ(y[0].kind, Kind::cas);
-  EXPECT_EQ(y[0].expected, "");
+  EXPECT_EQ(y[0].expected, nil);
   EXPECT_EQ(y[0].argument, "7");
   EXPECT_EQ(y[0].returned, Operation::never);
   EXPECT_EQ(y[0].line, 4U);
@@ -130,7 +130,7 @@ TEST(ReadHistory, RejectsMalformedJsonLines) {
   EXPECT_EQ(problem_with(R"({"outcome":"ok","client":1,"call":5,"return":4,"op":"Release"})"),
             "line 2: the operation returns before it is called");
   EXPECT_EQ(problem_with(std::string(100'000, '[')),
-            "line 2 is not a JSON object; was the file cut off?");
+            "line 2 is nested too deeply; the limit is 500 levels");
 }
 
 TEST(ReadHistory, RejectsMalformedJsonFiles) {
@@ -203,7 +203,8 @@ TEST(ReadHistory, OfJepsensOutcomesAndValues) {
   EXPECT_EQ(written_and_read("1", ":ok", "1.0"), "equal");
   EXPECT_EQ(written_and_read("1", ":ok", "1.5"), "different");
   EXPECT_EQ(written_and_read(R"("a \"b\" \\")", ":ok", R"("a \"b\" \\")"), "equal");
-  EXPECT_EQ(written_and_read(R"("")", ":ok", "nil"), "equal");
+  EXPECT_EQ(written_and_read(R"("")", ":ok", "nil"), "different");
+  EXPECT_EQ(written_and_read("1N", ":ok", "+1"), "equal");
 }
 
 TEST(ReadHistory, OfJepsensNotations) {

@@ -52,8 +52,9 @@ TEST(ReadTransactions, AReturnEndsTheCallWithTheSameSteps) {
 }
 
 TEST(ReadTransactions, SpellingDoesNotMatter) {
-  EXPECT_EQ(summary_of(R"({:type :ok :value [[:write 1N +2] [:read 1 2.0] [:r [1, "\u0061"]]]})"),
-            R"(T0 committed 1-1 1[2] 1[2] [1 "a"][]; )");
+  EXPECT_EQ(
+      summary_of(R"({:type :ok :value [[:write 1N +2] [:read 1 2.0] [:r [1, "\u0061"] nil]]})"),
+      R"(T0 committed 1-1 1[2] 1[2] [1 "a"][]; )");
   const auto steps =
       read_transactions(R"({:type :ok :value [[:append x "a]"] [:r x ["\u0061]"]]]})")[0].steps;
   EXPECT_EQ(steps[0].seen()[0], steps[1].seen()[0]);

@@ -61,12 +61,27 @@ TEST(Trace, RejectsMalformedFiles) {
   EXPECT_NE(problem_of("{\"octet_trace\":1}\n{\"kind\":\"send\"}\n"), "");
   EXPECT_NE(problem_of("{\"octet_trace\":\"one\"}\n"), "");
   EXPECT_EQ(problem_of("{\"octet_trace\":1}\n{\"state\":" + std::string(1'000'000, '[')),
-            "line 2 of the trace is nested too deeply");
+            "line 2 of the trace is nested too deeply; the limit is 500 levels");
 
   // A prime stride keeps the test fast and cuts the lines at varying positions.
   for (std::size_t length = 0; length + 1 < file.size(); length += 997) {
     EXPECT_NE(problem_of(file.substr(0, length)), "") << "cut off after " << length << " bytes";
   }
+}
+
+TEST(Trace, RejectsWhatItWouldMisread) {
+  const auto problem_with = [](const std::string& event) {
+    return problem_of("{\"octet_trace\":1}\n" + event + "\n{\"events\":1}\n");
+  };
+
+  EXPECT_EQ(problem_with("\r\n{\"n\": 1, \"at\": 0, \"kind\": \"call\"}\r\n"), "");
+  EXPECT_EQ(problem_with(R"({"at":0,"kind":"Call"})"),
+            "line 2 of the trace: \"Call\" is not a kind of event");
+  EXPECT_EQ(problem_with(R"({"n":2,"at":0,"kind":"call"})"),
+            "line 2 of the trace: expected event 1, but found event 2");
+  EXPECT_EQ(problem_with(R"({"at":0,"kind":"call","node":-1})"),
+            "line 2 of the trace: \"node\" must be a whole number from 0 to 4294967295");
+  EXPECT_EQ(problem_of(file_of(Trace()) + file_of(Trace())), "line 3 follows the end of the trace");
 }
 
 TEST(Trace, EveryMessageThatArrivesWasSent) {

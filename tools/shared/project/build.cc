@@ -231,7 +231,7 @@ void install_packages(const Project& project, const std::vector<std::filesystem:
   if (command.size() == 1) return;
 
   const FileLock lock(project, "lock", "building");
-  if (run(command) != 0) throw Failure("installing packages was interrupted");
+  if (run(command) != 0) throw NoResult("installing packages was interrupted");
 }
 
 std::filesystem::path build_folder(const Project& project, const std::string& preset) {

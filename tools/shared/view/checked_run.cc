@@ -17,21 +17,24 @@ using checker::Violation;
 using OperationKind = Operation::Kind;
 using trace::Event;
 
+std::string json_of(std::string_view value) {
+  return value == checker::nil ? "null" : codec::to_json(value);
+}
+
 std::string arguments_of(const Operation& each) {
   if (each.kind == OperationKind::cas) {
-    return fmt::format("{{\"expected\":{},\"value\":{}}}", codec::to_json(each.expected),
-                       codec::to_json(each.argument));
+    return fmt::format("{{\"expected\":{},\"value\":{}}}", json_of(each.expected),
+                       json_of(each.argument));
   }
   const bool writes = each.kind == OperationKind::put || each.kind == OperationKind::append ||
                       each.kind == OperationKind::write || each.kind == OperationKind::enqueue;
-  return writes ? codec::to_json(each.argument) : "";
+  return writes ? json_of(each.argument) : "";
 }
 
 std::string result_of(const Operation& each) {
   if (each.kind == OperationKind::get || each.kind == OperationKind::read)
-    return codec::to_json(each.result);
-  if (each.kind == OperationKind::dequeue)
-    return each.succeeded ? codec::to_json(each.result) : "null";
+    return json_of(each.result);
+  if (each.kind == OperationKind::dequeue) return each.succeeded ? json_of(each.result) : "null";
   if (each.kind == OperationKind::cas || each.kind == OperationKind::acquire)
     return each.succeeded ? "true" : "false";
   return "";
@@ -64,7 +67,7 @@ template <class Number>
 Marks marks_of(const Violation& violation, const Number& number) {
   const Operation& last = violation.operations[violation.found.unexplained];
   const checker::Model model = checker::model_of(last.kind);
-  checker::Contents contents = checker::initial_contents(model);
+  checker::Contents contents = checker::initial_contents(last);
 
   Marks marks;
   std::size_t position = 0;  // each operation takes effect as early as this order allows

@@ -69,6 +69,9 @@ std::string page(const trace::Trace& trace, const trace::Trace* other, const Mar
 }
 
 std::string script_of(const trace::Trace& trace, const trace::Trace* other, const Marks& marks) {
+  check_drawable(trace);
+  if (other != nullptr) check_drawable(*other);
+
   std::vector<std::string> runs = {run_data(trace, marks)};
   if (other != nullptr) runs.push_back(run_data(*other));
   return script_that_assigns("runs", runs);
@@ -84,6 +87,19 @@ trace::Trace trace_in(const std::string& script) {
       nlohmann::json::parse(unpacked(script.substr(begin, script.find('"', begin) - begin)));
   std::istringstream lines(data.at("exports").at("jsonl").at("text").get<std::string>());
   return trace::read_json_lines(lines);
+}
+
+void check_drawable(const trace::Trace& trace) {
+  // Every event gets a vector clock with an entry for each lane.
+  constexpr std::size_t max_lanes = 2'000;
+  constexpr std::size_t max_clock_entries = 20'000'000;
+
+  const std::size_t lanes = trace.nodes.size() + trace.clients.size();
+  if (lanes <= max_lanes && lanes * trace.events.size() <= max_clock_entries) return;
+  throw lab::Failure(fmt::format(
+      "cannot draw {} events of {} nodes and clients; the limits are {} nodes and clients, and {} "
+      "million for the product of both numbers. Try ./lab view --text",
+      trace.events.size(), lanes, max_lanes, max_clock_entries / 1'000'000));
 }
 
 std::string page_with(const std::string& script, const Drawings& drawings) {

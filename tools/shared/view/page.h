@@ -30,6 +30,9 @@ std::string script_of_game(const std::vector<std::string>& tables);
 /// Recovers the first run from the output of script_of(), which comment lines may precede.
 trace::Trace trace_in(const std::string& script);
 
+/// Throws lab::Failure if the run is too large for a page or a picture.
+void check_drawable(const trace::Trace& trace);
+
 /// Combines the viewer with a script from script_of() or script_of_game().
 std::string page_with(const std::string& script, const Drawings& drawings);
 

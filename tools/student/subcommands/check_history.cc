@@ -3,10 +3,7 @@
 #include <sys/resource.h>
 
 #include <algorithm>
-#include <array>
 #include <ctime>
-#include <fstream>
-#include <iostream>
 #include <map>
 #include <optional>
 #include <ranges>
@@ -15,16 +12,20 @@
 
 #include "checker/linearizability/check_history.h"
 #include "checker/linearizability/explain/report.h"
+#include "checker/linearizability/explain/value_text.h"
 #include "checker/linearizability/formats/json_history.h"
 #include "checker/transactions/isolation.h"
 #include "checker/transactions/jepsen_history.h"
 #include "checker/transactions/trace_history.h"
 #include "runtime/contains.h"
 #include "runtime/text/count_of.h"
+#include "runtime/text/untrusted_text.h"
+#include "runtime/text/utf8.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/view/checked_run.h"
 #include "tools/shared/view/page.h"
 #include "tools/shared/view/picture/cycle.h"
+#include "tools/shared/view/recording_file.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
 
@@ -34,7 +35,6 @@ namespace {
 namespace fs = std::filesystem;
 using Verdict = checker::Linearizability::Verdict;
 
-constexpr int undecided_status = 3;  // the exit status if the checker gives up
 constexpr const char* nothing_to_draw = "No page was written: there is no violation to draw.\n";
 
 /// Maps each value of --level to an isolation level and the wording used in the verdict.
@@ -52,34 +52,8 @@ struct Options {
   std::uint64_t shrink_budget = checker::default_budget;
 };
 
-/// Reserves `expected_bytes` up front, since growing the string could double the memory required.
-std::string contents_of(std::istream& in, std::size_t expected_bytes = 0) {
-  std::string text;
-  text.reserve(expected_bytes);
-  std::array<char, 1 << 16> buffer{};
-  while (in.read(buffer.data(), buffer.size()).gcount() > 0)
-    text.append(buffer.data(), in.gcount());
-  return text;
-}
-
-std::string unpacked(const std::string& file) {
-  if (!is_installed("gzip"))
-    throw UsageError(fmt::format("{} is compressed; install gzip to read it", file));
-  Captured unpacked = capture({"gzip", "-dc", file});
-  if (unpacked.status == 0) return std::move(unpacked.output);
-  throw UsageError(fmt::format("cannot unpack {}; was the file cut off?", file));
-}
-
-std::string read(const std::string& file) {
-  if (file == "-") return contents_of(std::cin);
-  if (fs::is_directory(file)) throw UsageError(fmt::format("{} is a folder, not a history", file));
-  std::ifstream in(file, std::ios::binary);
-  if (!in) throw UsageError(fmt::format("cannot read {}: does the file exist?", file));
-
-  std::string text = contents_of(in, fs::is_regular_file(file) ? fs::file_size(file) : 0);
-  const bool is_gzip = text.starts_with("\x1f\x8b");
-  if (is_gzip) return unpacked(file);
-  return text;
+const std::pair<checker::Level, std::string>& level_of(const Options& options) {
+  return levels.at(options.level.empty() ? "strict-serializable" : options.level);
 }
 
 /// The contents of the file: a history, and the whole run if the file is a trace.
@@ -136,7 +110,21 @@ void report(const Options& options, const Input& input, const checker::CheckedHi
        checker::sentence_of(shrunk.violation, history, checked.object));
 }
 
+bool has_result(const checker::History& history) {
+  return std::ranges::any_of(history.objects | std::views::values, [](const auto& operations) {
+    return std::ranges::any_of(operations, &checker::Operation::is_known);
+  });
+}
+
+/// A history without any result can't contradict a guarantee, so it is no evidence for one.
+int decline_empty_history(const char* reason) {
+  fmt::print("undecided: {}, so there is nothing to check.\n", reason);
+  return exit_status::no_result;
+}
+
 int check_objects(const Options& options, const Input& input) {
+  if (!has_result(input.history)) return decline_empty_history("no operation has succeeded");
+
   const std::uint64_t budget = options.budget.value_or(checker::default_budget);
   const std::clock_t begin = std::clock();
   const checker::CheckedHistory checked = checker::check_history(input.history, budget);
@@ -145,24 +133,18 @@ int check_objects(const Options& options, const Input& input) {
              count_of(input.history.count(), "operation"), count_of(checked.visited, "state"),
              seconds_since(begin), peak_memory());
 
-  const bool is_vacuous =
-      std::ranges::all_of(input.history.objects | std::views::values, [](const auto& operations) {
-        return std::ranges::none_of(operations, &checker::Operation::is_known);
-      });
-  if (is_vacuous) fmt::print("No operation has returned, so this verdict is vacuous.\n");
+  if (checked.verdict == Verdict::no) {
+    report(options, input, checked);
+    return exit_status::failure;
+  }
+  if (!options.view.empty()) fmt::print(nothing_to_draw);
+  if (checked.verdict == Verdict::yes) return exit_status::success;
 
-  if (checked.verdict == Verdict::no) report(options, input, checked);
-  if (checked.verdict != Verdict::no && !options.view.empty()) {
-    fmt::print(nothing_to_draw);
-  }
-  if (checked.verdict == Verdict::undecided) {
-    fmt::print(
-        "Checking the operations on \"{}\" takes more than {} states (--budget), or more than 4096 "
-        "operations overlap.\n",
-        checked.object, budget);
-  }
-  if (checked.verdict == Verdict::undecided) return undecided_status;
-  return checked.verdict == Verdict::yes ? 0 : 1;
+  fmt::print(
+      "Checking the operations on {} takes more than {} states (--budget), or more than 4096 "
+      "operations overlap.\n",
+      checker::short_text(checked.object), budget);
+  return exit_status::no_result;
 }
 
 void explain(const Options& options, const checker::Transactions& history,
@@ -184,8 +166,12 @@ void explain(const Options& options, const checker::Transactions& history,
 
 int check_transactions(const Options& options, const checker::Transactions& history) {
   using enum checker::Isolation::Verdict;
-  const auto& [level, name] =
-      levels.at(options.level.empty() ? "strict-serializable" : options.level);
+  using checker::Transaction;
+  if (!contains(history, Transaction::Outcome::committed, &Transaction::outcome)) {
+    return decline_empty_history("no transaction has committed");
+  }
+
+  const auto& [level, name] = level_of(options);
   const checker::Isolation found =
       check_isolation(history, level, options.budget.value_or(checker::default_search_budget));
   const std::string verdict = found.verdict == yes  ? name
@@ -194,39 +180,67 @@ int check_transactions(const Options& options, const checker::Transactions& hist
   fmt::print("{}: {}, {}, {}\n", verdict, count_of(history.size(), "transaction"), seconds_since(0),
              peak_memory());
 
-  if (!contains(history, checker::Transaction::Outcome::committed,
-                &checker::Transaction::outcome)) {
-    fmt::print("No transaction has committed, so this verdict is vacuous.\n");
+  if (found.verdict == no) {
+    explain(options, history, found, verdict);
+    return exit_status::failure;
   }
+  if (!options.view.empty()) fmt::print(nothing_to_draw);
+  if (found.verdict == yes) return exit_status::success;
 
-  if (found.verdict == no) explain(options, history, found, verdict);
-  if (found.verdict != no && !options.view.empty()) fmt::print(nothing_to_draw);
-  if (found.verdict == undecided) fmt::print("{} Try a larger --budget.\n", found.proof.front());
-  if (found.verdict == undecided) return undecided_status;
-  return found.verdict == yes ? 0 : 1;
+  fmt::print("{} Try a larger --budget.\n", found.proof.front());
+  return exit_status::no_result;
 }
 
 int check_run(const Options& options, std::string text) {
   std::istringstream in(std::move(text));
+  in.exceptions(std::ios::badbit);  // a lack of memory must not look like the end of the file
   trace::Trace run = trace::read_json_lines(in);
+
   if (options.level.empty() && !checker::has_transactions(run)) {
     return check_objects(options, {checker::history_of(run), std::move(run)});
   }
   return check_transactions(options, checker::transactions_of(run));
 }
 
-int check(const Project&, const Options& options) {
-  try {
-    std::string text = read(options.file);
-    if (checker::is_trace(text)) return check_run(options, std::move(text));
-    if (options.level.empty() && !checker::has_transactions(text)) {
-      return check_objects(options, {checker::read_history(std::move(text)), std::nullopt});
-    }
-    const checker::Transactions history = checker::read_transactions(std::exchange(text, {}));
-    return check_transactions(options, history);
-  } catch (const checker::ParseError& problem) {
-    throw UsageError(fmt::format("{}: {}", options.file, problem.what()));
+int check_text(const Options& options, std::string text) {
+  if (checker::is_trace(text)) return check_run(options, std::move(text));
+
+  const bool is_of_operations = checker::is_json_history(text);
+  if (is_of_operations && !options.level.empty()) {
+    throw checker::ParseError("--level applies only to transactions, and this history has none");
   }
+  if (is_of_operations || (options.level.empty() && !checker::has_transactions(text))) {
+    return check_objects(options, {checker::read_history(std::move(text)), std::nullopt});
+  }
+
+  // Only strict serializability depends on the order between the entries of different clients.
+  using Scope = checker::Chronology::Scope;
+  const bool is_strict = level_of(options).first == checker::Level::strict_serializable;
+  const checker::Transactions history = checker::read_transactions(
+      std::exchange(text, {}), is_strict ? Scope::all_processes : Scope::each_process);
+  return check_transactions(options, history);
+}
+
+/// An error can quote any amount of its input, between the location and the advice.
+std::string abridged(std::string_view message) {
+  constexpr std::size_t half = 200;
+  if (message.size() <= 2 * half) return printable_line(message);
+  const std::string_view front = message.substr(0, character_boundary(message, half));
+  const std::string_view back = message.substr(character_boundary(message, message.size() - half));
+  return printable_line(front) + "..." + printable_line(back);
+}
+
+/// No error may end with exit_status::failure, which means a violation here.
+int check(const Project&, const Options& options) try {
+  return check_text(options, view::read_recording(options.file, "history"));
+} catch (const checker::ParseError& problem) {
+  throw UsageError(fmt::format("{}: {}", options.file, abridged(problem.what())));
+} catch (const NoResult&) {
+  throw;
+} catch (const Failure& problem) {  // an unreadable file, or a page that we can't write
+  throw UsageError(problem.what());
+} catch (const std::exception& error) {
+  throw NoResult(exit_status::cause_of(error));
 }
 
 void define(CLI::App& app, Options& options) {

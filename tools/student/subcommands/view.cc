@@ -1,7 +1,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
 #include <iostream>
 #include <optional>
 #include <sstream>
@@ -12,6 +11,7 @@
 #include "tools/shared/system/files.h"
 #include "tools/shared/view/formats.h"
 #include "tools/shared/view/page.h"
+#include "tools/shared/view/recording_file.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
 
@@ -50,9 +50,8 @@ trace::Trace read(const Project& project, const std::string& file) {
     throw UsageError(file + " is a puzzle rather than a run, so only --out applies");
   }
 
-  if (fs::is_directory(file)) throw Failure(fmt::format("{} is a folder, not a trace", file));
-  std::ifstream in(file, std::ios::binary);
-  if (!in) throw Failure(fmt::format("cannot read {}: does the file exist?", file));
+  std::istringstream in(view::read_recording(file, "trace"));
+  in.exceptions(std::ios::badbit);  // a lack of memory must not look like the end of the file
   try {
     return trace::read_json_lines(in);
   } catch (const trace::ParseError& error) {
@@ -71,7 +70,10 @@ int export_trace(const trace::Trace& trace, const std::string& format, const fs:
     throw Failure(fmt::format("{} exists already; name another file", file.string()));
   }
 
+  if (format == "picture" || format == "shiviz") view::check_drawable(trace);
+
   std::ostringstream text;
+  text.exceptions(std::ios::badbit);
   found->write(text, trace);
   write_file(file, text.str());
   fmt::print("{}\n", file.string());
