@@ -8,3 +8,5 @@ target_link_libraries(octet_cluster_fixture PUBLIC octet_cluster PRIVATE octet_s
 
 add_unit_tests(cluster_test tests/cluster_file_test.cc tests/cluster_test.cc
   LIBRARIES octet_cluster_fixture PROGRAMS OCTET_PRIMARY_BACKUP_NODE=primary_backup_node)
+
+add_folders(fuzz)

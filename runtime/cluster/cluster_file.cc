@@ -8,11 +8,11 @@
 
 #include "runtime/cluster/setup.h"
 #include "runtime/parse.h"
-#include "runtime/read_file.h"
 
 namespace octet::cluster {
 namespace {
 
+constexpr std::size_t max_line_bytes = 1'000;  // not counting a comment
 constexpr int min_port = 1'024;
 constexpr int max_port = 65'000;
 constexpr int min_gateway_id = 200;
@@ -59,13 +59,16 @@ void add_node(ClusterFile& cluster, const std::vector<std::string>& words) {
 
 }  // namespace
 
-ClusterFile read_cluster_file(const std::filesystem::path& file) {
+ClusterFile parse_cluster_file(const std::string& text, const std::filesystem::path& file) {
   ClusterFile cluster;
-  std::istringstream lines(read_file(file));
+  std::istringstream lines(text);
   int number = 1;
   for (std::string line; std::getline(lines, line); ++number) {
-    const std::vector<std::string> words = split_at_spaces(line.substr(0, line.find('#')));
+    line = line.substr(0, line.find('#'));
     try {
+      expect(line.size() <= max_line_bytes,
+             fmt::format("the line is too long; the limit is {} bytes", max_line_bytes));
+      const std::vector<std::string> words = split_at_spaces(line);
       if (!words.empty()) add_node(cluster, words);
     } catch (const std::invalid_argument& error) {
       throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, error.what()));

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <map>
+#include <string>
 
 #include "runtime/net/address.h"
 
@@ -21,8 +22,8 @@ struct ClusterFile {
 ///     2 192.168.1.20:7700   # Bob
 ///     3 [fd00::3]:7700 200  # this gateway lost its disk and now uses id 200
 ///
-/// If the file is invalid, throws a std::runtime_error that gives the location.
-ClusterFile read_cluster_file(const std::filesystem::path& file);
+/// If the text is invalid, throws a std::runtime_error that gives the location in `file`.
+ClusterFile parse_cluster_file(const std::string& text, const std::filesystem::path& file);
 
 /// Returns the default folder for the cluster's certificates.
 inline std::filesystem::path certificates_beside(const std::filesystem::path& file) {

@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <regex>
@@ -18,12 +20,12 @@ class Terminal {
   /// Returns the exit status and the output, as in "1 lab: cannot read x". Notices about waiting
   /// for another build are removed.
   std::string lab(Command words) const {
-    constexpr auto root = "LAB_ROOT=" OCTET_ROOT;
-    words.insert(words.begin(), {"env", "-C", folder_.path(), root, "SSH_CONNECTION=", OCTET_LAB});
-    const Captured ran = capture(words);
-    const std::regex wait("waiting until another ./lab has finished building\n");
-    return std::to_string(ran.status) + " " + std::regex_replace(ran.output, wait, "");
+    words.insert(words.begin(), OCTET_LAB);
+    return answer_to(words);
   }
+
+  /// Like lab(), for a shell command.
+  std::string shell(const std::string& command) const { return answer_to({"sh", "-c", command}); }
 
   void write(const char* file, const std::string& text) const {
     write_file(folder_.path() / file, text);
@@ -33,6 +35,14 @@ class Terminal {
   }
 
  private:
+  std::string answer_to(Command words) const {
+    constexpr auto root = "LAB_ROOT=" OCTET_ROOT;
+    words.insert(words.begin(), {"env", "-C", folder_.path(), root, "SSH_CONNECTION="});
+    const Captured ran = capture(words);
+    const std::regex wait("waiting until another ./lab has finished building\n");
+    return std::to_string(ran.status) + " " + std::regex_replace(ran.output, wait, "");
+  }
+
   TemporaryFolder folder_;
 };
 
@@ -138,6 +148,70 @@ TEST(Subcommands, ReportErrorsInOneLine) {
       {{"check-history", "cut"}, "2 lab: cut: line 1:"},
       {{"check-history", "packed"}, "2 lab: cannot unpack packed; was the file cut off?"}};
   for (const auto& [words, answer] : cases) EXPECT_TRUE(has(terminal.lab(words), answer));
+}
+
+TEST(CheckHistorySubcommand, TheWayOfSavingDoesNotMatter) {
+  const Terminal terminal;
+  for (const std::string sample : {"write_skew.edn", "long_fork.json", "stale_read.jsonl"}) {
+    for (const std::string conversion :
+         {"tr '\\n' '\\r'", "sed 's/$/\\r\\n/'", "sed '1s/^/\\xef\\xbb\\xbf/'", "gzip",
+          "iconv -f UTF-8 -t UTF-16"}) {
+      terminal.write("original", read_file(OCTET_ROOT "/docs/histories/" + sample));
+      ASSERT_EQ(terminal.shell(conversion + " <original >saved"), "0 ");
+      EXPECT_TRUE(has(terminal.lab({"check-history", "saved"}), "1 NOT ")) << conversion;
+    }
+  }
+}
+
+TEST(Subcommands, NameTheLimitThatAFileExceeds) {
+  const Terminal terminal;
+  terminal.write("deep", "{\"octet_history\":1}\n" + std::string(100'000, '['));
+  terminal.write("wide", fmt::format("{{\"octet_trace\":1,\"nodes\":[{}]}}\n{{\"events\":0}}\n",
+                                     fmt::join(std::vector<int>(2'001, 1), ",")));
+  terminal.write("aliases",
+                 "a: &a [" + std::string(1'000, ',') + "]\n" +
+                     fmt::format("b: [{}]", fmt::join(std::vector<std::string>(1'000, "*a"), ",")));
+  terminal.write("cycle", "a: &a [*a]");
+  terminal.write("spaces", std::string(1'000'000, ' '));
+  ASSERT_EQ(terminal.shell("truncate -s 3G huge"), "0 ");
+  ASSERT_EQ(terminal.shell("gzip spaces && for i in $(seq 300); do cat spaces.gz; done >bomb"),
+            "0 ");
+
+  const std::pair<Command, std::string> cases[] = {
+      {{"check-history", "deep"}, "2 lab: deep: line 2 is nested too deeply; the limit is 500"},
+      {{"check-history", "bomb"}, "2 lab: bomb is too large; the limit is 2000 MB for a plain"},
+      {{"check-history", "huge"}, "2 lab: huge is too large; the limit is 2000 MB for a plain"},
+      {{"view", "/dev/zero"}, "1 lab: /dev/zero is not a trace: it isn't UTF-8 text"},
+      {{"view", "wide"}, "the limits are 2000 nodes and clients"},
+      {{"hint", "--results", "deep"}, "2 lab: deep is nested too deeply; the limit is 500"},
+      {{"hint", "--results", "huge"}, "2 lab: huge is too large; the limit is 50 MB"},
+      {{"plan", "--course", "aliases"}, "aliases:2: the file is too large with its aliases"},
+      {{"plan", "--course", "cycle"}, "cycle:1: this alias refers to a value that contains it"},
+      {{"plan", "--course", "huge"}, "huge is larger than the limit of 2 MB"},
+      {{"certificates", "huge"}, "huge is larger than the limit of 16 MB"}};
+  for (const auto& [words, answer] : cases) EXPECT_TRUE(has(terminal.lab(words), answer));
+}
+
+TEST(Subcommands, AFullDiskIsNoVerdict) {
+  const Terminal terminal;
+  for (const std::string words : {"check-history run.jsonl", "view run.jsonl --text"}) {
+    EXPECT_TRUE(has(terminal.shell(OCTET_LAB " " + words + " >/dev/full"), "3 lab: no result: "));
+  }
+}
+
+TEST(Subcommands, ALackOfMemoryIsNoVerdict) {
+  EXPECT_TRUE(
+      has(Terminal().shell("ulimit -v 200000; yes 2>/dev/null | " OCTET_LAB " check-history -"),
+          "3 lab: no result: this machine ran out of memory"));
+}
+
+TEST(Subcommands, RejectNumbersThatWouldWrapAround) {
+  const std::pair<Command, std::string> cases[] = {
+      {{"grade", "1a", "--seed", "-1"}, "2 lab: --seed: -1 is not a whole number"},
+      {{"replay", "2", "A.B", "--seed=-1"}, "2 lab: --seed: -1 is not a whole number"},
+      {{"compare", "2a", "--seed", "18446744073709551616"}, "2 lab: --seed: 1844"},
+      {{"check-history", "run.jsonl", "--budget", "-1"}, "2 lab: --budget: -1 is not a whole"}};
+  for (const auto& [words, answer] : cases) EXPECT_TRUE(has(Terminal().lab(words), answer));
 }
 
 TEST(Subcommands, RejectAnUnknownStageOrPartAlike) {

@@ -2,19 +2,14 @@
 
 #include <gtest/gtest.h>
 
-#include <fstream>
-
 #include "runtime/cluster/setup.h"
 #include "runtime/parse.h"
-#include "runtime/temporary_folder.h"
 
 namespace octet::cluster {
 namespace {
 
 std::map<int, net::Address> nodes_in(const std::string& text) {
-  const TemporaryFolder folder;
-  std::ofstream(folder.path() / "file") << text;
-  return read_cluster_file(folder.path() / "file").addresses;
+  return parse_cluster_file(text, "file").addresses;
 }
 
 std::string mistake_in(const std::string& text) try {
@@ -37,6 +32,7 @@ TEST(ClusterFile, AMistakeIsNamedWithItsLine) {
       {"2 7700", "file:2: other machines cannot"},
       {"2 b:7700 111", "file:2: the address can be followed only"},
       {"2 b:7700 200\n3 c:7700 200", "file:3: the gateway of node 2"},
+      {"2 " + std::string(1'000, 'b'), "file:2: the line is too long; the limit is 1000 bytes"},
       {"2 a:7705", "none"}};
   for (const auto& [line, mistake] : mistakes) {
     EXPECT_PRED_FORMAT2(testing::IsSubstring, mistake, mistake_in("1 a:7700\n" + line));

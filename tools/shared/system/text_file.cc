@@ -16,19 +16,19 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Works for pipes too, whose size we can't know in advance.
-std::string read_bounded(const fs::path& file) {
+std::string read_bounded(const fs::path& file, std::size_t max_bytes) {
   std::ifstream in(file, std::ios::binary);
   if (!in || fs::is_directory(file)) throw Failure("there is no readable file " + file.string());
 
   std::string bytes;
-  for (char block[16'384]; in && bytes.size() <= max_text_bytes;) {
+  for (char block[16'384]; in && bytes.size() <= max_bytes;) {
     in.read(block, sizeof block);
     bytes.append(block, static_cast<std::size_t>(in.gcount()));
   }
   if (in.bad()) throw Failure("cannot read " + file.string());
-  if (bytes.size() <= max_text_bytes) return bytes;
-  throw Failure(fmt::format("{} is larger than the limit of {} MB", file.string(),
-                            max_text_bytes / 1'000'000));
+  if (bytes.size() <= max_bytes) return bytes;
+  throw Failure(
+      fmt::format("{} is larger than the limit of {} MB", file.string(), max_bytes / 1'000'000));
 }
 
 /// libmagic goes by byte order marks and validity. Statistical detectors would take a table with a
@@ -76,8 +76,8 @@ std::string with_line_feeds(std::string_view text) {
 
 }  // namespace
 
-std::string read_text(const fs::path& file) {
-  const std::optional<std::string> text = to_utf8(read_bounded(file));
+std::string read_text(const fs::path& file, std::size_t max_bytes) {
+  const std::optional<std::string> text = to_utf8(read_bounded(file, max_bytes));
   if (!text) throw Failure(file.string() + " is not a text file; save it as text or CSV in UTF-8");
 
   constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";

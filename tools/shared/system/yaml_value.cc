@@ -4,12 +4,15 @@
 
 #include <sstream>
 
-#include "runtime/read_file.h"
+#include "tools/shared/system/text_file.h"
 
 namespace octet::lab {
 namespace {
 
 constexpr std::size_t max_depth = 100;
+
+// However short a value is, it costs time and hundreds of bytes of memory.
+constexpr std::size_t min_value_bytes = 8;
 
 /// Measures a document as if each alias were replaced by a copy of its anchor, since that is what
 /// our readers see. Throws Failure as soon as the document exceeds a limit.
@@ -22,15 +25,15 @@ class LimitChecker : public YAML::EventHandler {
   void OnDocumentEnd() override {}
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-    sizes_[anchor] = 1;
-    add(mark, 1);
+    sizes_[anchor] = min_value_bytes;
+    add(mark, min_value_bytes);
   }
 
   void OnScalar(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                 const std::string& value) override {
     if (documents_ > 1) fail(mark, "this would be ignored; remove the --- before it");
-    sizes_[anchor] = value.size() + 1;
-    add(mark, value.size() + 1);
+    sizes_[anchor] = std::max(value.size(), min_value_bytes);
+    add(mark, sizes_[anchor]);
   }
 
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -63,8 +66,9 @@ class LimitChecker : public YAML::EventHandler {
   void add(const YAML::Mark& mark, std::size_t bytes) {
     bytes_ += bytes;
     if (bytes_ <= max_bytes_) return;
-    fail(mark, fmt::format("the file is too large with its aliases expanded; the limit is {} MB",
-                           max_bytes_ / 1'000'000));
+    fail(mark, fmt::format("the file is too large with its aliases expanded; the limit is {} MB, "
+                           "and each value counts as at least {} bytes",
+                           max_bytes_ / 1'000'000, min_value_bytes));
   }
 
   void open(const YAML::Mark& mark, YAML::anchor_t anchor) {
@@ -72,7 +76,7 @@ class LimitChecker : public YAML::EventHandler {
     if (open_.size() > max_depth) {
       fail(mark, fmt::format("this is nested too deeply; the limit is {} levels", max_depth));
     }
-    add(mark, 1);
+    add(mark, min_value_bytes);
   }
 
   void close() {
@@ -92,7 +96,7 @@ class LimitChecker : public YAML::EventHandler {
 
 YamlValue YamlValue::load(const std::filesystem::path& file, std::size_t max_bytes) try {
   if (!exists(file) || is_directory(file)) throw Failure("there is no file " + file.string());
-  const std::string text = read_file(file);
+  const std::string text = read_text(file, max_bytes);
 
   std::istringstream in(text);
   YAML::Parser parser(in);

@@ -23,7 +23,7 @@ class YamlValue {
  public:
   /// Throws Failure if the file is invalid, or exceeds `max_bytes` either as it is or with its
   /// aliases expanded.
-  static YamlValue load(const std::filesystem::path& file, std::size_t max_bytes = 1'000'000);
+  static YamlValue load(const std::filesystem::path& file, std::size_t max_bytes = 2'000'000);
 
   /// Returns the value's location, such as "course.yaml:12".
   std::string where() const { return fmt::format("{}:{}", file_, line_ + 1); }

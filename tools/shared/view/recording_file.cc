@@ -11,6 +11,7 @@
 #include <system_error>
 
 #include "tools/shared/system/errors.h"
+#include "tools/shared/system/text_file.h"
 
 namespace octet::view {
 namespace {
@@ -78,6 +79,8 @@ std::string read_recording(const std::string& file, const char* noun) {
   for (int count = 0; (count = gzread(in.get(), buffer.data(), buffer.size())) > 0;) {
     const std::string_view block(buffer.data(), count);
     if (block.find('\0') != std::string_view::npos) {
+      // Windows PowerShell saves redirected output as UTF-16.
+      if (is_plain_file && block.starts_with("\xff\xfe")) return lab::read_text(path);
       throw lab::Failure(fmt::format("{} is not a {}: it isn't UTF-8 text", file, noun));
     }
 

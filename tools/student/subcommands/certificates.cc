@@ -4,6 +4,7 @@
 
 #include "runtime/cluster/cluster_file.h"
 #include "runtime/cluster/setup.h"
+#include "tools/shared/system/text_file.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {
@@ -21,7 +22,8 @@ int run_certificates(const Project&, Options options) {
   }
 
   if (options.ids.empty()) {
-    const cluster::ClusterFile file = cluster::read_cluster_file(options.file);
+    const cluster::ClusterFile file =
+        cluster::parse_cluster_file(read_text(options.file), options.file);
     const auto nodes = static_cast<int>(file.addresses.size());
     options.ids =
         cluster::certified_ids({.program = {}, .nodes = nodes, .gateway_ids = file.gateway_ids});

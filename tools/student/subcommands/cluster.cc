@@ -18,6 +18,7 @@
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/system/terminal.h"
+#include "tools/shared/system/text_file.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
 #include "tools/student/subcommands/typed_lines.h"
@@ -175,7 +176,7 @@ bool has_redis_port(const cluster::Setup& setup) {
 
 /// Fills in the options that follow from the cluster file.
 void read_file_into(Options& options) {
-  options.from_file = cluster::read_cluster_file(options.file);
+  options.from_file = cluster::parse_cluster_file(read_text(options.file), options.file);
   options.nodes = static_cast<int>(options.from_file.addresses.size());
   options.spares = 0;
 
