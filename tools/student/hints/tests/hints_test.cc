@@ -90,8 +90,9 @@ TEST(Hints, IgnoreTheLockOfAPageThatIsOpenInEmacs) {
 TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
-  lab::write_with_folders(stage / "1a-sums.md",
-                          "- **1a.1 Carry.** Add [it](x.md)\n  too (§2).\n- **1a.2 Signs.**\n\n"
+  lab::write_with_folders(stage / "lessons/1a-sums/lab.md",
+                          "- **1a.1 Carry.** Add [it](x.md)\n  too (§2).\n- **1a.2 Signs.**\n");
+  lab::write_with_folders(stage / "lessons/1a-sums/README.md",
                           "## Reading\n\n- Ries, 1522.\n- Others.\n");
   lab::write_with_folders(lab::grader_of(stage) / "sums/mutants.md",
                           "## 1_x\nDrops the carry.\nMust fail: A.One\n```diff\n- secret\n```\n");
@@ -99,7 +100,7 @@ TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
   ASSERT_EQ(hints.size(), 2U);
 
   EXPECT_TRUE(
-      hints[0].ends_with("stage1-first/1a-sums.md:\n\n- 1a.1 Carry. Add it\n  too (§2).\n\n"
+      hints[0].ends_with("lessons/1a-sums/lab.md:\n\n- 1a.1 Carry. Add it\n  too (§2).\n\n"
                          "To read more:\n\n- Ries, 1522.\n"))
       << hints[0];
   EXPECT_NE(hints[1].find(":\n\n- Drops the carry.\n\n"), std::string::npos) << hints[1];
