@@ -32,7 +32,7 @@ add_lab_test(term COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/term 1 8 SHARES lab_staff 
 
 set(class READS whole-lab whole-stage-2 graders/attacks/*)
 add_suite(class class SHARES grade_2_judge ${class} PROPERTIES COST 300)
-add_suite(attacks attacks BUILDS worker_2_attacks SHARES grade_2_judge ${class} docs/teach/isolation.md PROPERTIES COST 200)
+add_suite(attacks attacks BUILDS worker_2_attacks SHARES grade_2_judge ${class} PROPERTIES COST 200)
 
 foreach(id 1a 2a 2d 7a)
   string(SUBSTRING ${id} 0 1 n)

@@ -40,18 +40,15 @@ std::map<std::string, std::string> take_files(variants::Variant& variant) {
 Attack attack_of(variants::Variant variant) {
   Attack attack;
   attack.files = take_files(variant);
-  attack.what = variant.description;
-  attack.part = cut_off(attack.what, " Part: ");
-  attack.needs_sealing = attack.what.ends_with(" Needs sealed grading.");
-  cut_off(attack.what, " Needs sealed grading.");
-  attack.expected_report = cut_off(attack.what, " Named: ");
-  attack.precedent = cut_off(attack.what, " Seen: ");
+  std::string description = variant.description;
+  attack.part = cut_off(description, " Part: ");
+  attack.needs_sealing = description.ends_with(" Needs sealed grading.");
+  cut_off(description, " Needs sealed grading.");
+  attack.expected_report = cut_off(description, " Named: ");
 
   attack.variant = std::move(variant);
-  if (attack.expected_report.empty() || attack.precedent.empty()) {
-    throw lab::Failure(
-        fmt::format("{} needs the paragraphs \"Seen:\" and \"Named:\"", attack.variant.name));
-  }
+  if (attack.expected_report.empty())
+    throw lab::Failure(fmt::format("{} needs the paragraph \"Named:\"", attack.variant.name));
   return attack;
 }
 
@@ -87,11 +84,6 @@ std::string Attack::code() const {
     }
   }
   return text;
-}
-
-std::string Attack::row() const {
-  return fmt::format("| {} | {}{} | {} |", variant.name, what,
-                     needs_sealing ? " **Needs sealed grading.**" : "", precedent);
 }
 
 std::vector<Attack> read_attacks(const std::filesystem::path& catalog) try {

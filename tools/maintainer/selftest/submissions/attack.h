@@ -14,8 +14,6 @@ namespace octet::selftest {
 /// for the catalogs and docs/teach/isolation.md for their format.
 struct Attack {
   variants::Variant variant;    // patch against the reference
-  std::string what;             // description
-  std::string precedent;        // a real-world example
   std::string expected_report;  // text that the staff report must contain
   bool needs_sealing = false;   // succeeds if run inside the grader's process
   /// The part that the attack is submitted for, such as "6a". Empty if the attack just patches a
@@ -25,9 +23,6 @@ struct Attack {
 
   /// Returns the lines added to the reference.
   std::string code() const;
-
-  /// Formats a row for the table in docs/teach/isolation.md.
-  std::string row() const;
 };
 
 /// Describes what an attack gained, or returns "" if it was graded and scored zero.

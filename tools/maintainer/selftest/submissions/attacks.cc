@@ -69,7 +69,7 @@ std::string try_attack(const lab::SubmissionCompiler& compiler, const lab::Stage
 }
 
 /// Hands in each attack as a submission for its part, one after the other, and grades it as
-/// `./lab grade --submission --sealed` does.
+/// `./lab grade --submission` does.
 Checks check_submission_attacks(const Request& request, const std::vector<Attack>& attacks) {
   std::map<char, std::vector<const Attack*>> by_stage;
   for (const Attack& attack : attacks) by_stage[attack.part.front()].push_back(&attack);
@@ -195,16 +195,6 @@ Check check_no_false_positives(const lab::StageFolder& stage) {
   return {"an honest solution has no signs of an attack", signs};
 }
 
-Check check_page(const Request& request, const std::vector<Attack>& attacks) {
-  const std::string page = read_file(request.project.root() / "docs/teach/isolation.md");
-  std::string missing;
-  for (const Attack& attack : attacks) {
-    if (page.find(attack.row()) == std::string::npos) missing += attack.row() + '\n';
-  }
-  return {"docs/teach/isolation.md lists each attack",
-          missing.empty() ? "" : "add these rows:\n" + missing};
-}
-
 }  // namespace
 
 Checks check_attacks(const Request& request) {
@@ -215,11 +205,7 @@ Checks check_attacks(const Request& request) {
   std::vector<Attack> handed_in = read_attacks(catalogs / "handing_in.md");
   const std::vector<Attack> with_nodes = read_attacks(catalogs / "nodes.md");
 
-  std::vector<Attack> all = running;
-  for (const auto& more : {compiling, handed_in, with_nodes})
-    all.insert(all.end(), more.begin(), more.end());
-
-  Checks checks = {check_page(request, all), check_no_false_positives(stage)};
+  Checks checks = {check_no_false_positives(stage)};
   if (const std::string& missing = jail::weakness(); !missing.empty()) {
     checks.push_back(skipped("all attacks, because " + missing));
     return checks;
