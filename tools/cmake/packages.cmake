@@ -4,7 +4,7 @@
 function(missing_packages variable list)
   file(STRINGS ${list} packages)
   list(JOIN packages " " packages)
-  set(advice "sudo apt-get install -y ${packages}")
+  set(advice "sudo tools/without-servers apt-get install -y ${packages}")
   if(EXISTS ${CMAKE_SOURCE_DIR}/.conda)
     set(advice "the setup without root lacks ${packages}, as docs/learn/setup.md explains")
   endif()

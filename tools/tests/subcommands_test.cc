@@ -1,7 +1,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
+#include <cstdlib>
 #include <regex>
 
 #include "runtime/read_file.h"
@@ -240,6 +242,38 @@ TEST(GradeSubcommand, ARejectedSubmissionLabelsABonus) {
   EXPECT_TRUE(has(Terminal().lab(words), "score: 0/5 bonus\n"));
   words.insert(words.end(), {"--part", "4d"});
   EXPECT_TRUE(has(Terminal().lab(words), "score: 0/25\n"));
+}
+
+TEST(GradeSubcommand, ASubmissionNeedsACompleteJail) {
+  const TemporaryFolder programs;
+  const TemporaryFolder submission;
+  std::filesystem::create_symlink("/bin/false", programs.path() / "bwrap");
+  const std::string path = "PATH=" + programs.path().string() + ":" + std::getenv("PATH");
+
+  constexpr auto root = "LAB_ROOT=" OCTET_ROOT;
+  const Captured ran =
+      capture({"env", path, root, OCTET_LAB, "grade", "2a", "--submission", submission.path()});
+  EXPECT_EQ(ran.status, 3);
+  EXPECT_TRUE(has(ran.output, geteuid() == 0 ? "add --weak-jail" : "use --unsealed"));
+}
+
+TEST(ReleaseSubcommand, NeverPassesOverTheCourseFile) {
+  const Terminal terminal;
+  const auto release = [&](Command words) {
+    words.insert(words.begin(), {"release", "--through", "1", "--out", "x"});
+    return terminal.lab(words);
+  };
+  for (const Command& kind : {Command{}, Command{"--update"}, Command{"--gradescope", "1"},
+                              Command{"--exam", "roster.txt", "--seed", "1"}}) {
+    EXPECT_TRUE(has(release(kind), "2 lab: there is no course.yaml here"));
+  }
+
+  const char* const course =
+      "start: 2027-01-01\nassignments: [{name: a, parts: [1a], due: 2027-02-01, weight: 1}]";
+  terminal.write("course.yml", course);
+  EXPECT_TRUE(has(release({"--no-course"}), "2 lab: this would ignore course.yml"));
+  terminal.write("course.yaml", course);
+  EXPECT_TRUE(has(release({}), "course.yml"));
 }
 
 TEST(GradeClassSubcommand, ASecondFormatIsNotTakenForAFolder) {

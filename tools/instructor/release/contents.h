@@ -18,7 +18,7 @@ struct Contents {
   bool has_tutor_instructions = false;         // include instructions for coding assistants
   std::string deadlines = {};                  // the text of deadlines.txt
   std::string hand_in_page = {};               // the text of HANDING-IN.md
-  int major_version = 0;                       // Octet's version; set only by contents_of()
+  std::string version = {};                    // Octet's version; set only by contents_of()
   int safety_cap = grading::default_safety_cap;
   std::vector<std::string> parts = {};         // the included parts; set only by itemized()
   std::vector<std::string> hidden_later = {};  // like hidden_tests, for the stages still to come
@@ -31,6 +31,9 @@ std::string describe(const Contents& contents);
 /// contents_of(). Messages from before version 5.2 name whole stages and have no `parts`.
 std::string message_of(const Contents& contents);
 Contents contents_of(const std::string& message);
+
+/// Returns the line with which message_of() records this version of Octet.
+std::string version_line();
 
 /// Pattern for finding release commits with `git log --grep`.
 inline constexpr auto release_pattern = "^Octet-stages: ";

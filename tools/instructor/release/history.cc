@@ -4,7 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <iterator>
+#include <optional>
+#include <regex>
 #include <set>
 
 #include "runtime/temporary_folder.h"
@@ -45,6 +48,40 @@ Stages as_released(Stages stages, const Git& git, const std::string& commit) {
   return stages;
 }
 
+/// Major, minor and patch.
+using Version = std::array<int, 3>;
+
+std::optional<Version> parse_version(const std::string& text) {
+  static const std::regex numbers(R"((\d{1,6})\.(\d{1,6})\.(\d{1,6}))");
+  std::smatch found;
+  if (!std::regex_match(text, found, numbers)) return std::nullopt;
+  return Version{std::stoi(found[1]), std::stoi(found[2]), std::stoi(found[3])};
+}
+
+/// A record's format is that of the Octet that wrote it. An older Octet might miss some of its
+/// secrets, and would in any case replace the students' files with older ones.
+void check_version(const fs::path& course, const std::string& recorded) {
+  const Version ours = parse_version(octet_version).value();
+  const std::optional<Version> theirs = parse_version(recorded);
+  if (!theirs) {
+    throw lab::Failure(
+        fmt::format("the last release in {} records no valid version; restore its commit message",
+                    course.string()));
+  }
+
+  if (*theirs > ours) {
+    throw lab::Failure(
+        fmt::format("{} was released with Octet {}, but this is {}; update Octet first",
+                    course.string(), recorded, octet_version));
+  }
+  if (theirs->front() != ours.front()) {
+    throw lab::Failure(
+        fmt::format("Octet {0} cannot update a course that uses version {1}; finish it with "
+                    "version {1} (CHANGELOG.md)",
+                    octet_version, theirs->front()));
+  }
+}
+
 /// Returns all modified and untracked files in the work tree.
 std::set<std::string> uncommitted(const Git& git) {
   std::set<std::string> files;
@@ -83,14 +120,7 @@ Contents last_contents(const lab::Project& project, const fs::path& course,
   const Git git(course);
   const std::string release = last_release(course, commit);
   Contents contents = contents_of(git({"log", "-1", "--format=%B", release}));
-
-  const int version = contents.major_version;
-  if (version != std::stoi(octet_version)) {
-    throw lab::Failure(
-        fmt::format("Octet {0} cannot update a course that uses version {1}; finish it with "
-                    "version {1} (CHANGELOG.md)",
-                    octet_version, version));
-  }
+  check_version(course, contents.version);
 
   // A message without a list of parts names whole stages, which means the parts that they had then.
   if (!contents.parts.empty()) return contents;

@@ -10,7 +10,6 @@
 
 #include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
-#include "runtime/version.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/history.h"
 #include "tools/instructor/release/starters.h"
@@ -222,7 +221,7 @@ class HistoryCheck {
   std::vector<std::string> leaks() {
     std::vector<std::string> commits = commits_in(git_, range_);
     const std::vector<std::string> current =
-        commits_in(git_, range_, {fmt::format("--grep=^Octet-version: {}$", octet_version)});
+        commits_in(git_, range_, {fmt::format("--grep=^{}$", version_line())});
     std::erase_if(commits, [&](const std::string& commit) {
       return contains(releases_, commit) && !contains(current, commit);
     });

@@ -15,6 +15,7 @@
 #include "tools/instructor/release/students_tree.h"
 #include "tools/instructor/release/syllabus.h"
 #include "tools/shared/project/release_list.h"
+#include "tools/shared/system/files.h"
 #include "tools/shared/system/interrupt.h"
 #include "tools/student/compare/released.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -24,16 +25,22 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// The autograder needs a few minutes to compile, and Gradescope allows no more than 40.
+constexpr int min_autograder_minutes = 5;
+constexpr int max_autograder_minutes = 40;
+
 struct Options {
   std::string through;
   release::Request request;
   std::string course_file;
+  bool no_course = false;
   std::string out;
   bool update = false;
   bool measures = true;
   bool correct_starters = false;
   std::string check;
   std::string gradescope;
+  release::AutograderOptions autograder;
   exam::Options exam;
   std::string results;
 };
@@ -49,7 +56,7 @@ void print_result(const fs::path& out, const release::Contents& contents,
                   const std::string& exception = "") {
   fmt::print("{} has {}{}\n", out.string(), describe(contents), exception);
 
-  if (!contents.left_out.empty()) fmt::print("Left out: {}\n", fmt::join(contents.left_out, ", "));
+  fmt::print("Parts: {}\n", fmt::join(contents.parts, ", "));
   const std::vector<std::string>& solved = contents.solved_parts;
   if (!solved.empty()) fmt::print("Solved: {}\n", fmt::join(solved, ", "));
   fmt::print("Hints: {}\n", contents.has_hints ? "yes" : "no");
@@ -201,8 +208,17 @@ int make_autograder(const Project& project, const Options& options, const fs::pa
       .left_out = from_file ? release::all_but(project.stages(), course.parts())
                             : options.request.leave_out,
       .safety_cap = course.safety_cap};
-  release::write_autograder(project, stage, contents, release::split_tests(course, stage), out);
+  release::write_autograder(project, stage, contents, release::split_tests(course, stage),
+                            options.autograder, out);
+
   fmt::print("{} is the autograder of stage {}\n", out.string(), stage.number);
+  fmt::print("It needs a timeout of at least {} minutes on Gradescope.\n",
+             options.autograder.minutes);
+  if (!options.autograder.accepts_weak_jail) {
+    fmt::print(
+        "It won't build in an ordinary container, whose jail is incomplete, unless you accept that "
+        "with --weak-jail (docs/teach/platforms.md).\n");
+  }
   return 0;
 }
 
@@ -216,6 +232,7 @@ int make_exam(const Project& project, Options options, const fs::path& out) {
 
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
+  make_private_folder(folder.path() / "exam");
   const std::string summary =
       exam::write_exam(project, options.request, options.exam, folder.path() / "exam");
   fs::rename(folder.path() / "exam", out);
@@ -225,6 +242,34 @@ int make_exam(const Project& project, Options options, const fs::path& out) {
       "key.yaml private.\n",
       out.string(), summary);
   return 0;
+}
+
+/// The course file has the deadlines and the hidden tests, so we do without it only if the
+/// instructor says that she has none, and never pass over a file that looks like one.
+std::optional<plan::Course> choose_course(const Project& project, const Options& options) {
+  std::optional<plan::Course> course =
+      options.no_course ? std::nullopt : plan::find_course(options.course_file, project);
+
+  for (const char* const name : {"course.yaml", "course.yml"}) {
+    if (!options.course_file.empty() || !fs::exists(name)) continue;
+    if (course && fs::equivalent(course->file, name)) continue;
+    throw UsageError(fmt::format(
+        "this would ignore {}; name your course file with --course, or move that one away", name));
+  }
+
+  // These two options exist only for courses without a file.
+  const bool selects_by_option =
+      !options.request.hide.empty() || !options.request.leave_out.empty();
+  if (course && selects_by_option) {
+    throw UsageError(fmt::format("{} determines the parts and the hidden tests; edit it instead",
+                                 course->file.string()));
+  }
+  if (!course && !selects_by_option && !options.no_course) {
+    throw UsageError(
+        "there is no course.yaml here; name your course file with --course, or add --no-course to "
+        "release without deadlines or hidden tests");
+  }
+  return course;
 }
 
 int run_release(const Project& project, Options options) {
@@ -237,11 +282,7 @@ int run_release(const Project& project, Options options) {
 
   release::Request& request = options.request;
   if (!options.through.empty()) request.through = project.stage(options.through).number;
-  request.course = plan::find_course(options.course_file, project);
-  if (request.course && !(request.hide.empty() && request.leave_out.empty())) {
-    throw UsageError(fmt::format("{} determines the parts and the hidden tests; edit it instead",
-                                 request.course->file.string()));
-  }
+  request.course = choose_course(project, options);
 
   const DelayedInterrupt interrupt("run the same command again");
   const fs::path out = (fs::absolute(options.out) / "").lexically_normal().parent_path();
@@ -258,13 +299,19 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--unhide", options.request.unhide)->delimiter(',')->allow_extra_args(false);
   app.add_option("--leave-out", options.request.leave_out)->delimiter(',')->allow_extra_args(false);
   app.add_option("--course", options.course_file);
+  app.add_flag("--no-course", options.no_course)->excludes("--course");
   app.add_option("--out", options.out);
   app.add_flag("--update", options.update);
   app.add_flag("--correct-starters", options.correct_starters)->needs("--update");
 
   app.add_flag("--no-measurements{false}", options.measures);
   app.add_option("--check", options.check);
+
   app.add_option("--gradescope", options.gradescope);
+  app.add_option("--minutes", options.autograder.minutes)
+      ->check(CLI::Range(min_autograder_minutes, max_autograder_minutes))
+      ->needs("--gradescope");
+  app.add_flag("--weak-jail", options.autograder.accepts_weak_jail)->needs("--gradescope");
 
   CLI::Option* const exam = app.add_option("--exam", options.exam.roster)
                                 ->excludes("--update", "--solutions", "--gradescope");

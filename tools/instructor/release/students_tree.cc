@@ -8,11 +8,13 @@
 #include <vector>
 
 #include "runtime/read_file.h"
+#include "runtime/storage/replace_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/left_out.h"
 #include "tools/instructor/release/starters.h"
 #include "tools/instructor/release/texts.h"
+#include "tools/instructor/release/walkthrough.h"
 #include "tools/shared/project/graded_tests.h"
 #include "tools/shared/project/grades.h"
 #include "tools/shared/project/plain.h"
@@ -37,7 +39,7 @@ void check_committed(const Git& git) {
 
   const auto changed =
       git.lines({"diff", "--name-only", "HEAD", "--", ".", ":(exclude,glob)stage*/starter/**",
-                 ":(exclude,glob)stage*/my-tests/**"});
+                 ":(exclude,glob)stage*/my-tests/**", ":(exclude)course.yaml"});
   if (changed.empty()) return;
   const std::string more =
       changed.size() > 1 ? fmt::format(" and {} more", changed.size() - 1) : "";
@@ -77,33 +79,23 @@ Files sort_files(const lab::Project& project, const Git& git, const Stages& stag
   return files;
 }
 
-/// Removes a part's section from a walkthrough, along with its entry in the table of contents.
-void remove_section(std::string& page, const lab::Part& part) {
-  for (const auto& [opening, end] : {std::pair("\n## ", "\n## "), {"\n- [", "\n"}}) {
-    const std::size_t begin = page.find(opening + part.id + " ");
-    if (begin != page.npos) page.erase(begin, page.find(end, begin + 1) - begin);
-  }
-}
-
-/// Removes every folder of our solutions that no part in `solved` links, and the walkthrough
-/// sections of the other parts.
+/// Removes every folder of our solutions that no part in `solved` links, and leaves only the public
+/// sections of the walkthrough.
 void withhold_solutions(const fs::path& tree, lab::StageFolder stage,
                         const std::set<std::string>& solved) {
   stage.folder = tree / stage.folder.filename();
   const fs::path folder = stage.folder / "reference";
-  std::string page = try_read_file(folder / "README.md").value_or("");
+  if (const fs::path page = folder / "README.md"; fs::exists(page))
+    lab::write_file(page, public_walkthrough(lab::Page::load(page), stage, solved));
+
   std::set<fs::path> kept;
   for (const lab::Part& part : stage.compiled_parts()) {
-    if (!solved.contains(part.id)) {
-      remove_section(page, part);
-      continue;
-    }
+    if (!solved.contains(part.id)) continue;
     const fs::path ours = reference_for(stage, part);
     kept.insert({folder, ours, ours / part.folder});
     for (const std::string& linked : part.links) kept.insert(ours / linked);
   }
 
-  if (!page.empty()) lab::write_file(folder / "README.md", page);
   // The Python solution covers the same parts as the plain Raft.
   if (!kept.contains(plain_reference(stage))) fs::remove_all(folder / "python");
   for (const fs::path& ours : {plain_reference(stage), folder}) {
@@ -173,7 +165,8 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
 }
 
 void write_autograder(const lab::Project& project, const lab::StageFolder& stage, Contents contents,
-                      const TestSplit& tests, const fs::path& zip) {
+                      const TestSplit& tests, const AutograderOptions& options,
+                      const fs::path& zip) {
   contents.through = stage.number;
   contents.solutions = stage.number - 1;
   if (syllabus(project.stages(), contents).back().parts.empty()) {
@@ -190,11 +183,15 @@ void write_autograder(const lab::Project& project, const lab::StageFolder& stage
   if (!stage.left_out.empty()) {
     for (const lab::Part& part : stage.parts) grade += " --part " + part.id;
   }
-  for (const fs::path script : {"Dockerfile", "setup.sh", "run_autograder", "withhold.py"}) {
+  if (options.accepts_weak_jail) grade += " --weak-jail";
+
+  for (const fs::path script : {"Dockerfile", "setup.sh", "run_autograder", "results.py"}) {
     const fs::path file = folder.path() / script;
     fs::copy_file(project.root() / "tools/instructor/release/gradescope" / script, file);
-    const std::string text = std::regex_replace(read_file(file), std::regex("grade STAGE"), grade);
-    lab::write_file(file, std::regex_replace(text, std::regex("STAGE"), number));
+    std::string text = std::regex_replace(read_file(file), std::regex("grade STAGE"), grade);
+    text = std::regex_replace(text, std::regex("STAGE"), number);
+    text = std::regex_replace(text, std::regex("MINUTES"), std::to_string(options.minutes));
+    lab::write_file(file, text);
   }
 
   if (!tests.hidden.empty())
@@ -204,7 +201,8 @@ void write_autograder(const lab::Project& project, const lab::StageFolder& stage
   const Git git(folder.path());
   git({"init", "--quiet", "--template="});
   git({"add", "--all"});
-  git({"archive", "--format=zip", "--output", fs::absolute(zip), git({"write-tree"})});
+  git({"archive", "--output", "autograder.zip", git({"write-tree"})});
+  replace_file(zip, read_file(folder.path() / "autograder.zip"), private_file);
 }
 
 }  // namespace octet::release

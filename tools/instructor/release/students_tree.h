@@ -15,11 +15,17 @@ namespace octet::release {
 std::set<std::string> write_students_tree(const lab::Project& project, const Contents& contents,
                                           const std::filesystem::path& tree);
 
+struct AutograderOptions {
+  int minutes = 10;  // the assignment's timeout on Gradescope, whose default this is
+  bool accepts_weak_jail = false;
+};
+
 /// Writes the zip file from which Gradescope builds a sealed autograder for `stage.parts`. It
 /// contains the scripts in tools/instructor/release/gradescope/ and a tree with all graded tests
 /// and our solutions to earlier stages. `contents` provides the course's parts and policies.
 /// Students won't see hidden tests until grades are published.
 void write_autograder(const lab::Project& project, const lab::StageFolder& stage, Contents contents,
-                      const TestSplit& tests, const std::filesystem::path& zip);
+                      const TestSplit& tests, const AutograderOptions& options,
+                      const std::filesystem::path& zip);
 
 }  // namespace octet::release

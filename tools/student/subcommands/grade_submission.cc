@@ -5,6 +5,7 @@
 #include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
+#include "tools/shared/project/build.h"
 #include "tools/shared/submission/sealed.h"
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/submission/submission_compiler.h"
@@ -34,12 +35,13 @@ int compile_and_grade(const GradingJob& job, const Submission& submission) {
     fmt::print(stderr, "Suspicious code in this submission:\n{}\n", findings);
   }
 
+  if (job.build.sealed) {
+    build(job.project, {.target = "octet_jail", .owner = "the grader", .title = "the jail"});
+    check_jail(job.settings.accepts_weak_jail);
+  }
   const SubmissionCompiler compiler(job.project, with_only(job.stage, job.parts()),
                                     job.build.sealed);
-  if (job.build.sealed) {
-    check_jail(job.settings.accepts_weak_jail);
-    check_hidden(job.project, job.stage);
-  }
+  if (job.build.sealed) check_hidden(job.project, job.stage);
 
   const TemporaryFolder folder;
   Command grader = compiler

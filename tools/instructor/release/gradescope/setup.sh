@@ -10,5 +10,8 @@ hide() {
 }
 
 hide
-./lab grade STAGE --sealed --submission stageSTAGE-*/starter --list
+if ! ./lab grade STAGE --submission stageSTAGE-*/starter --list; then
+  echo "If the jail is incomplete here, and you accept that, add --weak-jail to ./lab release --gradescope." >&2
+  exit 1
+fi
 hide # also covers the new build output

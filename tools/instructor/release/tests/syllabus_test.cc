@@ -118,13 +118,15 @@ TEST(LeftOut, APartIsSolvedOnlyOnRequest) {
   const ReleaseFixture fixture;
   fixture.write("stage1-first/reference/products/times.h", "");
   fixture.write("stage1-first/reference/README.md",
-                "<!-- needs 1b. -->\n- [1a S](#1a-s)\n- [1b P](#1b-p)\n## 1b P\nb\n## 1a S\n");
+                "- [1b P](#1b-p)\n## 1b P\nb\n## 1a S\n<!-- needs 1b. -->\n");
   fixture.add_products();
 
   fixture.release({.through = 1, .solutions = 1, .left_out = {"1b"}});
   EXPECT_FALSE(fixture.has("stage1-first/reference/products"));
-  EXPECT_EQ(fixture.text("stage1-first/reference/README.md"),
-            "> **Your course leaves out part 1b**.\n- [1a S](#1a-s)\n## 1a S\n");
+  const std::string walkthrough = fixture.text("stage1-first/reference/README.md");
+  EXPECT_EQ(walkthrough.substr(walkthrough.find("## ")),
+            "## 1a S\n> **Your course leaves out part 1b**.\n");
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "1b P", walkthrough);
 
   merge(fixture.course(), fixture.draft({.through = 1, .solved_parts = {"1b"}}));
   EXPECT_TRUE(fixture.has("stage1-first/reference/products"));

@@ -81,7 +81,7 @@ bool needs_commit(const std::string& command) {
 /// True if a command failed only for lack of privileges, in which case we skip it. A missing
 /// package is no excuse when running as root, because ./lab should have installed it.
 bool lacks_rights(const std::string& output) {
-  return (geteuid() != 0 && output.find("sudo apt-get install") != output.npos) ||
+  return (geteuid() != 0 && output.find("apt-get install") != output.npos) ||
          output.find("cannot make hosts in network namespaces") != output.npos;
 }
 
