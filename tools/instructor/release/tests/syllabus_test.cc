@@ -107,7 +107,7 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
       << readme;
   EXPECT_TRUE(readme.ends_with("\n\nSee part\n1b [not assigned].\n")) << readme;
 
-  EXPECT_EQ(fixture.given().left_out, (Words{"1b", "2"}));
+  EXPECT_EQ(fixture.given().parts, Words{"1a"});
   EXPECT_EQ(fixture.given().hidden_tests, Words{"Sums.Hard"});
 
   merge(fixture.course(), fixture.draft({.through = 1}));
