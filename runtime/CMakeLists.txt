@@ -46,7 +46,8 @@ if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/worlds.cmake)  # released with the first s
 endif()
 
 # Sanitized builds. Linking these as objects makes them take precedence over the libraries above.
-existing(libraries octet_asio octet_runtime octet_process octet_codec octet_worlds octet_net octet_runner octet_tcp)
+existing(libraries octet_asio octet_runtime octet_files octet_process octet_codec octet_worlds octet_net octet_storage
+         octet_runner octet_tcp)
 foreach(sanitizer ${sanitizers})
   add_library(octet_sanitized_${sanitizer} INTERFACE)
   target_link_libraries(octet_sanitized_${sanitizer} INTERFACE octet_crash_report Isal::isal $<TARGET_NAME_IF_EXISTS:octet_tls>)
@@ -61,4 +62,4 @@ foreach(sanitizer ${sanitizers})
   endforeach()
 endforeach()
 
-add_folders(cluster examples hosts http keys plot resp tcp/fuzz tests)
+add_folders(cluster examples hosts http keys plot resp storage/fuzz storage/tests tcp/fuzz tests)

@@ -60,18 +60,26 @@ target_link_libraries(octet_narration PUBLIC octet_worlds PRIVATE octet_strict f
 
 add_subdirectory(tls)
 
+# Files with a version, and logs of checksummed records.
+add_library(octet_storage STATIC
+  storage/append_log.cc
+  storage/crc32c.cc
+  storage/file_format.cc
+  storage/flush_mark.cc
+  storage/record_file.cc)
+target_link_libraries(octet_storage PUBLIC octet_files PRIVATE octet_runtime octet_strict fmt::fmt Isal::isal)
+
 # Runs nodes with real sockets and files. Graders link this rather than octet_tcp.
 add_library(octet_runner STATIC
-  storage/crc32c.cc
   storage/disk_ids.cc
   storage/file_disk.cc
   storage/first_members.cc
-  storage/record_file.cc
+  storage/rollback_detector.cc
   tcp/backlog.cc
   tcp/frames.cc
   tcp/link.cc
   tcp/runner.cc)
-target_link_libraries(octet_runner PUBLIC octet_net octet_worlds PRIVATE octet_strict fmt::fmt Isal::isal)
+target_link_libraries(octet_runner PUBLIC octet_net octet_storage octet_worlds PRIVATE octet_strict fmt::fmt)
 
 # Adds the command line, control port and TLS that a standalone node process needs.
 add_library(octet_tcp STATIC tcp/control.cc tcp/control_connection.cc tcp/endpoints.cc tcp/operator.cc tcp/process.cc

@@ -28,17 +28,6 @@ fs::path folder_of(const fs::path& file) {
   return file.has_parent_path() ? file.parent_path() : ".";
 }
 
-/// Makes the directory entry of `file` durable.
-void flush_name(const fs::path& file, Survives survives) {
-  if (survives == Survives::process_crash) return;
-
-  const Descriptor folder(open(folder_of(file).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  check_written(folder.is_open(), file);
-
-  // EINVAL means that this file system, such as a network share, has no way to flush a folder.
-  check_written(fsync(folder.number()) == 0 || errno == EINVAL, file);
-}
-
 std::string draft_prefix(const fs::path& file) {
   constexpr std::size_t max_name_bytes = 200;  // leaves room for our suffix within NAME_MAX
   return "." + file.filename().string().substr(0, max_name_bytes) + ".draft-";
@@ -94,7 +83,7 @@ void replace_file(const fs::path& file, std::string_view contents, fs::perms if_
   draft.write(contents, survives);
 
   check_written(std::rename(draft.path().c_str(), file.c_str()) == 0, file);
-  flush_name(file, survives);
+  flush_folder_of(file, survives);
 }
 
 bool create_file(const fs::path& file, std::string_view contents, fs::perms permissions) {
@@ -106,7 +95,7 @@ bool create_file(const fs::path& file, std::string_view contents, fs::perms perm
   if (!is_linked && errno == EEXIST) return false;
   check_written(is_linked, file);
 
-  flush_name(file, Survives::power_failure);
+  flush_folder_of(file, Survives::power_failure);
   return true;
 }
 
@@ -120,8 +109,18 @@ void create_folder(const fs::path& folder, Survives survives) {
     // Another process may be creating the same folder.
     const bool is_created = mkdir(partial.c_str(), ACCESSPERMS) == 0;
     check_written(is_created || (errno == EEXIST && fs::is_directory(partial)), partial);
-    flush_name(partial, survives);
+    flush_folder_of(partial, survives);
   }
+}
+
+void flush_folder_of(const fs::path& file, Survives survives) {
+  if (survives == Survives::process_crash) return;
+
+  const Descriptor folder(open(folder_of(file).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  check_written(folder.is_open(), file);
+
+  // EINVAL means that this file system, such as a network share, has no way to flush a folder.
+  check_written(fsync(folder.number()) == 0 || errno == EINVAL, file);
 }
 
 void remove_drafts(const fs::path& file) {

@@ -34,6 +34,10 @@ void replace_file(const std::filesystem::path& file, std::string_view contents,
 void create_folder(const std::filesystem::path& folder,
                    Survives survives = Survives::power_failure);
 
+/// Makes the directory entry of `file` durable, as is necessary after renaming it.
+void flush_folder_of(const std::filesystem::path& file,
+                     Survives survives = Survives::power_failure);
+
 /// Removes the hidden drafts that killed writers of `file` have left beside it. The caller must be
 /// the file's only writer.
 void remove_drafts(const std::filesystem::path& file);

@@ -156,7 +156,7 @@ void run(const Arguments& arguments, const Program& program) {
   report_links(runner, arguments);
 
   if (torn > 0) {
-    std::fprintf(stderr, "node %u: a crash left an incomplete record; removed its %zu bytes\n",
+    std::fprintf(stderr, "node %u: a crash left an incomplete write; removed its %zu bytes\n",
                  arguments.id, torn);
   }
 

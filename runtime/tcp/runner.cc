@@ -39,8 +39,14 @@ Runner::Runner(asio::io_context& io, RunnerOptions options, std::unique_ptr<AnyN
       io_(io),
       node_(std::move(node)),
       disk_(std::move(disk)),
+      durable_(disk_->position()),
       acceptor_(io, net::endpoint_of(options_.listen)),
       not_full_(io, asio::steady_timer::time_point::max()) {
+  if (const auto& ids = options_.disk_ids) {
+    const auto start = ids->is_fresh_copy() ? std::nullopt : std::optional(durable_);
+    rollbacks_.emplace(start, ids->is_gateway());
+  }
+
   for (const auto& [id, address] : options_.peers) {
     const NodeId peer = id;
     const LinkOptions link{
@@ -107,6 +113,7 @@ Hello Runner::own_hello(NodeId peer) const {
   for (const std::string& schema : options_.message_types)
     hello.message_types.push_back(crc32c(schema));
   if (options_.disk_ids) hello.disks = options_.disk_ids->pair_for(peer);
+  if (rollbacks_) hello.rollbacks = rollbacks_->report_for(peer);
   return hello;
 }
 
@@ -114,22 +121,24 @@ Hello Runner::own_hello(NodeId peer) const {
 /// cluster or sends an invalid frame.
 asio::awaitable<void> Runner::receive(std::shared_ptr<net::Stream> stream) {
   FrameReader frames(*stream);
-  const std::optional<NodeId> peer = co_await identify(*stream, frames);
-  if (!peer) co_return;
+  const std::optional<Hello> hello = co_await identify(*stream, frames);
+  if (!hello) co_return;
 
-  const NodeId from = *peer;
+  const NodeId from = hello->from;
   const std::string name = "node " + std::to_string(from.value);
   const std::string closed = "closed a connection from " + name + ": ";
-  while (const auto message = co_await next(frames, closed)) {
+  while (auto message = co_await next(frames, closed)) {
     co_await wait_for_capacity();
     if (cut_.contains(from)) continue;
+
     const auto deliver = [&] { return node_->deliver(*message, from, *this, effects_); };
-    if (!handle(deliver)) on_refusal("dropped a message from " + name + " that cannot be decoded");
+    if (take_position(*hello, *message) && handle(deliver)) continue;
+    on_refusal("dropped a message from " + name + " that cannot be decoded");
   }
 }
 
-/// Performs the handshake and returns the peer's id, or nullopt on rejection or disconnection.
-asio::awaitable<std::optional<NodeId>> Runner::identify(net::Stream& stream, FrameReader& frames) {
+/// Performs the handshake and returns the peer's Hello, or nullopt on rejection or disconnection.
+asio::awaitable<std::optional<Hello>> Runner::identify(net::Stream& stream, FrameReader& frames) {
   const Connections::Entry stranger(strangers_, stream.socket());
   const std::string refused = "refused a connection: ";
   asio::error_code error;
@@ -143,17 +152,17 @@ asio::awaitable<std::optional<NodeId>> Runner::identify(net::Stream& stream, Fra
   if (!codec::try_decode(*first, hello)) hello.magic.clear();  // makes validate() fail
 
   std::string wrong = validate(hello, stream);
-  if (wrong.empty() && options_.disk_ids && !options_.disk_ids->admit(hello.from, hello.disks)) {
+  if (wrong.empty() && !admit(hello)) {
     wrong = "node " + std::to_string(hello.from.value) + " has lost its records";
   }
-  if (wrong.empty()) co_return hello.from;
+  if (wrong.empty()) co_return hello;
   on_refusal(refused + wrong);
   co_return std::nullopt;
 }
 
 /// Returns the reason for rejecting a peer, or "" to accept it. We avoid quoting untrusted strings.
 std::string Runner::validate(const Hello& hello, net::Stream& stream) const {
-  if (hello.magic != Hello().magic) return "the peer is not an Octet node";
+  if (hello.magic != Hello().magic) return "the peer is not an Octet node of this version";
   if (hello.protocol != options_.protocol) return "the node uses another protocol";
 
   const std::vector<NodeId>& ours = options_.first_members;
@@ -169,6 +178,27 @@ std::string Runner::validate(const Hello& hello, net::Stream& stream) const {
            " uses different message types; run the same code and protocol on all machines";
   }
   return "";
+}
+
+/// Returns false if the peer has lost records, and throws LostRecords if this node has.
+bool Runner::admit(const Hello& hello) {
+  if (!options_.disk_ids) return true;
+  return options_.disk_ids->admit(hello.from, hello.disks) &&
+         rollbacks_->admit(hello.from, hello.rollbacks);
+}
+
+/// Removes the sender's log position from the end of `message`, returning false if it is missing.
+bool Runner::take_position(const Hello& hello, Bytes& message) {
+  if (hello.rollbacks.run == 0) return true;
+  if (message.size() < sizeof(LogPosition)) return false;
+
+  const std::size_t begin = message.size() - sizeof(LogPosition);
+  LogPosition position;
+  decode(std::string_view(message).substr(begin), position);
+  message.resize(begin);
+
+  if (rollbacks_) rollbacks_->observe(hello.from, {hello.rollbacks.run, position});
+  return true;
 }
 
 asio::awaitable<std::optional<Bytes>> Runner::next(FrameReader& frames,
@@ -245,15 +275,16 @@ void Runner::write_batch() {
     } catch (const std::exception& error) {
       failure = error.what();
     }
-    asio::post(io_, [this, failure] {
+    asio::post(io_, [this, failure, position = disk_->position()] {
       // Stop the node, which can't safely make promises once the disk's contents are unknown.
       if (!failure.empty()) throw DiskError(failure);
-      finish_batch();
+      finish_batch(position);
     });
   });
 }
 
-void Runner::finish_batch() {
+void Runner::finish_batch(LogPosition position) {
+  durable_ = position;
   backlog_.finish_batch();
   while (auto effect = backlog_.take_ready()) transmit(std::move(*effect));
   write_batch();
@@ -288,6 +319,7 @@ void Runner::transmit(AnyEffect effect) {
     };
     asio::post(io_, [this, arrive] { when_not_full(arrive); });
   } else if (const auto link = links_.find(effect.to); link != links_.end()) {
+    if (rollbacks_) effect.bytes += encode(durable_);
     link->second->send(effect.bytes);
   } else {
     on_refusal("dropped a message to node " + std::to_string(effect.to.value) +

@@ -32,7 +32,7 @@ struct RunnerOptions {
   std::map<NodeId, net::Address> peers;         // excludes this node
   net::Transport transport = net::plain_tcp;    // use tls::mutual_tls() between machines
   std::vector<std::string> message_types = {};  // schemas, checked against the peers'
-  std::shared_ptr<DiskIds> disk_ids = {};       // optional; detects lost disks
+  std::shared_ptr<DiskIds> disk_ids = {};       // optional; detects lost and outdated disks
   /// Initial membership, which all nodes must agree on; an empty list skips the check.
   std::vector<NodeId> first_members = {};
 };
@@ -92,14 +92,16 @@ class Runner final : public Environment {
  private:
   Hello own_hello(NodeId peer) const;
   asio::awaitable<void> receive(std::shared_ptr<net::Stream> stream);
-  asio::awaitable<std::optional<NodeId>> identify(net::Stream& stream, FrameReader& frames);
+  asio::awaitable<std::optional<Hello>> identify(net::Stream& stream, FrameReader& frames);
   asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view error_prefix,
                                              std::uint32_t limit = max_frame);
   std::string validate(const Hello& hello, net::Stream& stream) const;
+  bool admit(const Hello& hello);
+  bool take_position(const Hello& hello, Bytes& message);
   void perform(AnyEffect effect);
   void set_timer(const AnyEffect& effect);
   void write_batch();
-  void finish_batch();
+  void finish_batch(LogPosition position);
   void transmit(AnyEffect effect);
 
   template <class Event>
@@ -113,6 +115,8 @@ class Runner final : public Environment {
   asio::io_context& io_;
   std::unique_ptr<AnyNode> node_;
   std::unique_ptr<Disk> disk_;
+  LogPosition durable_;                        // where the last finished write ended
+  std::optional<RollbackDetector> rollbacks_;  // only with disk ids
   asio::ip::tcp::acceptor acceptor_;
   std::map<NodeId, std::shared_ptr<Link>> links_;
   Connections strangers_{max_strangers};

@@ -1,6 +1,5 @@
 #include "runtime/tls/certificates.h"
 
-#include <fcntl.h>
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
@@ -10,6 +9,8 @@
 #include <random>
 #include <stdexcept>
 #include <system_error>
+
+#include "runtime/storage/replace_file.h"
 
 namespace octet::tls {
 namespace {
@@ -62,18 +63,18 @@ Identity issue(const std::string& name, const Identity* authority) {
 
 /// Files that contain a private key are readable only by their owner.
 void save(const fs::path& path, const Identity& identity) {
-  const int number =
-      open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, identity.key ? 0600 : 0644);
-  if (number < 0)
-    throw std::system_error(errno, std::generic_category(), "cannot write " + path.string());
+  const File pem(BIO_new(BIO_s_mem()), BIO_free);
+  const bool is_encoded =
+      pem && PEM_write_bio_X509(pem.get(), identity.certificate.get()) &&
+      (!identity.key || PEM_write_bio_PrivateKey(pem.get(), identity.key.get(), nullptr, nullptr, 0,
+                                                 nullptr, nullptr));
+  require(is_encoded, "write " + path.string());
 
-  const File file(BIO_new_fd(number, BIO_CLOSE), BIO_free);
-  const bool is_written =
-      PEM_write_bio_X509(file.get(), identity.certificate.get()) &&
-      (!identity.key || PEM_write_bio_PrivateKey(file.get(), identity.key.get(), nullptr, nullptr,
-                                                 0, nullptr, nullptr));
-  if (!is_written) fs::remove(path);
-  require(is_written, "write " + path.string());
+  char* text = nullptr;
+  const auto size = static_cast<std::size_t>(BIO_get_mem_data(pem.get(), &text));
+  const fs::perms permissions = identity.key ? private_file : static_cast<fs::perms>(0644);
+  if (create_file(path, {text, size}, permissions)) return;
+  throw std::system_error(EEXIST, std::generic_category(), "cannot write " + path.string());
 }
 
 Identity load(const fs::path& path) {

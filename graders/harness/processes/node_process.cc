@@ -25,7 +25,7 @@ using asio::ip::tcp;
 class SlowDisk final : public Disk {
  public:
   explicit SlowDisk(const NodeSpec& spec)
-      : file_(spec.data, spec.protocol, FileDisk::Survives::process_crash) {}
+      : file_(spec.data, spec.protocol, Survives::process_crash) {}
 
   std::vector<Bytes> read() const override { return file_.read(); }
   void write(std::span<const AnyEffect> writes) override {

@@ -1,6 +1,5 @@
 #include "runtime/storage/file_disk.h"
 
-#include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
@@ -9,9 +8,7 @@
 #include <iterator>
 #include <system_error>
 
-#include "runtime/descriptor.h"
 #include "runtime/read_file.h"
-#include "runtime/storage/record_file.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/tests/error_of.h"
 
@@ -50,12 +47,6 @@ void write_three(const fs::path& folder) {
   disk.write(std::vector{persist(three[0]), persist(three[1]), persist(three[2])});
 }
 
-/// Returns the file's contents without the zero padding.
-std::string written_to(const Folder& folder) {
-  const std::string content = read_file(folder.records());
-  return content.substr(0, content.find_last_not_of('\0') + 1);
-}
-
 TEST(FileDisk, ACompactReplacesTheRecordsOfItsOwner) {
   const Folder folder;
   FileDisk disk(folder.path(), "test");
@@ -69,27 +60,6 @@ TEST(FileDisk, ACompactReplacesTheRecordsOfItsOwner) {
   inner.owner = "a";
   disk.write(std::vector{inner});
   EXPECT_EQ(disk.read(), (std::vector<Bytes>{"two", "three", "new"}));
-}
-
-TEST(FileDisk, ATornLastRecordIsCutOff) {
-  const Folder folder;
-  write_three(folder.path());
-  const std::string whole = written_to(folder);
-  const std::size_t last = record_header_bytes + three[2].size();
-
-  for (std::size_t torn = 1; torn < last; ++torn) {
-    // The length of the file may have become durable before its bytes.
-    for (const std::size_t zeros : {0U, 100U}) {
-      overwrite(folder.records(), whole.substr(0, whole.size() - torn) + std::string(zeros, '\0'));
-      const std::size_t left = written_to(folder).size() - (whole.size() - last);
-
-      FileDisk disk(folder.path(), "test");
-      EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1]}));
-      EXPECT_EQ(disk.torn_bytes(), left);
-      disk.write(std::vector{persist("next")});
-      EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1], "next"}));
-    }
-  }
 }
 
 TEST(FileDisk, TheFileGrowsByWholeBlocks) {
@@ -146,36 +116,8 @@ TEST(FileDisk, TwoProcessesCannotShareIt) {
   EXPECT_EQ(problem(folder.path()), "another process uses the data in " + folder.path().string());
 }
 
-TEST(FileDisk, ACrashDuringACompactLeavesTheOldRecords) {
-  const Folder folder;
-  write_three(folder.path());
-  overwrite(folder.path() / "records.new", "half a new fi");
-  FileDisk disk(folder.path(), "test");
-  EXPECT_EQ(disk.read(), three);
-  disk.write(std::vector{compact({"new"})});
-  EXPECT_EQ(disk.read(), std::vector<Bytes>{"new"});
-}
-
 auto open_descriptors() {
   return std::distance(fs::directory_iterator("/proc/self/fd"), fs::directory_iterator());
-}
-
-TEST(FileDisk, AFailedCompactLeavesTheRecordsAndTheirFile) {
-  const Folder folder;
-  write_three(folder.path());
-  fs::create_directory(folder.path() / "records.new");  // blocks the temporary file
-
-  Descriptor other;
-  {
-    FileDisk disk(folder.path(), "test");
-    EXPECT_THROW(disk.write(std::vector{compact({"new"})}), std::system_error);
-    other = Descriptor(open("/dev/null", O_RDONLY | O_CLOEXEC));
-    disk.write(std::vector{persist("four")});
-    EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1], three[2], "four"}));
-  }
-
-  EXPECT_NE(fcntl(other.number(), F_GETFD), -1)
-      << "FileDisk closed a descriptor that it does not own";
 }
 
 TEST(FileDisk, AFullDiskLeavesNoDescriptorOpen) {
@@ -194,16 +136,6 @@ TEST(FileDisk, AFullDiskLeavesNoDescriptorOpen) {
   setrlimit(RLIMIT_FSIZE, &unlimited);
   std::signal(SIGXFSZ, previous);
   EXPECT_EQ(open_descriptors(), before);
-}
-
-TEST(RecordFile, AnySingleChangedByteIsNoticed) {
-  std::string file;
-  for (const Bytes& record : three) record_file::append(file, {"owner", record});
-  for (std::size_t at = 0; at < file.size(); ++at) {
-    std::string changed = file;
-    changed[at] = static_cast<char>(changed[at] ^ 0x10);
-    EXPECT_LT(record_file::scan(changed).valid_bytes, file.size()) << "byte " << at;
-  }
 }
 
 }  // namespace

@@ -249,7 +249,7 @@ TEST(TcpProcess, RejectsPeersThatSendGarbage) {
   EXPECT_EQ(errors,
             (std::vector<std::string>{
                 "node 1: refused a connection: the frame length exceeds the limit",
-                "node 1: refused a connection: the peer is not an Octet node",
+                "node 1: refused a connection: the peer is not an Octet node of this version",
                 "node 1: refused a connection: the node uses another protocol",
                 "node 1: refused a connection: the node does not belong to this cluster",
                 "node 1: dropped a message from node 2 that cannot be decoded",

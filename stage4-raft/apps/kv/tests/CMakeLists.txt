@@ -4,3 +4,4 @@ add_unit_tests(kv_cluster_test cluster_test.cc hosts_test.cc
            OCTET_KV_GATEWAY=demo_4_kv_gateway_reference
            OCTET_LAB=lab
   LABELS reference)
+target_compile_definitions(kv_cluster_test PRIVATE OCTET_FIXTURES="${CMAKE_CURRENT_SOURCE_DIR}/fixtures")

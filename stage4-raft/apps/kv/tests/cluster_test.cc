@@ -146,6 +146,42 @@ TEST_P(LostDisk, StopsAServerUntilItGetsACopyOfTheLeadersFolder) {
 
 INSTANTIATE_TEST_SUITE_P(AnyLog, LostDisk, testing::Values("raft", "multi-paxos", "vr", "zab"));
 
+TEST(Store, AServerWithABackupOfItsOwnFolderStops) {
+  Store store;
+  RedisClient client(store.resp());
+  const std::filesystem::path folder = store.setup().data / "3";
+  const std::filesystem::path backup = store.setup().data / "backup";
+  store.type("kill 3");
+  copy(folder, backup, std::filesystem::copy_options::recursive);
+  store.restart("3");
+
+  // Without server 1, a write needs the acknowledgment of server 3.
+  store.type("pause 1");
+  ASSERT_EQ(client.ask("SET x acknowledged"), "OK");
+  ASSERT_EQ(client.ask("SET y acknowledged"), "OK");
+  store.type("kill 3");
+  store.type("resume 1");
+
+  remove_all(folder);
+  rename(backup, folder);
+  store.type("restart 3");
+  ASSERT_TRUE(store.wait_for_text("has lost its last records and must not take part"));
+  EXPECT_EQ(client.ask("GET x"), "acknowledged");
+}
+
+TEST(Store, OpensTheFoldersOfVersion530) {
+  Store store;
+  for (const std::string node : {"1", "2", "3", "gateway"}) store.type("kill " + node);
+  remove_all(store.setup().data);
+  std::filesystem::copy(OCTET_FIXTURES "/5.3.0", store.setup().data,
+                        std::filesystem::copy_options::recursive);
+  for (const std::string node : {"1", "2", "3", "gateway"}) store.restart(node);
+
+  RedisClient client(store.resp());
+  EXPECT_EQ(client.ask("GET text"), "written by 5.3.0");
+  EXPECT_EQ(client.ask("INCR count"), "4");
+}
+
 TEST(Store, AnswersComeInTheOrderOfTheRequests) {
   Store store;
   RedisClient client(store.resp());

@@ -1,0 +1,87 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "runtime/descriptor.h"
+#include "runtime/storage/file_format.h"
+#include "runtime/storage/flush_mark.h"
+#include "runtime/storage/log_position.h"
+#include "runtime/storage/replace_file.h"
+
+namespace octet {
+
+/// A file of records that only grows until it is replaced as a whole. Records are durable when the
+/// call that wrote them returns, and a crash during append() preserves a prefix of the new ones.
+///
+/// A failed write throws std::system_error, and the log remains usable: the next call first removes
+/// whatever the failure has left behind.
+///
+/// The file consists of the format's header, the records (record_file.h), and zeros up to the end
+/// of a block. Beside it, NAME.flushed holds the FlushMark and serves as a lock.
+class AppendLog {
+ public:
+  using Records = std::vector<std::string>;
+
+  struct Options {
+    FileFormat format;
+    /// Converts the contents of a file without a header, which are empty if the file doesn't exist.
+    /// Without this function, such a file is refused.
+    std::function<Records(std::string_view contents)> migrate = {};
+    /// Only data that is useless after a reboot should settle for the crash of a process.
+    Survives survives = Survives::power_failure;
+  };
+
+  /// Opens the log, creating it and its folder if necessary, and removes a torn last write.
+  ///
+  /// Throws LostRecords if records are damaged or missing, and DiskError if the file has another
+  /// format or version or is in use. In all these cases, the file is left as it was.
+  AppendLog(std::filesystem::path path, Options options);
+
+  /// Returns all records. Throws LostRecords if they have been damaged since we wrote them.
+  Records read() const;
+
+  /// Flushes once for all the records (group commit).
+  void append(const Records& records);
+
+  /// Replaces all records atomically. After an exception, the log has either the old or the new.
+  void replace(const Records& records);
+
+  LogPosition position() const { return {mark_.rewrites, mark_.end}; }
+
+  /// Size of the torn write that the constructor removed, if any.
+  std::size_t torn_bytes() const { return torn_bytes_; }
+
+ private:
+  enum class State { clean, append_failed, replace_failed };
+
+  bool needs_header() const;
+  std::string read_header() const;
+  void check_header(std::string_view contents) const;
+  void lock();
+  void recover();
+  void repair();
+  void truncate();
+  void write_at(const Descriptor& file, std::size_t offset, std::string_view bytes) const;
+  void flush(const Descriptor& file) const;
+  void flush_mark(const FlushMark& mark);
+  void advance_mark(const FlushMark& mark);
+  std::optional<FlushMark> stored_mark() const;
+
+  std::filesystem::path path_;
+  std::filesystem::path mark_path_;
+  Options options_;
+  Descriptor mark_file_;
+  Descriptor file_;
+  FlushMark mark_;  // `end` is where the next record goes
+  State state_ = State::clean;
+  std::size_t torn_bytes_ = 0;
+};
+
+}  // namespace octet
