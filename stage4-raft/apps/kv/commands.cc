@@ -14,6 +14,16 @@ resp::Parsed<Action> incrby(const Request& command) {
   return Action(Add{command[1], *number});
 }
 
+/// Computes the size that ClientConfig::max_bytes limits.
+struct SizeOf {
+  std::size_t operator()(const Get& get) const { return get.key.size(); }
+  std::size_t operator()(const Put& put) const { return put.key.size() + put.value.size(); }
+  std::size_t operator()(const Append& add) const { return add.key.size() + add.value.size(); }
+  std::size_t operator()(const Cas& cas) const {
+    return cas.key.size() + cas.expected.size() + cas.value.size();
+  }
+};
+
 struct ReplyFormatter {
   std::string operator()(const Value& got) const {
     return got.value.empty() ? resp::nil() : resp::bulk(got.value);
@@ -57,6 +67,15 @@ std::optional<std::int64_t> number_of(const std::string& value) {
 
 std::string answer(const ClientOutput& end) {
   return std::visit(ReplyFormatter(), end);
+}
+
+std::string answer_for(const Operation& operation, const ClientOutput& end) {
+  const std::size_t limit = ClientConfig().max_bytes;
+  if (std::holds_alternative<Failed>(end) && std::visit(SizeOf(), operation) > limit) {
+    return resp::error("FAILED the key and values exceed the limit of " + std::to_string(limit) +
+                       " bytes");
+  }
+  return answer(end);
 }
 
 }  // namespace octet::kv::demo

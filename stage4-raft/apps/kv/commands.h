@@ -40,4 +40,7 @@ std::optional<std::int64_t> number_of(const std::string& value);
 /// Formats the outcome of a call as a RESP reply.
 std::string answer(const ClientOutput& end);
 
+/// Like answer(), but names the client's size limit if that is why `operation` has failed.
+std::string answer_for(const Operation& operation, const ClientOutput& end);
+
 }  // namespace octet::kv::demo

@@ -29,7 +29,9 @@ std::vector<std::string> apply_increments(const std::vector<std::int64_t>& numbe
 }  // namespace
 
 Gateway::Gateway(asio::io_context& io, CallStore call)
-    : call_(std::move(call)), additions_(io, [this](std::string key, Numbers numbers) {
+    : call_(std::move(call)),
+      value_limit_(call_),
+      additions_(io, [this](std::string key, Numbers numbers) {
         return add(std::move(key), std::move(numbers));
       }) {}
 
@@ -41,7 +43,14 @@ asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request) {
   if (const auto* add = std::get_if<Add>(&action)) {
     co_return co_await additions_.reply_to(add->key, add->number);
   }
-  co_return answer(co_await call_(std::get<Operation>(action)));
+
+  const auto& operation = std::get<Operation>(action);
+  if (const auto* append = std::get_if<Append>(&operation)) {
+    co_return co_await value_limit_.append(*append);
+  }
+
+  const ClientOutput end = co_await call_(operation);
+  co_return answer_for(operation, end);
 }
 
 /// Applies a batch of increments using a compare-and-swap loop. Since we retry only when another

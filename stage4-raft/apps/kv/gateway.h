@@ -3,13 +3,13 @@
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <vector>
 
 #include "runtime/resp/batches.h"
 #include "runtime/resp/request_reader.h"
 #include "stage4-raft/api/kv.h"
+#include "stage4-raft/apps/kv/value_limit.h"
 
 namespace octet::kv::demo {
 
@@ -17,9 +17,6 @@ namespace octet::kv::demo {
 /// retries. This hides failover from Redis clients at the cost of an extra hop per call.
 class Gateway {
  public:
-  /// Submits an operation to the client node and returns the outcome.
-  using CallStore = std::function<asio::awaitable<ClientOutput>(const Operation&)>;
-
   Gateway(asio::io_context& io, CallStore call);
 
   /// Executes one of the commands listed in commands.h and returns the reply.
@@ -31,6 +28,7 @@ class Gateway {
   asio::awaitable<std::vector<std::string>> add(std::string key, Numbers numbers);
 
   CallStore call_;
+  ValueLimit value_limit_;
   resp::Batches<std::int64_t> additions_;
 };
 
