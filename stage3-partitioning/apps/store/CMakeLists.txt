@@ -10,7 +10,7 @@ add_library(app_store STATIC
   report_text.cc)
 target_link_libraries(app_store
   PUBLIC octet_resp
-  PRIVATE octet_strict CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE octet_storage octet_strict CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json)
 
 add_unit_tests(store_test
   tests/public/commands_test.cc

@@ -1,14 +1,19 @@
 #include "stage3-partitioning/apps/store/map_file.h"
 
-#include <fstream>
+#include <sstream>
 #include <stdexcept>
 #include <string>
 #include <utility>
 
+#include "runtime/read_file.h"
+#include "runtime/storage/file_format.h"
+#include "runtime/storage/replace_file.h"
 #include "stage3-partitioning/apps/store/maps.h"
 
 namespace octet::store::demo {
 namespace {
+
+const FileFormat maps_format{.name = "maps", .version = 1};
 
 std::optional<SlotMap> next_map(std::istream& in) {
   std::string line;
@@ -20,10 +25,15 @@ std::optional<SlotMap> next_map(std::istream& in) {
 
 MapFile::MapFile(std::filesystem::path folder, const SlotMap& initial_map)
     : folder_(std::move(folder)), maps_{initial_map, initial_map} {
-  std::filesystem::create_directories(folder_);
-  std::ifstream in(folder_ / "maps");
-  if (!in) return;
+  const std::filesystem::path file = folder_ / "maps";
+  create_folder(folder_);
+  if (!exists(file)) return;
 
+  // Until Octet 5.3, the file had the same lines but no header.
+  std::string contents = read_file(file);
+  if (maps_format.version_of(contents, file) > 0) contents.erase(0, maps_format.header().size());
+
+  std::istringstream in(contents);
   const auto before = next_map(in);
   const auto now = next_map(in);
   const auto fits = [&](const std::optional<SlotMap>& map) {
@@ -31,20 +41,16 @@ MapFile::MapFile(std::filesystem::path folder, const SlotMap& initial_map)
            map->owners.size() == initial_map.owners.size();
   };
   if (!fits(before) || !fits(now)) {
-    throw std::runtime_error("the maps in " + (folder_ / "maps").string() +
+    throw std::runtime_error("the maps in " + file.string() +
                              " are corrupt or belong to a different cluster");
   }
   maps_ = {*now, *before};
 }
 
 void MapFile::add(const SlotMap& next) {
-  const std::filesystem::path temporary = folder_ / "maps.new";
-  std::ofstream out(temporary);
-  out << slots::demo::to_string(maps_.now) << "\n" << slots::demo::to_string(next) << "\n";
-  out.close();
-  if (!out) throw std::runtime_error("cannot write " + temporary.string());
-
-  std::filesystem::rename(temporary, folder_ / "maps");
+  const std::string lines =
+      slots::demo::to_string(maps_.now) + "\n" + slots::demo::to_string(next) + "\n";
+  replace_file(folder_ / "maps", maps_format.header() + lines);
   maps_ = {next, maps_.now};
 }
 

@@ -11,7 +11,7 @@ namespace octet::store::demo {
 class MapFile {
  public:
   /// Loads the saved maps, defaulting to `initial_map`. Throws std::runtime_error if the file is
-  /// malformed or uses a different slot layout.
+  /// malformed, has a newer format, or uses a different slot layout.
   MapFile(std::filesystem::path folder, const SlotMap& initial_map);
 
   const Maps& maps() const { return maps_; }

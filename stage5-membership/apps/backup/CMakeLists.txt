@@ -1,2 +1,2 @@
 add_library(app_backup INTERFACE)
-target_link_libraries(app_backup INTERFACE app_kv octet_redis_client)
+target_link_libraries(app_backup INTERFACE app_kv octet_redis_client octet_storage)

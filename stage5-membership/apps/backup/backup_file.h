@@ -10,6 +10,7 @@
 #include "runtime/codec/bytes.h"
 #include "runtime/read_file.h"
 #include "runtime/storage/crc32c.h"
+#include "runtime/storage/file_format.h"
 #include "stage5-membership/api/raft.h"
 
 /// This demo is outside namespace octet::raft, so that a student's names can't hide the demo's.
@@ -37,9 +38,11 @@ inline Bytes encode_backup(const Backup& backup) {
 }
 
 /// Parses the output of encode_backup(), or throws a DecodeError that refers to the input as
-/// `name`.
+/// `name`. A backup from a newer release causes a DiskError.
 inline Backup decode_backup(const Bytes& bytes, const std::string& name) {
-  if (!bytes.starts_with(backup_header)) throw DecodeError(name + " is not a backup of this store");
+  if (FileFormat{"backup", 1}.version_of(bytes, name) == 0) {
+    throw DecodeError(name + " is not a backup of this store");
+  }
 
   const std::size_t header_bytes = sizeof(backup_header) - 1 + sizeof(std::uint32_t);
   const Bytes body = bytes.substr(std::min(header_bytes, bytes.size()));
@@ -54,8 +57,11 @@ inline Backup decode_backup(const Bytes& bytes, const std::string& name) {
 
 inline Backup read_backup(const std::filesystem::path& file) {
   if (!std::ifstream(file)) throw std::system_error(errno, std::generic_category(), file);
-  const bool is_plausible = is_regular_file(file) && file_size(file) <= max_backup_bytes;
-  return decode_backup(is_plausible ? read_file(file) : "", file);
+  if (!is_regular_file(file) || file_size(file) > max_backup_bytes) {
+    throw DecodeError(file.string() +
+                      " is not a backup of this store, which is a file of at most 32 MiB");
+  }
+  return decode_backup(read_file(file), file);
 }
 
 }  // namespace octet::backup::demo

@@ -9,7 +9,7 @@ add_library(app_locks STATIC
   shared_file.cc
   scenario.cc)
 target_link_libraries(app_locks
-  PUBLIC octet_fleet octet_redis_client octet_resp
+  PUBLIC octet_fleet octet_redis_client octet_resp octet_storage
   PRIVATE octet_strict fmt::fmt)
 
 find_path(ZOOKEEPER_INCLUDE_DIR zookeeper/zookeeper.h)

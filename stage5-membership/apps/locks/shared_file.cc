@@ -1,6 +1,8 @@
 #include "stage5-membership/apps/locks/shared_file.h"
 
-#include <fstream>
+#include <fmt/format.h>
+
+#include <sstream>
 #include <stdexcept>
 #include <utility>
 
@@ -18,16 +20,20 @@ const std::string usage =
 
 SharedFile::SharedFile(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                        std::filesystem::path path, bool has_fence)
-    : path_(std::move(path)), has_fence_(has_fence), server_(io, listen, [this] {
+    : file_(std::move(path), {.format = {"shared-file", 1}, .survives = Survives::process_crash}),
+      has_fence_(has_fence),
+      server_(io, listen, [this] {
         return [this](const resp::Request& request) -> asio::awaitable<std::string> {
           co_return handle_request(request);
         };
       }) {}
 
 std::vector<Line> SharedFile::lines() const {
-  std::ifstream file(path_);
   std::vector<Line> all;
-  for (Line line; file >> line.number >> line.worker >> line.token;) all.push_back(line);
+  for (const std::string& record : file_.read()) {
+    Line& line = all.emplace_back();
+    std::istringstream(record) >> line.number >> line.worker >> line.token;
+  }
   return all;
 }
 
@@ -48,10 +54,7 @@ std::string SharedFile::handle_request(const resp::Request& request) try {
 
 std::string SharedFile::append(const Line& line) {
   const bool is_written = admits(line.token);
-  if (is_written) {
-    std::ofstream(path_, std::ios::app)
-        << line.number << ' ' << line.worker << ' ' << line.token << '\n';
-  }
+  if (is_written) file_.append({fmt::format("{} {} {}", line.number, line.worker, line.token)});
   on_append(line, is_written);
   return is_written ? resp::simple("OK") : refusal;
 }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "runtime/resp/server.h"
+#include "runtime/storage/append_log.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::locks::demo {
@@ -48,7 +49,7 @@ class SharedFile {
   std::string append(const Line& line);
   bool admits(std::uint64_t token);
 
-  const std::filesystem::path path_;
+  AppendLog file_;
   const bool has_fence_;
   std::unique_ptr<AnyFence> fence_ = make_fence();
   resp::Server server_;

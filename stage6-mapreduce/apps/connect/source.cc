@@ -1,58 +1,36 @@
 #include "stage6-mapreduce/apps/connect/source.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <unistd.h>
 
-#include <cerrno>
-#include <fstream>
 #include <random>
 #include <stdexcept>
-#include <system_error>
 #include <utility>
 
 #include "runtime/codec/bytes.h"
-#include "runtime/descriptor.h"
 #include "runtime/read_file.h"
+#include "runtime/storage/file_format.h"
+#include "runtime/storage/replace_file.h"
 #include "stage6-mapreduce/api/topics.h"
 
 namespace octet::connect {
 namespace {
 
-constexpr std::string_view magic = "octet offsets 2\n";
-
-void check(bool succeeded, const std::filesystem::path& path) {
-  if (!succeeded) throw std::system_error(errno, std::generic_category(), "write " + path.string());
-}
-
-void flush(const std::filesystem::path& path, int flags) {
-  const Descriptor file(open(path.c_str(), flags | O_CLOEXEC));
-  check(file.is_open() && fsync(file.number()) == 0, path);
-}
+const FileFormat offsets_format{.name = "offsets", .version = 2};
 
 /// Returns nullopt if the file doesn't exist, and throws std::runtime_error if it is malformed.
 std::optional<Intent> load_intent(const std::filesystem::path& file) try {
   if (!std::filesystem::exists(file)) return std::nullopt;
   const std::string content = read_file(file);
-  if (!content.starts_with(magic)) throw DecodeError("unrecognized file header");
+  const std::string header = offsets_format.header();
+  if (offsets_format.version_of(content, file) == 0 || !content.starts_with(header)) {
+    throw DecodeError("unrecognized file header");
+  }
+
   Intent intent;
-  decode(std::string_view(content).substr(magic.size()), intent);
+  decode(std::string_view(content).substr(header.size()), intent);
   return intent;
 } catch (const DecodeError&) {
   throw std::runtime_error(file.string() + " is not a valid offsets file");
-}
-
-/// Replaces the saved intent atomically and durably, so that a crash leaves either the old or the
-/// new one.
-void save_intent(const std::filesystem::path& file, const Intent& intent) {
-  const std::filesystem::path next = file.string() + ".new";
-  std::ofstream out(next, std::ios::binary | std::ios::trunc);
-  out << magic << encode(intent);
-  out.close();
-  check(out.good(), next);
-  flush(next, O_WRONLY);
-  std::filesystem::rename(next, file);
-  flush(std::filesystem::absolute(file).parent_path(), O_RDONLY | O_DIRECTORY);
 }
 
 /// Returns a random ID of about 46 bits, which leaves room for the epoch that brokers append.
@@ -78,7 +56,11 @@ Source::Source(const Settings& settings, Logger log)
 }
 
 Intent Source::initial_intent() {
-  if (const auto saved = load_intent(settings_.offsets)) return *saved;
+  if (const auto saved = load_intent(settings_.offsets)) {
+    remove_drafts(settings_.offsets);
+    return *saved;
+  }
+
   Intent intent;
   intent.producer = new_producer_id();
   intent.sequences.assign(producer_.partitions(), 0);
@@ -96,7 +78,7 @@ bool Source::send_next(bool is_final) try {
   if (chunk.records.empty()) return false;
   intent_.end = chunk.end;
   intent_.key_column = settings_.key_column;
-  save_intent(settings_.offsets, intent_);
+  replace_file(settings_.offsets, offsets_format.header() + encode(intent_));
   send(chunk);
   return true;
 } catch (const Incomplete& problem) {

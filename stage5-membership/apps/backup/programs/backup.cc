@@ -1,15 +1,12 @@
 // Backs up the store from snapshots_node.cc to a file, or restores such a file into a new cluster.
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include <CLI/CLI.hpp>
 #include <random>
 
-#include "runtime/descriptor.h"
 #include "runtime/net/options.h"
 #include "runtime/resp/redis_client.h"
-#include "runtime/temporary_folder.h"
+#include "runtime/storage/replace_file.h"
 #include "runtime/text/count_of.h"
 #include "stage5-membership/apps/backup/backup_file.h"
 
@@ -18,26 +15,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void check(bool succeeded, const fs::path& path) {
-  if (succeeded) return;
-  if (errno == EEXIST) throw std::runtime_error(path.string() + " exists; choose a new name");
-  throw std::system_error(errno, std::generic_category(), "cannot write " + path.string());
+std::runtime_error name_in_use(const fs::path& path) {
+  return std::runtime_error(path.string() + " exists; choose a new name");
 }
 
-/// Makes the directory entry for `path` durable.
-void fsync_parent(const fs::path& path) {
-  const Descriptor folder(open(canonical(path).parent_path().c_str(), O_RDONLY));
-  check(folder.is_open() && fsync(folder.number()) == 0, path);
-}
-
-/// Creates `file` atomically, using link() because rename() would overwrite an existing file.
 void write_exclusive(const fs::path& file, const Backup& backup) {
-  const TemporaryFolder staging(absolute(file).parent_path());
-  const fs::path temporary = staging.path() / "draft";
-  const Descriptor out(creat(temporary.c_str(), 0600));
-  check(out.is_open() && out.write_all(encode_backup(backup)) && fsync(out.number()) == 0, file);
-  check(link(temporary.c_str(), file.c_str()) == 0, file);
-  fsync_parent(file);
+  if (!create_file(file, encode_backup(backup), private_file)) throw name_in_use(file);
 
   fmt::print("{} has {}, as of entry {}\n", file.string(), count_of(backup.values.size(), "key"),
              backup.index - Index{0});
@@ -56,8 +39,9 @@ void restore(const fs::path& file, const fs::path& folder) {
   Backup backup = read_backup(file);
   std::random_device random;
   backup.cluster = std::uniform_int_distribution<std::uint64_t>()(random);
-  check(mkdir(folder.c_str(), 0777) == 0, folder);
-  fsync_parent(folder);
+
+  if (exists(folder)) throw name_in_use(folder);
+  create_folder(folder);
   write_exclusive(folder / origin_name, backup);
 }
 

@@ -26,13 +26,13 @@ class FolderWatch {
     throw std::system_error(errno, std::generic_category(), "watch " + folder.string());
   }
 
-  /// Waits for an event on the named file, discarding events for other files.
+  /// Waits for an event on a file whose name begins with `name`, discarding other events.
   void wait_for(const std::string& name) {
     while (true) {
       while (names_.empty()) read_events();
       const std::string next = names_.front();
       names_.pop_front();
-      if (next == name) return;
+      if (next.starts_with(name)) return;
     }
   }
 
@@ -97,7 +97,7 @@ TEST(Kafka, ASourceSendsEachLineOnceThoughItIsKilled) {
     FolderWatch watch(brokers.path());
     ChildProcess source = brokers.start(connect);
     for (int intents = 0; intents <= kill; ++intents) watch.wait_for("test.offsets");
-    if (kill % 2 == 1) watch.wait_for("test.offsets.new");
+    if (kill % 2 == 1) watch.wait_for(".test.offsets.draft-");
     source.kill();
   }
 

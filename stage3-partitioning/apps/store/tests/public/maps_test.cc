@@ -52,8 +52,28 @@ TEST(Maps, TheFileRemembersTheLastTwo) {
 
   EXPECT_THROW(store::demo::MapFile(folder.path(), make_initial_map({1, 2})), std::runtime_error);
 
+  std::ofstream(folder.path() / "maps") << "octet maps 2\n"
+                                        << to_string(first) << "\n"
+                                        << to_string(second) << "\n";
+  EXPECT_THROW(store::demo::MapFile(folder.path(), first), std::runtime_error);
+
   std::ofstream(folder.path() / "maps") << "something else\n";
   EXPECT_THROW(store::demo::MapFile(folder.path(), first), std::runtime_error);
+}
+
+TEST(Maps, TheFileOfVersion530IsStillRead) {
+  const TemporaryFolder folder;
+  std::ofstream(folder.path() / "maps")
+      << "map 1 3 1 2 3 2 3 1 3 1 2 1 2 3 2 3 1 3 1 2 1 2 3 2 3 1 "
+         "3 1 2 1 2 3 2 3 1 3 1 2 1 2 3 2 3 1 3 1 2 1 2 3\n"
+         "map 2 3 3 2 3 2 3 1 3 1 2 1 2 3 2 3 1 3 1 2 1 2 3 2 3 1 "
+         "3 1 2 1 2 3 2 3 1 3 1 2 1 2 3 2 3 1 3 1 2 1 2 3\n";
+
+  const SlotMap first = make_initial_map({1, 2, 3});
+  const store::demo::MapFile file(folder.path(), first);
+  EXPECT_EQ(file.maps().before, first);
+  EXPECT_EQ(file.maps().now.epoch, Epoch{2});
+  EXPECT_EQ(file.maps().now.owners[0], NodeId{3});
 }
 
 }  // namespace
