@@ -2,6 +2,7 @@
 
 #include <poll.h>
 
+#include <stdexcept>
 #include <utility>
 
 namespace octet::service::app::postgres {
@@ -19,9 +20,13 @@ Task<std::string> ClientConnection::handshake() {
 
   for (;;) {
     while (received().size() < header_bytes || received().size() < read_uint32(received())) {
-      const bool is_valid_length =
-          received().size() < length_bytes || read_uint32(received()) <= max_startup_bytes;
-      if (!is_valid_length || !co_await receive()) co_return "";
+      if (received().size() >= length_bytes && read_uint32(received()) > max_startup_bytes) {
+        const std::string text = "the startup message exceeds the limit of " +
+                                 std::to_string(max_startup_bytes) + " bytes";
+        co_await hang_up("54000", text);
+        co_return "";
+      }
+      if (!co_await receive()) co_return "";
     }
 
     const std::string startup(received().substr(0, read_uint32(received())));
@@ -44,7 +49,11 @@ std::optional<Batch> ClientConnection::next_request() {
     // we discard everything before the next Sync or Terminate, as PostgreSQL does.
     const std::string_view ends = is_discarding_ ? "SX" : "QSFXH";
     const Batch request = complete_messages(received(), ends);
-    if (ends.find(request.last) == ends.npos) return std::nullopt;
+    if (ends.find(request.last) == ends.npos) {
+      check_size(request);
+      return std::nullopt;
+    }
+
     is_flushed_ = request.last == 'H';
     if (std::exchange(is_discarding_, false)) {
       consume(request.bytes.size() - message(request.last, "").size());
@@ -56,6 +65,19 @@ std::optional<Batch> ClientConnection::next_request() {
   }
 }
 
+/// Refuses a request as soon as its next message announces that it won't fit into our buffer.
+void ClientConnection::check_size(const Batch& so_far) {
+  constexpr std::size_t head_bytes = 5;  // the type and the length
+
+  const std::string_view next = received().substr(so_far.bytes.size());
+  const std::size_t next_bytes =
+      next.size() < head_bytes ? head_bytes : std::size_t{1} + read_uint32(next.substr(1));
+  if (so_far.bytes.size() + next_bytes <= max_received_bytes) return;
+
+  throw std::length_error("the request exceeds the limit of " + std::to_string(max_received_bytes) +
+                          " bytes");
+}
+
 bool ClientConnection::has_disconnected() {
   pollfd client{.fd = socket().native_handle(), .events = POLLRDHUP, .revents = 0};
   return poll(&client, 1, 0) > 0;
@@ -65,6 +87,12 @@ Task<bool> ClientConnection::fail(std::string_view code, std::string_view text) 
   on_error();
   const std::string answer = error_message(code, text) + (is_flushed_ ? "" : ready_message());
   co_return co_await send(answer);
+}
+
+Task<void> ClientConnection::hang_up(std::string_view code, std::string_view text) {
+  const std::string answer = error_message(code, text, "FATAL");
+  co_await send(answer);
+  close();
 }
 
 }  // namespace octet::service::app::postgres

@@ -19,7 +19,8 @@ class ClientConnection : public Stream {
   Task<std::string> handshake();
 
   /// Returns the next request if it has arrived in full, leaving the caller to consume() the bytes.
-  /// Requests are terminated by Query, Sync, FunctionCall, Terminate or Flush.
+  /// Requests are terminated by Query, Sync, FunctionCall, Terminate or Flush. Throws
+  /// std::length_error if the request exceeds max_received_bytes.
   std::optional<Batch> next_request();
 
   /// Notes that the current request has failed. If it ended with Flush, the protocol requires us to
@@ -33,7 +34,12 @@ class ClientConnection : public Stream {
   /// client has disconnected.
   Task<bool> fail(std::string_view code, std::string_view text);
 
+  /// Sends a fatal error and closes the connection.
+  Task<void> hang_up(std::string_view code, std::string_view text);
+
  private:
+  void check_size(const Batch& so_far);
+
   bool is_flushed_ = false;  // the current request ends with Flush
   bool is_discarding_ = false;
 };

@@ -8,10 +8,16 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
-#include <fstream>
 #include <random>
+#include <sstream>
 #include <stdexcept>
 #include <system_error>
+
+#include "runtime/parse.h"
+#include "runtime/read_file.h"
+#include "runtime/storage/disk_error.h"
+#include "runtime/storage/file_format.h"
+#include "runtime/storage/replace_file.h"
 
 namespace octet::service::app::postgres {
 namespace {
@@ -37,18 +43,18 @@ bool is_world_searchable(fs::path folder) {
   return true;
 }
 
-/// Replaces the file atomically, so that readers never see a partial write.
-void write(const fs::path& file, const std::string& text) {
-  const fs::path temporary = file.string() + ".new";
-  std::ofstream(temporary) << text << "\n";
-  fs::permissions(temporary, fs::perms::owner_read | fs::perms::owner_write);
-  fs::rename(temporary, file);
+/// Returns "" if the file doesn't exist.
+std::string first_word(const fs::path& file) {
+  std::string word;
+  if (exists(file)) std::istringstream(read_file(file)) >> word;
+  return word;
 }
 
-std::string read(const fs::path& file) {
-  std::string text;
-  std::ifstream(file) >> text;
-  return text;
+bool has_databases(const Layout& layout) {
+  for (std::uint32_t id = 1; id <= Layout::servers; ++id) {
+    if (exists(layout.folder / layout.name_of(id))) return true;
+  }
+  return false;
 }
 
 std::string random_password() {
@@ -66,18 +72,22 @@ void Layout::prepare(const fs::path& data) {
   }
 
   const bool is_root = geteuid() == 0;
-  fs::create_directories(data);
+  create_folder(data);
   folder = fs::absolute(data) / "postgres";
   if (is_root && !is_world_searchable(fs::absolute(data))) {
     folder = fs::path(postgres_user().pw_dir) / "octet";
   }
-  fs::create_directories(folder);
+  claim_folder(folder, {.name = "postgres", .version = 1});
   fs::permissions(folder, fs::perms::owner_all);
 
-  if (!fs::exists(folder / "password")) {
-    write(folder / "password", random_password());
-    set_primary(1);
+  // Once there are databases, we must not guess: every server but the primary discards its data.
+  if (!has_databases(*this)) {
+    if (password().empty())
+      replace_file(folder / "password", random_password() + "\n", private_file);
+    if (first_word(folder / "primary").empty()) set_primary(1);
   }
+  if (password().empty()) throw DiskError((folder / "password").string() + " is missing or empty");
+  primary();
 
   if (!is_root) return;
   const auto change_owner = [&](const fs::path& file) {
@@ -89,15 +99,21 @@ void Layout::prepare(const fs::path& data) {
 }
 
 std::string Layout::password() const {
-  return read(folder / "password");
+  return first_word(folder / "password");
 }
 
 NodeId Layout::primary() const {
-  return static_cast<std::uint32_t>(std::stoul(read(folder / "primary")));
+  const fs::path file = folder / "primary";
+  const std::uint32_t id = to_integer<std::uint32_t>(first_word(file)).value_or(0);
+  if (id >= 1 && id <= servers) return id;
+
+  throw DiskError(file.string() +
+                  " doesn't name the primary; write the number of the server with "
+                  "the latest data into it (1 to 3), or delete its folder to start over");
 }
 
 void Layout::set_primary(NodeId server) const {
-  write(folder / "primary", std::to_string(server.value));
+  replace_file(folder / "primary", std::to_string(server.value) + "\n", private_file);
 }
 
 void drop_privileges() {

@@ -30,14 +30,14 @@ struct Layout {
   /// Creates `folder` under `data`, generating a password on first use. Because PostgreSQL won't
   /// run as root, a root process gives the folder to the user "postgres" and places it in that
   /// user's home if `data` is inaccessible. Throws std::runtime_error if PostgreSQL is not
-  /// installed.
+  /// installed, or if the folder is damaged or belongs to a newer release.
   void prepare(const std::filesystem::path& data);
 
   /// Returns the password of the PostgreSQL superuser.
   std::string password() const;
 
   /// Returns the current primary, which is stored on disk so that a starting server can learn its
-  /// role.
+  /// role. Throws DiskError if the file names no server.
   NodeId primary() const;
   void set_primary(NodeId server) const;
 };

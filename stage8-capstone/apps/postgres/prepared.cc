@@ -59,7 +59,10 @@ std::string PreparedStatements::missing(std::string_view request, Statements& kn
     }
   }
 
-  if (statements_.size() > max_statements) throw std::runtime_error("too many prepared statements");
+  if (statements_.size() > max_statements) {
+    throw std::length_error("the session exceeds the limit of " + std::to_string(max_statements) +
+                            " prepared statements");
+  }
   return messages;
 }
 

@@ -107,10 +107,7 @@ Task<RelayStatus> relay(ClientConnection& client, Batch& request, ServerConnecti
     co_return response.is_in_transaction() ? RelayStatus::in_transaction : RelayStatus::complete;
   }
 
-  if (!response.is_between_messages()) co_return RelayStatus::client_lost;
-  const bool is_sent = co_await client.fail(
-      "08007", "lost the connection to the server; the statement may have been executed");
-  co_return is_sent ? RelayStatus::complete : RelayStatus::client_lost;
+  co_return response.is_between_messages() ? RelayStatus::interrupted : RelayStatus::client_lost;
 }
 
 }  // namespace octet::service::app::postgres

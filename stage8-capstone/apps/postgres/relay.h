@@ -12,6 +12,7 @@ enum class RelayStatus : std::uint8_t {
   in_transaction,  // like complete, but a transaction is still open
   refused,         // the server returned an error, which we withheld from the client
   server_lost,     // the server disconnected before we sent anything to the client
+  interrupted,     // the server disconnected, and may have executed the request
   client_lost,     // the client disconnected or was left with a partial message
 };
 

@@ -4,12 +4,12 @@
 #include <cerrno>
 #include <chrono>
 #include <cstdlib>
-#include <fstream>
 #include <system_error>
 #include <thread>
 #include <vector>
 
 #include "runtime/process/child_process.h"
+#include "runtime/storage/replace_file.h"
 #include "stage8-capstone/apps/postgres/processes.h"
 
 namespace octet::service::app::postgres {
@@ -36,8 +36,10 @@ bool create(const Layout& layout, const fs::path& data) {
   const bool is_made =
       run({program("initdb"), "--pgdata", data, "--username=postgres", "--encoding=UTF8",
            "--locale=C.UTF-8", "--auth=scram-sha-256", "--pwfile", layout.folder / "password"});
-  return is_made && (std::ofstream(data / "pg_hba.conf") << access_rules).flush() &&
-         run({"sh", "-c", create_database, program("postgres"), data});
+  if (!is_made) return false;
+
+  replace_file(data / "pg_hba.conf", access_rules);
+  return run({"sh", "-c", create_database, program("postgres"), data});
 }
 
 bool copy(const Layout& layout, const fs::path& data) {
@@ -56,6 +58,7 @@ bool make_data(const Layout& layout, NodeId server, const fs::path& data) {
   if (!is_made) return false;
   fs::remove_all(data);
   fs::rename(temporary, data);
+  flush_folder_of(data);
   return true;
 }
 

@@ -1,6 +1,7 @@
 #include "stage8-capstone/apps/postgres/session.h"
 
 #include <exception>
+#include <stdexcept>
 
 #include "stage8-capstone/apps/postgres/statement.h"
 
@@ -43,6 +44,17 @@ Session::~Session() {
 
 Task<void> Session::run(std::string_view key) {
   if (!co_await handshake(key)) co_return;
+
+  std::string exceeded_limit;
+  try {
+    co_await serve_requests();
+  } catch (const std::length_error& error) {
+    exceeded_limit = error.what();
+  }
+  if (!exceeded_limit.empty()) co_await client_.hang_up("54000", exceeded_limit);
+}
+
+Task<void> Session::serve_requests() {
   for (;;) {
     std::optional<Batch> request = client_.next_request();
     if (!request) {
@@ -111,15 +123,32 @@ Task<RelayStatus> Session::serve(Batch& request) {
   }
 
   RelayStatus status = co_await answer(request);
-  if (!is_answered(status)) {
-    // SQLSTATE 40001 tells the client that the request had no effect and can be retried.
-    const bool is_sent = co_await client_.fail("40001", last_error_);
-    status = is_sent ? RelayStatus::complete : RelayStatus::client_lost;
+  if (!is_answered(status) || status == RelayStatus::interrupted) {
+    status = co_await report_failure(status, is_standalone && statement.commits_itself);
   }
 
   release_slot();
   const bool has_lost_connection = is_pinned_ && (!connection_ || !connection_->is_open());
   co_return has_lost_connection ? RelayStatus::client_lost : status;
+}
+
+/// Tells the client that no server has answered. If the request could be part of a transaction, we
+/// also hang up, as a crashed server would. Otherwise, a client that carried on after the error
+/// would have each of the transaction's remaining statements committed on its own.
+Task<RelayStatus> Session::report_failure(RelayStatus status, bool is_own_transaction) {
+  std::string code = is_own_transaction ? "40001" : "08006";  // both imply that nothing happened
+  if (status == RelayStatus::interrupted) {
+    code = "08007";
+    last_error_ = "lost the connection to the server; the statement may have been executed";
+  }
+
+  if (!is_own_transaction) {
+    co_await client_.hang_up(code, last_error_);
+    co_return RelayStatus::client_lost;
+  }
+
+  const bool is_sent = co_await client_.fail(code, last_error_);
+  co_return is_sent ? RelayStatus::complete : RelayStatus::client_lost;
 }
 
 /// If `sql` is a SET that a driver sends routinely, adds the setting to the startup message and

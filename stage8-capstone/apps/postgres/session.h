@@ -43,10 +43,12 @@ class Session {
 
  private:
   Task<bool> handshake(std::string_view key);
+  Task<void> serve_requests();
   void release_slot();
   Task<RelayStatus> serve(Batch& request);
   Task<RelayStatus> answer(Batch& request);
   Task<RelayStatus> forward(Batch& request, Statement routed);
+  Task<RelayStatus> report_failure(RelayStatus status, bool is_own_transaction);
   bool add_to_startup(std::string_view sql);
   bool may_change_connection();
   Statement read_for_router();

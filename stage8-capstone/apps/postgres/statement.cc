@@ -87,7 +87,13 @@ std::vector<std::string> split(const std::string& sql) {
 
 Classification classify(std::string_view sql) {
   const std::vector<std::string> statements = split(std::string(sql));
-  if (statements.size() == 1) return classify_one(ParseTree(statements.front()));
+  if (statements.size() == 1) {
+    const ParseTree tree(statements.front());
+    Classification one = classify_one(tree);
+    one.commits_itself = tree.has(R"("stmt":)") && !tree.is("TransactionStmt");
+    return one;
+  }
+
   for (const std::string& statement : statements) {
     if (changes_connection(ParseTree(statement))) return {.changes_connection = true};
   }

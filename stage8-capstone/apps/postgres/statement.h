@@ -20,6 +20,9 @@ struct Classification {
 
   /// Whether the statement is a read without function calls, which cannot change connection state.
   bool is_stateless = false;
+
+  /// Whether we know that this is a single statement that doesn't begin a transaction block.
+  bool commits_itself = false;
 };
 
 Classification classify(std::string_view sql);

@@ -10,7 +10,6 @@ namespace octet::service::app::postgres {
 namespace {
 
 constexpr std::size_t initial_buffer = 8 << 10;  // the size of PostgreSQL's send buffer
-constexpr std::size_t max_buffer = 64 << 20;
 
 }  // namespace
 
@@ -32,7 +31,7 @@ Task<bool> Stream::send(std::string_view bytes) {
 /// resume, which saves a system call.
 Task<bool> Stream::receive() {
   co_await asio::post(socket_.get_executor(), use_task);
-  if (end_ == buffer_.size()) buffer_.resize(std::min(2 * end_, max_buffer));
+  if (end_ == buffer_.size()) buffer_.resize(std::min(2 * end_, max_received_bytes));
   asio::error_code error;
   const std::size_t size =
       co_await socket_.async_read_some(asio::buffer(buffer_.data() + end_, buffer_.size() - end_),

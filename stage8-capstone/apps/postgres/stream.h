@@ -27,6 +27,9 @@ inline Task<void> pause(asio::io_context& io, Clock::duration time) {
 /// Buffered socket, optimized for many short messages.
 class Stream {
  public:
+  /// How many bytes can be received but not yet consumed.
+  static constexpr std::size_t max_received_bytes = 64 << 20;
+
   using Socket = asio::basic_stream_socket<asio::ip::tcp, Executor>;
 
   explicit Stream(Socket socket);

@@ -92,10 +92,17 @@ std::string_view sql_text(std::string_view messages) {
 
 /// Each field consists of a type letter and a string: the severity (S and V), the code (C) and the
 /// message (M).
-std::string error_message(std::string_view code, std::string_view text) {
-  std::string fields = "SERROR";
-  for (const std::string_view field : {"VERROR", "C"}) fields.append(1, '\0').append(field);
-  fields.append(code).append(1, '\0').append("M").append(text).append(2, '\0');
+std::string error_message(std::string_view code, std::string_view text, std::string_view severity) {
+  std::string fields;
+  const auto add = [&](char type, std::string_view value) {
+    fields.append(1, type).append(value).append(1, '\0');
+  };
+
+  add('S', severity);
+  add('V', severity);
+  add('C', code);
+  add('M', text);
+  fields += '\0';
   return message('E', fields);
 }
 

@@ -53,8 +53,10 @@ std::string_view read_cstring(std::string_view content);
 /// Returns the SQL in the first message if that is a Query or Parse, and otherwise an empty string.
 std::string_view sql_text(std::string_view messages);
 
-/// Builds an ErrorResponse with the given SQLSTATE code.
-std::string error_message(std::string_view code, std::string_view text);
+/// Builds an ErrorResponse with the given SQLSTATE code. The severity "FATAL" announces the end of
+/// the connection.
+std::string error_message(std::string_view code, std::string_view text,
+                          std::string_view severity = "ERROR");
 
 /// Extracts a field from an ErrorResponse, such as 'C' (code) or 'M' (message).
 std::string_view error_field(std::string_view error, char field);

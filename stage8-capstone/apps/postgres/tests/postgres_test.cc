@@ -51,12 +51,36 @@ TEST(Statements, OnlyPlainReadsAreStateless) {
   }
 }
 
+TEST(Statements, OnlyASingleKnownStatementCommitsItself) {
+  EXPECT_TRUE(classify("insert into a values ('begin')").commits_itself);
+  for (const char* const sql : {"begin", "start transaction read only", "select 1; begin", ""}) {
+    EXPECT_FALSE(classify(sql).commits_itself) << sql;
+  }
+}
+
 TEST(Statements, RecognizesOnlyHarmlessDriverSettings) {
   EXPECT_EQ(driver_setting("SET application_name = 'a b'").value_or(Setting()).value, "a b");
   for (const char* const sql : {"SET application_name = 'a'; SET role = 'b'",
                                 "SET application_name = '", "SET extra_float_digits = 30"}) {
     EXPECT_FALSE(driver_setting(sql)) << sql;
   }
+}
+
+TEST(PostgresLayout, GuessesThePrimaryOnlyWhileThereIsNoData) {
+  if (program("postgres").empty()) GTEST_SKIP() << "PostgreSQL is not installed";
+  const TemporaryFolder data;
+  std::filesystem::permissions(data.path(), std::filesystem::perms(0755));
+  Layout layout;
+  layout.prepare(data.path());
+  if (layout.folder != data.path() / "postgres") GTEST_SKIP() << "the folder isn't our own";
+
+  std::filesystem::resize_file(layout.folder / "primary", 0);
+  layout.prepare(data.path());
+  EXPECT_EQ(layout.primary(), NodeId{1});
+
+  create_directory(layout.folder / "database-2");
+  std::filesystem::resize_file(layout.folder / "primary", 0);
+  EXPECT_THROW(layout.prepare(data.path()), std::runtime_error);
 }
 
 TEST(PostgresLayout, TakesTheNewestVersionThatIsThere) {

@@ -10,6 +10,8 @@
 #include <system_error>
 #include <vector>
 
+#include "stage8-capstone/apps/service/fleet/data_folder.h"
+
 namespace octet::service::app {
 
 void exec_server(const FleetConfig& config, const std::string& name) {
@@ -21,6 +23,8 @@ void exec_server(const FleetConfig& config, const std::string& name) {
     throw std::invalid_argument(
         fmt::format("unknown server \"{}\"; expected one of {}", name, fmt::join(names, ", ")));
   }
+
+  open_volume(config, *server);
 
   std::vector<net::Address> upstreams;
   for (const Server& each : servers) {

@@ -17,6 +17,7 @@
 #include "stage8-capstone/apps/service/electives/https/terminator.h"
 #include "stage8-capstone/apps/service/electives/sessions/visitors.h"
 #include "stage8-capstone/apps/service/electives/tracing/collector.h"
+#include "stage8-capstone/apps/service/fleet/data_folder.h"
 #include "stage8-capstone/apps/service/fleet/ports.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
 #include "stage8-capstone/apps/service/stages/crashes.h"
@@ -151,6 +152,7 @@ int run_supervisor(const Options& options, const std::vector<std::string>& argum
   asio::io_context io(1);
   check_options(options);
   const Descriptor data_lock = lock_data(options.fleet.data);
+  open_data_folder(options.fleet);
   std::filesystem::remove_all(options.fleet.scratch());
 
   check_port_is_free(io, options.listen.port);

@@ -22,7 +22,7 @@ function(add_piece name folder)
   endforeach()
 endfunction()
 
-add_piece(collector 1-sockets PARTS 1a LIBRARIES octet_http CLI11::CLI11)
+add_piece(collector 1-sockets PARTS 1a LIBRARIES octet_http octet_storage CLI11::CLI11)
 add_piece(membership 5-swim PARTS 5b)
 add_piece(books 6-mapreduce PARTS 6a 6b LIBRARIES app_wordcount CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json)
 add_piece(audience 7-crdts PARTS 7a 7b)

@@ -5,6 +5,9 @@ add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_p
   LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json
   LABELS reference)
 
+add_unit_tests(stored_data_test stored_data_test.cc LIBRARIES app_service app_postgres stage8_reference LABELS reference)
+target_compile_definitions(stored_data_test PRIVATE OCTET_FIXTURES="${CMAKE_CURRENT_SOURCE_DIR}/fixtures")
+
 add_executable(databases_test databases_test.cc)
 target_link_libraries(databases_test PRIVATE app_service app_postgres stage8_reference octet_process octet_strict fmt::fmt GTest::gtest)
 target_compile_definitions(databases_test PRIVATE OCTET_DRIVERS="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/postgres/tests/drivers.py")

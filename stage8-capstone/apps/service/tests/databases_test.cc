@@ -212,6 +212,60 @@ TEST(Databases, AClientCanCancelItsStatement) {
   EXPECT_EQ(session.ask("select 1"), "1");
 }
 
+/// Ends the server process that runs `sql` or has run it last, as a crash would.
+void lose_the_server_of(const std::string& sql) {
+  const std::string terminate = fmt::format(
+      "select pg_terminate_backend(pid, 60000) from pg_stat_activity where query = '{}'", sql);
+  for (int server = 1;; server = server % 3 + 1) {
+    if (Session(fmt::format("port={}", port + 10 + server)).ask(terminate) == "t") return;
+  }
+}
+
+TEST(Databases, TheRestOfATransactionIsLostWithItsServer) {
+  Session().ask("create table transfers (amount int)");
+  Session session;
+  session.ask("begin");
+  session.ask("insert into transfers values (-10)");
+
+  lose_the_server_of("insert into transfers values (-10)");
+  session.ask("select 1");
+  session.ask("insert into transfers values (10)");
+  session.ask("commit");
+
+  EXPECT_FALSE(session.is_open());
+  EXPECT_EQ(Session().ask("select count(*) from (select * from transfers for update) t"), "0");
+}
+
+TEST(Databases, LosingTheQueryThatBeginsATransactionEndsTheSession) {
+  const std::string sql = "begin; select pg_sleep(61)";
+  Session session;
+  session.begin(sql);
+
+  lose_the_server_of(sql);
+  session.answer();
+  session.ask("select 1");
+  EXPECT_FALSE(session.is_open());
+}
+
+TEST(Databases, ASessionOutlivesTheServerOfASingleStatement) {
+  const std::string sql = "do $$ begin perform pg_sleep(62); end $$";
+  Session session;
+  session.begin(sql);
+
+  lose_the_server_of(sql);
+  EXPECT_EQ(session.answer(), "08007");
+  EXPECT_EQ(session.ask("select 1"), "1");
+}
+
+TEST(Databases, AnOversizedRequestIsRefusedAtOnce) {
+  using namespace std::string_literals;
+  asio::ip::tcp::iostream client("127.0.0.1", std::to_string(port));
+  client << "\0\0\0\x14\0\3\0\0user\0notes\0\0"s << "Q\x7f\0\0\0"s << std::flush;
+
+  const std::string replies(std::istreambuf_iterator<char>(client), {});
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "exceeds the limit of 67108864 bytes", replies);
+}
+
 TEST(Databases, DisconnectedClientsReleaseTheirConnections) {
   {
     std::vector<Session> sessions(30);

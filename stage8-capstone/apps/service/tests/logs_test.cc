@@ -26,19 +26,23 @@ TEST(GossipSocket, NeedsASecretBeyondTheLoopback) {
 
 TEST(LogFile, KeepsOnlyTheLatestLines) {
   const TemporaryFolder folder;
-  LogFile file(folder.path());
   const std::string filler(4000, 'x');
-
-  file.append("first");
-  for (std::size_t size = 0; size < 2 * LogFile::max_bytes; size += filler.size()) {
-    file.append(filler);
+  {
+    LogFile file(folder.path());
+    file.append({"first"});
+    const LogFile::Lines batch(100, filler);
+    for (std::size_t size = 0; size < 2 * LogFile::max_bytes;
+         size += batch.size() * filler.size()) {
+      file.append(batch);
+    }
+    file.append({"last"});
+    EXPECT_EQ(file.tail(100), "last\n");
   }
-  file.append("last");
 
   const std::string lines = LogFile(folder.path()).tail(2 * LogFile::max_bytes);
   EXPECT_LE(lines.size(), LogFile::max_bytes);
+  EXPECT_GE(lines.size(), LogFile::max_bytes / 2);
   EXPECT_TRUE(lines.starts_with(filler));
-  EXPECT_EQ(file.tail(100), "last\n");
 }
 
 }  // namespace

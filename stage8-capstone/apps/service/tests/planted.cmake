@@ -63,7 +63,7 @@ function(add_planted name)
 endfunction()
 
 add_planted(collector MUTANT 107_least_significant_byte_first PARTS 1a HEADER sockets
-  SOURCE ../stages/1-sockets/main.cc LIBRARIES octet_http CLI11::CLI11)
+  SOURCE ../stages/1-sockets/main.cc LIBRARIES octet_http octet_storage CLI11::CLI11)
 add_planted(membership MUTANT 218_accepts_its_death PARTS 5b HEADER nodes SOURCE ../stages/5-swim/main.cc)
 add_planted(books MUTANT 603_splits_cut_lines PARTS 6a 6b HEADER nodes
   SOURCE ../stages/6-mapreduce/main.cc LIBRARIES app_wordcount fmt::fmt nlohmann_json::nlohmann_json)

@@ -28,14 +28,16 @@ class LogCollector {
   asio::awaitable<void> serve(std::shared_ptr<sockets::Connection> client) try {
     sockets::FrameDecoder requests(max_collector_request);
     for (;;) {
-      const std::optional<std::string> request = co_await next_request(*client, requests);
-      const std::optional<std::string> reply = request ? answer(*request) : std::nullopt;
-      if (!reply) co_return;
+      const std::vector<std::string> batch = co_await next_requests(*client, requests);
+      const std::vector<std::string> replies = answer(batch);
 
-      std::string frame;
-      sockets::append_frame(frame, seal_.close(*reply));
-      client->send(frame);
-      co_await client->drain();
+      for (const std::string& reply : replies) {
+        std::string frame;
+        sockets::append_frame(frame, seal_.close(reply));
+        client->send(frame);
+        co_await client->drain();
+      }
+      if (batch.empty() || replies.size() < batch.size()) co_return;
     }
   } catch (const std::exception& error) {
     crash_if_from_solution(error);
@@ -43,30 +45,41 @@ class LogCollector {
   }
 
  private:
-  /// Returns nullopt if the client has left or has announced an oversized request.
-  static asio::awaitable<std::optional<std::string>> next_request(sockets::Connection& client,
-                                                                  sockets::FrameDecoder& requests) {
-    for (;;) {
-      std::optional<std::string> request = requests.next();
-      if (request || requests.too_long()) co_return request;
+  /// Returns the appends that have arrived, up to and including the first other request. Returns
+  /// nothing if the client has left or has announced an oversized request.
+  asio::awaitable<std::vector<std::string>> next_requests(sockets::Connection& client,
+                                                          sockets::FrameDecoder& requests) const {
+    constexpr std::size_t max_batch_requests = 128;
+
+    std::vector<std::string> batch;
+    while (batch.size() < max_batch_requests) {
+      if (const std::optional<std::string> sealed = requests.next()) {
+        batch.push_back(seal_.open(*sealed).value_or(""));
+        if (batch.back().starts_with(append_verb)) continue;
+      }
+      if (!batch.empty() || requests.too_long()) break;
 
       const std::string_view received = co_await client.read();
-      if (received.empty()) co_return std::nullopt;
+      if (received.empty()) break;
       requests.feed(received);
     }
+    co_return batch;
   }
 
-  std::optional<std::string> answer(std::string_view sealed) {
-    const std::string request = seal_.open(sealed).value_or("");
-    if (request.starts_with(append_verb)) {
-      file_.append(request.substr(append_verb.size()));
-      return "";
+  /// Returns a reply for each valid request. All appends share one flush.
+  std::vector<std::string> answer(const std::vector<std::string>& batch) {
+    LogFile::Lines lines;
+    for (const std::string& request : batch) {
+      if (request.starts_with(append_verb)) lines.push_back(request.substr(append_verb.size()));
     }
+    file_.append(lines);
 
-    if (!request.starts_with(read_verb)) return std::nullopt;
-    const auto max_bytes = to_integer<std::size_t>(request.substr(read_verb.size()));
-    if (!max_bytes) return std::nullopt;
-    return file_.tail(*max_bytes);
+    std::vector<std::string> replies(lines.size());
+    if (batch.empty() || !batch.back().starts_with(read_verb)) return replies;
+
+    const auto max_bytes = to_integer<std::size_t>(batch.back().substr(read_verb.size()));
+    if (max_bytes) replies.push_back(file_.tail(*max_bytes));
+    return replies;
   }
 
   LogFile file_;

@@ -1,0 +1,95 @@
+#include "stage8-capstone/apps/service/fleet/data_folder.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "runtime/contains.h"
+#include "runtime/storage/file_format.h"
+#include "runtime/storage/replace_file.h"
+#include "stage8-capstone/apps/postgres/layout.h"
+
+namespace octet::service::app {
+namespace {
+
+/// Files that Octet 5.2 kept at the top of the data folder, and that now belong in a subfolder.
+struct Relocation {
+  std::vector<std::string> names;
+  std::filesystem::path target;
+  std::vector<std::filesystem::path> newer_data;  // any of these shows that 5.3.0 has started over
+};
+
+void claim_data(const std::filesystem::path& data) {
+  claim_folder(data, {.name = "service", .version = 1});
+}
+
+/// Gathers the files under a temporary name first, so that the target appears atomically and the
+/// next start can finish a move that was interrupted.
+void relocate(const std::filesystem::path& data, Relocation move) {
+  const std::filesystem::path staging = data / "moving";
+  std::erase_if(move.names, [&](const std::string& name) { return !exists(data / name); });
+  if (move.names.empty() && !exists(staging)) return;
+
+  std::erase_if(move.newer_data, [](const std::filesystem::path& path) { return !exists(path); });
+  if (!move.newer_data.empty()) {
+    const std::vector<std::string> newer(move.newer_data.begin(), move.newer_data.end());
+    fmt::print(stderr,
+               "{} also holds data of Octet 5.2, which isn't in use. To return to it, stop the "
+               "service and delete the newer data: {}\n",
+               data.string(), fmt::join(newer, ", "));
+    return;
+  }
+
+  create_folder(staging);
+  for (const std::string& name : move.names) {
+    rename(data / name, staging / name);
+    flush_folder_of(staging / name);
+  }
+
+  create_folder(move.target.parent_path());
+  rename(staging, move.target);
+  flush_folder_of(move.target);
+  flush_folder_of(staging);
+}
+
+}  // namespace
+
+void open_data_folder(const FleetConfig& config) {
+  claim_data(config.data);
+  if (config.database != "postgres") return;
+
+  std::vector<std::string> names = {"password", "primary"};
+  for (std::uint32_t id = 1; id <= postgres::Layout::servers; ++id) {
+    const std::string server = postgres::Layout().name_of(id);
+    names.insert(names.end(), {server, server + ".log"});
+  }
+
+  // The folder used to be private, but the user "postgres" now has to pass through it. If it
+  // couldn't, 5.3.0 started over in that user's home and left only the ledger and the logs here.
+  const std::filesystem::path target = config.data / "postgres";
+  const bool is_untouched = exists(config.data / "password") && !exists(config.ledger());
+  if (is_untouched) {
+    using std::filesystem::perms;
+    permissions(config.data, perms::group_exec | perms::others_exec,
+                std::filesystem::perm_options::add);
+  }
+  relocate(config.data, {names, target, {target, config.ledger(), config.logs()}});
+}
+
+void open_volume(const FleetConfig& config, const Server& server) {
+  if (contains(server.command, "--ledger")) claim_data(config.data);
+
+  const auto option = std::ranges::find(server.command, "--data");
+  if (option == server.command.end()) return;
+
+  claim_data(config.data);
+  const std::filesystem::path target = *std::next(option);
+  relocate(config.data, {.names = {"records", "records.old", "disk-ids", "first-members"},
+                         .target = target,
+                         .newer_data = {target}});
+}
+
+}  // namespace octet::service::app

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <filesystem>
+
+#include "stage8-capstone/apps/service/fleet/topology.h"
+
+/// Gives the service's data folder a version, and moves data from where earlier releases kept it.
+/// Both functions throw DiskError, without changing anything, if a newer release has used the
+/// folder.
+///
+/// Octet 5.3.0 overlooked the data of 5.2 and started over beside it. Where we find both, we go on
+/// with the newer data and say how to return to the older.
+namespace octet::service::app {
+
+/// Prepares the folder that all servers on this machine share.
+void open_data_folder(const FleetConfig& config);
+
+/// Prepares the volume of one container, if its server stores anything.
+void open_volume(const FleetConfig& config, const Server& server);
+
+}  // namespace octet::service::app
