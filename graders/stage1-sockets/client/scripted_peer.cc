@@ -102,7 +102,7 @@ void ScriptedPeer::listen(int backlog) {
 }
 
 void ScriptedPeer::stop_listening() {
-  grading::depend_on(grading::Need::refusals);
+  grading::require_refusals();
   log_step("the server refuses connections");
   listener_.close();
 }

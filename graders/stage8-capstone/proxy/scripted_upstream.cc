@@ -73,7 +73,7 @@ ScriptedUpstream::ScriptedUpstream(std::string name, bool is_down)
     : name_(std::move(name)),
       listener_(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) {
   grading::depend_on(grading::Need::sockets);
-  if (is_down) grading::depend_on(grading::Need::refusals);
+  if (is_down) grading::require_refusals();
 
   static std::uint32_t created = 0;
   address = {.host = {.id = 4 + 5 * created++}, .endpoint = {asio::ip::address_v4::loopback(), 0}};

@@ -45,6 +45,14 @@ void probe_sockets() {
   throw std::runtime_error("the kernel does not list its TCP connections (tcp_diag)");
 }
 
+void probe_refusals() {
+  if (!is_closed_port_silent()) return;
+  throw std::runtime_error(
+      "closed ports on 127.0.0.1 don't refuse connections; on WSL, replace "
+      "networkingMode=mirrored with networkingMode=nat in .wslconfig and run wsl --shutdown, and "
+      "elsewhere let the firewall pass all loopback traffic");
+}
+
 void probe_memory_counters() {
   if (bytes_of(getpid(), "status", "VmHWM") > 0) return;
   throw std::runtime_error("the kernel does not count the memory of a process (/proc/PID/status)");
@@ -129,12 +137,20 @@ void depend_on(Need need) {
   if (report() != nullptr) report()->needs |= static_cast<unsigned>(need);
 }
 
+void require_refusals() {
+  static const bool is_refused = !is_closed_port_silent();
+  if (is_refused) return;
+
+  depend_on(Need::refusals);
+  if (report() != nullptr) report()->may_be_disturbed = true;
+  throw std::runtime_error("a closed port has not refused a connection");
+}
+
 void probe_machine(const Symptoms& symptoms) {
   const auto needs = [&](Need need) { return (symptoms.needs & static_cast<unsigned>(need)) != 0; };
 
   // Probe these even after a pass, since without them a wrong solution could go undetected.
   if (needs(Need::sockets)) probe_sockets();
-  if (needs(Need::refusals)) probe_refusals();
   if (needs(Need::memory_counters)) probe_memory_counters();
 
   if (!symptoms.has_failed) return;
@@ -143,6 +159,7 @@ void probe_machine(const Symptoms& symptoms) {
   constexpr std::uintmax_t free_mb_for_large_files = 256;
   probe_disk(needs(Need::large_files) ? free_mb_for_large_files : usual_free_mb);
   probe_processes();
+  if (needs(Need::refusals)) probe_refusals();
   if (needs(Need::sockets) || needs(Need::large_files)) probe_descriptors();
   if (symptoms.has_timed_out) probe_system_calls();
 

@@ -13,11 +13,15 @@ enum class Need : unsigned {
   memory_counters = 2,
   large_files = 4,
   speed = 8,  // a processor and a disk without long queues; for a test that has missed a deadline
-  refusals = 16,  // a connection to a closed port fails at once
+  refusals = 16,  // for a test that require_refusals() has ended
 };
 
 /// Records that the running test's verdict depends on `need`.
 void depend_on(Need need);
+
+/// Ends the running test unless closed ports refuse connections. Without refusals, a test that
+/// expects one would wait until its time limit.
+void require_refusals();
 
 /// Facts about a finished test, used to select the probes.
 struct Symptoms {

@@ -5,7 +5,6 @@
 #include <sys/socket.h>
 
 #include <cerrno>
-#include <stdexcept>
 #include <system_error>
 
 #include "runtime/descriptor.h"
@@ -14,7 +13,7 @@ namespace octet::grading {
 namespace {
 
 /// The kernel normally refuses within connect(). This leaves time for one retransmitted SYN.
-constexpr std::chrono::seconds refusal_timeout{2};
+constexpr std::chrono::milliseconds refusal_timeout{1200};
 
 void check_call(bool works, const char* what) {
   if (!works) throw std::system_error(errno, std::generic_category(), what);
@@ -46,7 +45,7 @@ bool is_silent(std::uint16_t port, std::chrono::milliseconds timeout) {
   return finished == 0;
 }
 
-void probe_refusals() {
+bool is_closed_port_silent() {
   // Like the tests, we keep the port bound so that no other program can listen on it.
   const Descriptor reserved(socket(AF_INET, SOCK_STREAM, 0));
   check_call(reserved.is_open(), "socket");
@@ -56,11 +55,7 @@ void probe_refusals() {
   check_call(bind(reserved.number(), name, size) == 0, "bind");
   check_call(getsockname(reserved.number(), name, &size) == 0, "getsockname");
 
-  if (!is_silent(ntohs(address.sin_port), refusal_timeout)) return;
-  throw std::runtime_error(
-      "closed ports on 127.0.0.1 don't refuse connections; on WSL, replace "
-      "networkingMode=mirrored with networkingMode=nat in .wslconfig and run wsl --shutdown, and "
-      "elsewhere let the firewall pass all loopback traffic");
+  return is_silent(ntohs(address.sin_port), refusal_timeout);
 }
 
 }  // namespace octet::grading

@@ -9,7 +9,7 @@ namespace octet::grading {
 /// `timeout`. Throws std::system_error if we can't make the attempt.
 bool is_silent(std::uint16_t port, std::chrono::milliseconds timeout);
 
-/// Throws std::runtime_error, with the remedy, if a port without a listener is silent.
-void probe_refusals();
+/// Whether a port without a listener is silent, as under WSL's mirrored networking.
+bool is_closed_port_silent();
 
 }  // namespace octet::grading
