@@ -30,7 +30,7 @@ std::string serialize(const Request& request, const net::Address& server) {
     fmt::format_to(std::back_inserter(text), "{}: {}\r\n", name, value);
   }
   if (!is_idempotent(request)) text += "Connection: close\r\n";
-  if (!request.body.empty()) {
+  if (!request.body.empty() || !is_idempotent(request)) {
     fmt::format_to(std::back_inserter(text), "Content-Length: {}\r\n", request.body.size());
   }
   return text + "\r\n" + request.body;
@@ -75,15 +75,19 @@ asio::awaitable<std::optional<Response>> Client::ask_on(Socket socket, const std
   reader.next(is_head);
   Response response;
   std::array<char, 16 << 10> buffer;
+  std::string_view bytes;
 
   while (!error && !reader.is_complete() && !reader.is_broken()) {
-    const std::size_t size = co_await socket->async_read_some(
-        asio::buffer(buffer), asio::redirect_error(asio::use_awaitable, error));
-    std::string_view bytes(buffer.data(), size);
-    if (error) reader.end();
-    while (!bytes.empty() && !reader.is_complete() && !reader.is_broken()) {
-      bytes.remove_prefix(reader.feed(bytes, &response.body));
+    if (bytes.empty()) {
+      const std::size_t size = co_await socket->async_read_some(
+          asio::buffer(buffer), asio::redirect_error(asio::use_awaitable, error));
+      bytes = {buffer.data(), size};
+      if (error) reader.end();
     }
+    bytes.remove_prefix(reader.feed(bytes, &response.body));
+
+    // Any number of interim responses can precede the final one (RFC 9110, §15.2).
+    if (reader.is_complete() && reader.head().status < 200) reader.next(is_head);
   }
   if (!reader.is_complete()) co_return std::nullopt;
 
@@ -91,7 +95,9 @@ asio::awaitable<std::optional<Response>> Client::ask_on(Socket socket, const std
   for (const Header& header : reader.head().headers) {
     response.headers.emplace_back(header.name, header.value);
   }
-  if (reader.head().keeps_alive && !error) idle_.push_back(std::move(socket));
+
+  // Bytes after the response would be mistaken for the next one.
+  if (reader.head().keeps_alive && !error && bytes.empty()) idle_.push_back(std::move(socket));
   co_return response;
 }
 

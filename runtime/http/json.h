@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 #include <stdexcept>
+#include <string>
 #include <string_view>
 
 namespace octet::http {
@@ -21,7 +22,10 @@ inline nlohmann::json parse_untrusted_json(std::string_view text) {
     }
     if (text[i] == ']' || text[i] == '}') --depth;
     if (text[i] == '[' || text[i] == '{') ++depth;
-    if (depth > max_depth) throw std::invalid_argument("the JSON is nested too deeply");
+    if (depth > max_depth) {
+      throw std::invalid_argument("the JSON exceeds the limit of " + std::to_string(max_depth) +
+                                  " levels of nesting");
+    }
   }
   return nlohmann::json::parse(text);
 }

@@ -12,6 +12,11 @@ Reader& reader_of(parser::State* state) {
   return *static_cast<Reader*>(state->data);
 }
 
+/// The parsers remove only leading whitespace from a value (RFC 9112, §5.1).
+std::string_view without_trailing_whitespace(std::string_view value) {
+  return value.substr(0, value.find_last_not_of(" \t") + 1);
+}
+
 }  // namespace
 
 bool is_same(std::string_view one, std::string_view other) {
@@ -30,18 +35,24 @@ std::string_view connection_line(const Head& request, bool closes) {
 }
 
 std::string_view reason_phrase(unsigned status) {
-  static const std::map<unsigned, std::string_view> phrases = {{200, "OK"},
-                                                               {303, "See Other"},
-                                                               {400, "Bad Request"},
-                                                               {403, "Forbidden"},
-                                                               {404, "Not Found"},
-                                                               {408, "Request Timeout"},
-                                                               {413, "Payload Too Large"},
-                                                               {429, "Too Many Requests"},
-                                                               {500, "Internal Server Error"},
-                                                               {502, "Bad Gateway"},
-                                                               {503, "Service Unavailable"},
-                                                               {504, "Gateway Timeout"}};
+  static const std::map<unsigned, std::string_view> phrases = {
+      {200, "OK"},
+      {303, "See Other"},
+      {400, "Bad Request"},
+      {403, "Forbidden"},
+      {404, "Not Found"},
+      {405, "Method Not Allowed"},
+      {408, "Request Timeout"},
+      {409, "Conflict"},
+      {413, "Payload Too Large"},
+      {415, "Unsupported Media Type"},
+      {429, "Too Many Requests"},
+      {431, "Request Header Fields Too Large"},
+      {500, "Internal Server Error"},
+      {501, "Not Implemented"},
+      {502, "Bad Gateway"},
+      {503, "Service Unavailable"},
+      {504, "Gateway Timeout"}};
   return phrases.contains(status) ? phrases.at(status) : "";
 }
 
@@ -74,7 +85,7 @@ std::size_t Reader::feed(std::string_view bytes, std::string* content) {
   }
 
   if (!had_head) head_size_ += taken;
-  const bool is_refused = head_size_ > max_head_ || (has_head_ && !had_head && !has_valid_head());
+  const bool is_refused = is_head_too_long() || (has_head_ && !had_head && !has_valid_head());
   is_broken_ = is_broken_ || is_refused;
   is_complete_ = is_complete_ && !is_broken_;
   return taken;
@@ -100,6 +111,7 @@ void Reader::next(bool has_no_body) {
   text_.clear();
   target_end_ = 0;
   ends_.clear();
+  head_.method = {};
   head_.headers.clear();  // retains capacity
   head_size_ = 0;
   lines_ = {};
@@ -115,6 +127,7 @@ void Reader::add(std::size_t& end, const char* at, std::size_t size) {
 
 int Reader::on_url(parser::State* state, const char* at, std::size_t size) {
   Reader& reader = reader_of(state);
+  reader.head_.method = parser::method(*state);  // known even if the rest of the head is invalid
   reader.add(reader.target_end_, at, size);
   return 0;
 }
@@ -150,7 +163,6 @@ int Reader::on_content(parser::State* state, const char* at, std::size_t size) {
 
 void Reader::finish_head() {
   const std::string_view text = text_;
-  head_.method = parser::method(parser_);
   head_.target = text.substr(0, target_end_);
   head_.status = parser_.status_code;
   head_.keeps_alive = parser::keeps_alive(parser_);
@@ -166,11 +178,34 @@ void Reader::finish_head() {
 
   std::size_t begin = target_end_;
   for (const Ends& end : ends_) {
+    const std::string_view value = text.substr(end.name, end.value - end.name);
     head_.headers.push_back({.name = text.substr(begin, end.name - begin),
-                             .value = text.substr(end.name, end.value - end.name)});
+                             .value = without_trailing_whitespace(value)});
     begin = end.value;
   }
+
+  split_absolute_target();
   has_head_ = true;
+}
+
+/// A server has to accept the absolute form, and prefer its authority to Host (RFC 9112, §3.2.2).
+void Reader::split_absolute_target() {
+  constexpr std::string_view separator = "://";
+  const std::size_t scheme_size = head_.target.find(separator);
+  if (scheme_size == std::string_view::npos) return;
+  const std::string_view scheme = head_.target.substr(0, scheme_size);
+  if (!is_same(scheme, "http") && !is_same(scheme, "https")) return;
+
+  const std::string_view rest = head_.target.substr(scheme_size + separator.size());
+  const std::string_view authority = rest.substr(0, rest.find_first_of("/?"));
+  has_invalid_authority_ = authority.empty() || authority.find('@') != authority.npos;
+  for (Header& header : head_.headers) {
+    if (is_same(header.name, "Host")) header.value = authority;
+  }
+
+  origin_form_ = rest.substr(authority.size());
+  if (!origin_form_.starts_with('/')) origin_form_.insert(0, 1, '/');
+  head_.target = origin_form_;
 }
 
 /// Rejects heads that the parser accepts although RFC 9112 does not (§2.3, §3.2, §5.1 and §6.1). We
@@ -184,7 +219,7 @@ bool Reader::has_valid_head() const {
     return header.name.find(' ') != header.name.npos;
   });
 
-  if (parser_.http_major != 1 || has_spaces) return false;
+  if (parser_.http_major != 1 || has_spaces || has_invalid_authority_) return false;
   if (head_.is_http_1_0 && count("Transfer-Encoding") > 0) return false;
   if (parser_.type == HTTP_RESPONSE) return true;
   const auto hosts = count("Host");

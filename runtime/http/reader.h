@@ -13,14 +13,14 @@ namespace octet::http {
 
 struct Header {
   std::string_view name;
-  std::string_view value;
+  std::string_view value;  // without surrounding whitespace
 };
 
 /// The request line or status line of a message, and its headers.
 struct Head {
   std::string_view method;  // empty for a response, as is `target`
-  std::string_view target;
-  unsigned status = 0;  // responses only
+  std::string_view target;  // "http://shop/a" becomes "/a", and "shop" replaces the Host header
+  unsigned status = 0;      // responses only
   std::vector<Header> headers;
   bool is_http_1_0 = false;           // the sender doesn't support chunked encoding
   bool keeps_alive = false;           // whether another message can follow on this connection
@@ -48,8 +48,10 @@ enum class Kind { requests, responses };
 /// Host header.
 class Reader {
  public:
+  static constexpr std::size_t default_max_head = 64 << 10;
+
   /// Rejects any message whose head exceeds `max_head` bytes.
-  explicit Reader(Kind kind, std::size_t max_head = 64 << 10);
+  explicit Reader(Kind kind, std::size_t max_head = default_max_head);
   Reader(const Reader&) = delete;
   Reader& operator=(const Reader&) = delete;
 
@@ -65,6 +67,9 @@ class Reader {
   bool has_head() const { return has_head_; }
   bool is_complete() const { return is_complete_; }
   bool is_broken() const { return is_broken_; }
+
+  /// Whether the reader is broken because the head exceeds `max_head`.
+  bool is_head_too_long() const { return head_size_ > max_head_; }
 
   /// The result remains valid until the next call to next().
   const Head& head() const { return head_; }
@@ -84,6 +89,7 @@ class Reader {
   std::size_t parse(std::string_view bytes);
   void add(std::size_t& end, const char* at, std::size_t size);
   void finish_head();
+  void split_absolute_target();
   bool has_valid_head() const;
 
   /// End offsets of a header's name and value in text_.
@@ -94,7 +100,8 @@ class Reader {
 
   parser::State parser_;
   std::size_t max_head_;
-  std::string text_;  // the target, and the names and values of the headers, concatenated
+  std::string text_;         // the target, and the names and values of the headers, concatenated
+  std::string origin_form_;  // the path and query of an absolute target
   std::size_t target_end_ = 0;
   std::vector<Ends> ends_;
   Head head_;
@@ -107,6 +114,7 @@ class Reader {
   bool is_complete_ = false;
   bool is_broken_ = false;
   bool has_no_body_ = false;
+  bool has_invalid_authority_ = false;
 };
 
 }  // namespace octet::http

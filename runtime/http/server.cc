@@ -7,21 +7,20 @@
 #include <asio/buffer.hpp>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
-#include <asio/experimental/awaitable_operators.hpp>
 #include <asio/redirect_error.hpp>
-#include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
-#include <chrono>
 #include <exception>
 #include <iterator>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "runtime/clock.h"
+#include "runtime/http/fields.h"
 #include "runtime/http/reader.h"
 #include "runtime/tcp/accept.h"
+#include "runtime/tcp/lingering_close.h"
 
 namespace octet::http {
 namespace {
@@ -29,9 +28,6 @@ namespace {
 using asio::ip::tcp;
 
 constexpr std::size_t max_body = 1 << 20;
-
-/// How long lingering_close() waits for the client to close the connection.
-constexpr Clock::duration close_timeout = std::chrono::seconds(2);
 
 Request request_of(const Head& head, std::string body) {
   Request request{.method = std::string(head.method), .target = std::string(head.target)};
@@ -57,15 +53,33 @@ bool is_cross_site_change(const Head& request) {
   return !is_same(without_port(origin->substr(origin->rfind('/') + 1)), without_port(*host));
 }
 
-/// Returns the status with which to reject a possibly incomplete request, or 0 if it is acceptable
-/// so far.
-unsigned error_status_of(const Reader& request, std::size_t body_size) {
-  if (request.is_broken()) return 400;
-  if (!request.has_head()) return 0;
-  if (is_cross_site_change(request.head())) return 403;
-  const std::string_view* const coding = request.head().find("Transfer-Encoding");
-  if (coding != nullptr && !is_same(*coding, "chunked")) return 501;
-  return std::max(request.head().content_length, std::uint64_t{body_size}) > max_body ? 413 : 0;
+Response plain_response(unsigned status, const std::string& line) {
+  return {.status = status,
+          .headers = {{"Content-Type", "text/plain; charset=utf-8"}},
+          .body = line + "\n"};
+}
+
+/// Returns the response with which to reject a possibly incomplete request, or nullopt if it is
+/// acceptable so far.
+std::optional<Response> refusal_of(const Reader& request, std::size_t body_size) {
+  if (request.is_head_too_long()) {
+    return plain_response(431, fmt::format("the request's head exceeds the limit of {} bytes",
+                                           Reader::default_max_head));
+  }
+  if (request.is_broken()) return plain_response(400, "malformed HTTP/1.1 request");
+  if (!request.has_head()) return std::nullopt;
+
+  const Head& head = request.head();
+  if (is_cross_site_change(head)) return plain_response(403, "the request comes from another site");
+
+  const std::string_view* const coding = head.find("Transfer-Encoding");
+  if (coding != nullptr && !is_same(*coding, "chunked")) {
+    return plain_response(501, "the only supported transfer coding is chunked");
+  }
+
+  if (std::max(head.content_length, std::uint64_t{body_size}) <= max_body) return std::nullopt;
+  return plain_response(413,
+                        fmt::format("the request's body exceeds the limit of {} bytes", max_body));
 }
 
 /// Whether the client waits for "100 Continue" before sending the body (RFC 9110, §10.1.1).
@@ -77,11 +91,15 @@ bool expects_continue(const Head& request) {
 std::string serialize(const Response& response, const Head& request, bool closes) {
   std::string text;
   const auto out = std::back_inserter(text);
-  fmt::format_to(out, "HTTP/1.1 {} {}\r\nContent-Length: {}\r\n", response.status,
-                 reason_phrase(response.status), response.body.size());
+  fmt::format_to(out, "HTTP/1.1 {} {}\r\nDate: {}\r\n", response.status,
+                 reason_phrase(response.status), date());
+
+  const bool has_content = response.status != 204 && response.status != 304;
+  if (has_content) fmt::format_to(out, "Content-Length: {}\r\n", response.body.size());
   for (const auto& [name, value] : response.headers) fmt::format_to(out, "{}: {}\r\n", name, value);
   text.append(connection_line(request, closes)).append("\r\n");
-  if (request.method != "HEAD") text += response.body;
+
+  if (has_content && request.method != "HEAD") text += response.body;
   return text;
 }
 
@@ -92,25 +110,6 @@ asio::awaitable<asio::error_code> send(tcp::socket& socket, std::string_view tex
   co_return error;
 }
 
-asio::awaitable<void> drain(tcp::socket& socket) {
-  asio::error_code error;
-  std::array<char, 16 << 10> rest;
-  while (!error) {
-    co_await socket.async_read_some(asio::buffer(rest),
-                                    asio::redirect_error(asio::use_awaitable, error));
-  }
-}
-
-/// Drains the connection for a limited time before closing, because closing a socket with unread
-/// data sends a reset that could destroy the response (RFC 9112, §9.6).
-asio::awaitable<void> lingering_close(tcp::socket& socket) {
-  using asio::experimental::awaitable_operators::operator||;
-  asio::error_code ignored;  // the client might have disconnected
-  socket.shutdown(tcp::socket::shutdown_send, ignored);
-  Timer deadline(socket.get_executor(), close_timeout);
-  co_await (drain(socket) || deadline.async_wait(asio::use_awaitable));
-}
-
 /// Converts an exception from the handler into a 500 response, leaving other clients unaffected.
 asio::awaitable<Response> handle(const Server::Handler& handler, const Request& request) {
   std::string problem;
@@ -119,7 +118,7 @@ asio::awaitable<Response> handle(const Server::Handler& handler, const Request& 
   } catch (const std::exception& error) {
     problem = error.what();
   }
-  co_return Response{.status = 500, .body = problem + "\n"};
+  co_return plain_response(500, problem);
 }
 
 }  // namespace
@@ -153,8 +152,8 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
 
     const bool had_head = reader.has_head();
     bytes.remove_prefix(reader.feed(bytes, &body));
-    const unsigned refusal = error_status_of(reader, body.size());
-    if (refusal == 0 && !reader.is_complete()) {
+    const std::optional<Response> refusal = refusal_of(reader, body.size());
+    if (!refusal && !reader.is_complete()) {
       const bool sends_continue = !had_head && reader.has_head() && expects_continue(reader.head());
       if (sends_continue) error = co_await send(socket, "HTTP/1.1 100 Continue\r\n\r\n");
       continue;
@@ -162,22 +161,22 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
 
     ++requests_in_progress_;
     Response response;
-    if (refusal == 0) {
+    if (!refusal) {
       Request request = request_of(reader.head(), std::exchange(body, {}));
       request.client_address = client_address;
       entry.set_busy();
       response = co_await handle(handler_, request);
       entry.set_idle();
     } else {
-      response = {.status = refusal, .body = std::string(reason_phrase(refusal)) + "\n"};
+      response = *refusal;
     }
 
-    const bool closes = refusal != 0 || !reader.head().keeps_alive || !acceptor_.is_open();
+    const bool closes = refusal || !reader.head().keeps_alive || !acceptor_.is_open();
     const std::string text = serialize(response, reader.head(), closes);
     error = co_await send(socket, text);
     --requests_in_progress_;
     if (closes) {
-      co_await lingering_close(socket);
+      co_await octet::tcp::lingering_close(socket);
       co_return;
     }
     reader.next();

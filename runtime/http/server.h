@@ -12,8 +12,9 @@
 
 namespace octet::http {
 
-/// HTTP server for applications, which handles one request at a time per connection and limits
-/// bodies to 1 MiB. To prevent CSRF, cross-site requests other than GET and HEAD fail with 403.
+/// HTTP server for applications, which handles one request at a time per connection. It limits
+/// heads to 64 KiB and bodies to 1 MiB, responding with 431 or 413 beyond that. To prevent CSRF,
+/// cross-site requests other than GET and HEAD fail with 403.
 class Server {
  public:
   using Handler = std::function<asio::awaitable<Response>(const Request&)>;

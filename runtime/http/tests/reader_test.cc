@@ -154,6 +154,29 @@ TEST(HttpReader, RejectsMalformedAndUnsupportedRequests) {
   EXPECT_FALSE(is_refused("GET / HTTP/1.0\r\n\r\n"));
 }
 
+TEST(HttpReader, TrimsValues) {
+  Reader reader(Kind::requests);
+  reader.feed("GET / HTTP/1.1\r\nHost: \t a b \t\r\nBlank:  \r\n\r\n");
+  EXPECT_EQ(*reader.head().find("Host"), "a b");
+  EXPECT_EQ(*reader.head().find("Blank"), "");
+}
+
+TEST(HttpReader, SplitsAnAbsoluteTarget) {
+  const auto host_and_target = [](const std::string& target) {
+    Reader reader(Kind::requests);
+    reader.feed("GET " + target + " HTTP/1.1\r\nHost: given\r\n\r\n");
+    if (reader.is_broken()) return std::string("refused");
+    return std::string(*reader.head().find("Host")) + " " + std::string(reader.head().target);
+  };
+
+  EXPECT_EQ(host_and_target("http://shop:80/a?b"), "shop:80 /a?b");
+  EXPECT_EQ(host_and_target("HTTPS://shop"), "shop /");
+  EXPECT_EQ(host_and_target("http://shop?b=/"), "shop /?b=/");
+  EXPECT_EQ(host_and_target("/a?from=http://shop/"), "given /a?from=http://shop/");
+  EXPECT_EQ(host_and_target("http://ann@shop/"), "refused");
+  EXPECT_EQ(host_and_target("http:///a"), "refused");
+}
+
 TEST(HttpReader, LimitsTheHead) {
   const std::string head = "GET / HTTP/1.1\r\nHost: a\r\nA: " + std::string(68, 'x') + "\r\n\r\n";
   ASSERT_EQ(head.size(), 100u);
@@ -165,6 +188,7 @@ TEST(HttpReader, LimitsTheHead) {
     Reader less(Kind::requests, 99);
     feed(less, head, piece);
     EXPECT_TRUE(less.is_broken());
+    EXPECT_TRUE(less.is_head_too_long());
   }
 }
 

@@ -6,6 +6,7 @@
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <asio/read.hpp>
+#include <asio/read_until.hpp>
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
@@ -13,6 +14,7 @@
 #include <stdexcept>
 
 #include "runtime/http/client.h"
+#include "runtime/http/fields.h"
 
 namespace octet::http {
 namespace {
@@ -21,6 +23,7 @@ using namespace std::chrono_literals;
 
 asio::awaitable<Response> echo(const Request& request) {
   if (request.target == "/broken") throw std::runtime_error("the store is gone");
+  if (request.target == "/none") co_return Response{.status = 204};
   co_return Response{.headers = {{"Served-By", "echo"}}, .body = request.method + request.body};
 }
 
@@ -141,6 +144,66 @@ TEST(HttpServer, HandlesExpectContinue) {
   EXPECT_EQ(answer_to(head + "3\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
   EXPECT_TRUE(answer_to(head + "2000000\r\n\r\n").starts_with("HTTP/1.1 413 "));
   EXPECT_TRUE(answer_to("no request\r\n\r\n").starts_with("HTTP/1.1 400 "));
+}
+
+TEST(HttpServer, AcceptsWhitespaceAfterAValue) {
+  const std::string head = "POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked \r\n\r\n";
+  EXPECT_TRUE(answer_to(head + "1\r\nk\r\n0\r\n\r\n").ends_with("POSTk"));
+}
+
+TEST(HttpServer, DatesItsResponses) {
+  const std::string answer = answer_to("GET http://a/none HTTP/1.1\r\nHost: a\r\n\r\n");
+  EXPECT_TRUE(answer.starts_with("HTTP/1.1 204 \r\nDate: ")) << answer;
+  EXPECT_FALSE(has(answer, "Content-Length")) << answer;
+
+  EXPECT_EQ(date(std::chrono::system_clock::from_time_t(784'111'777)),
+            "Sun, 06 Nov 1994 08:49:37 GMT");
+}
+
+TEST(HttpServer, NamesTheLimitThatARequestExceeds) {
+  const std::string head = answer_to("GET /" + std::string(70'000, 'x') + " HTTP/1.1\r\n\r\n");
+  EXPECT_TRUE(head.starts_with("HTTP/1.1 431 ") && has(head, "65536 bytes")) << head;
+
+  const std::string body =
+      answer_to("PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: 1048577\r\n\r\n");
+  EXPECT_TRUE(body.starts_with("HTTP/1.1 413 ") && has(body, "1048576 bytes")) << body;
+}
+
+TEST(HttpServer, OmitsTheBodyOfAnErrorOnlyForHead) {
+  EXPECT_TRUE(answer_to("HEAD / HTTP/1.1\r\nno header\r\n\r\n").ends_with("\r\n\r\n"));
+  EXPECT_TRUE(answer_to("HEAD / HTTP/1.1\r\nHost: a\r\n\r\n?\r\n\r\n").ends_with("request\n"));
+}
+
+TEST(HttpClient, SkipsInterimResponses) {
+  asio::io_context io(1);
+  asio::ip::tcp::acceptor acceptor(io, {asio::ip::address_v4::loopback(), 0});
+  const std::vector<std::string> replies{
+      "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n"
+      "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok",
+      "HTTP/1.1 204 No Content\r\n\r\n"};
+  const auto serve = [&]() -> asio::awaitable<void> {
+    auto socket = co_await acceptor.async_accept(asio::use_awaitable);
+    for (const std::string& reply : replies) {
+      std::string request;
+      co_await asio::async_read_until(socket, asio::dynamic_buffer(request), "\r\n\r\n",
+                                      asio::use_awaitable);
+      co_await asio::async_write(socket, asio::buffer(reply), asio::use_awaitable);
+    }
+  };
+  asio::co_spawn(io, serve(), asio::detached);
+
+  Client client(io, acceptor.local_endpoint());
+  const Request request;
+  std::vector<std::optional<Response>> responses;
+  const auto ask_twice = [&]() -> asio::awaitable<void> {
+    for (int i = 0; i < 2; ++i) responses.push_back(co_await client.ask(request, 1min));
+  };
+  asio::co_spawn(io, ask_twice(), asio::detached);
+  while (responses.size() < 2) io.run_one();
+
+  EXPECT_EQ(responses[0].value().body, "ok");
+  EXPECT_EQ(responses[0].value().headers.size(), 1u);
+  EXPECT_EQ(responses[1].value().status, 204u);
 }
 
 }  // namespace
