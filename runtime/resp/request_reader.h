@@ -30,7 +30,16 @@ class RequestReader {
   std::optional<Request> next();
 
   /// Whether the input was malformed or too long, after which parsing cannot resume.
-  bool is_broken() const { return is_broken_; }
+  bool is_broken() const { return !problem_.empty(); }
+
+  /// Says why the reader is broken, naming any limit that the input has exceeded.
+  const std::string& problem() const { return problem_; }
+
+  /// What Hiredis has parsed of the current request.
+  struct Partial {
+    Request words;
+    bool has_too_many_words = false;
+  };
 
  private:
   struct Deleter {
@@ -38,11 +47,13 @@ class RequestReader {
   };
 
   std::optional<Request> next_inline();
+  std::string_view unparsed() const;
+  bool is_too_large() const;
   void restart(std::string_view bytes);
 
-  std::unique_ptr<Request> words_;  // the partially parsed request
+  std::unique_ptr<Partial> partial_;
   std::unique_ptr<redisReader, Deleter> reader_;
-  bool is_broken_ = false;
+  std::string problem_;
 };
 
 }  // namespace octet::resp

@@ -17,6 +17,7 @@
 #include "runtime/resp/builtin.h"
 #include "runtime/resp/replies.h"
 #include "runtime/tcp/accept.h"
+#include "runtime/tcp/lingering_close.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::resp {
@@ -95,7 +96,8 @@ asio::awaitable<bool> answer_all(Connection& connection, RequestReader& requests
   }
 
   if (!requests.is_broken()) co_return true;
-  co_await write(socket, error("ERR Protocol error: invalid or oversized request"));
+  co_await write(socket, error("ERR Protocol error: " + requests.problem()));
+  co_await tcp::lingering_close(socket);  // the client may still be sending the request
   co_return false;
 }
 

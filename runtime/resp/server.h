@@ -13,8 +13,8 @@
 namespace octet::resp {
 
 /// Serves a store to Redis clients over RESP2 or RESP3. Each connection handles one request at a
-/// time, which keeps replies in order. After a malformed request, the server sends an error and
-/// closes the connection.
+/// time, which keeps replies in order. After a request that is malformed or exceeds a limit of
+/// RequestReader, the server sends an error and closes the connection.
 ///
 /// Keyless commands (builtin.h) are handled here and don't reach the session.
 class Server {

@@ -30,7 +30,9 @@ std::optional<Bytes> FrameReader::take(std::uint32_t limit) {
   std::uint32_t length = 0;
   if (left < sizeof(length)) return std::nullopt;
   std::memcpy(&length, buffer_.data() + consumed_, sizeof(length));
-  if (length > limit) throw DecodeError("the frame length exceeds the limit");
+  if (length > limit) {
+    throw DecodeError("a frame exceeds the limit of " + std::to_string(limit) + " bytes");
+  }
   if (left < sizeof(length) + length) return std::nullopt;
 
   Bytes frame = buffer_.substr(consumed_ + sizeof(length), length);

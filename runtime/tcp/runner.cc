@@ -318,6 +318,9 @@ void Runner::transmit(AnyEffect effect) {
       handle([&] { return node_->deliver(message, options_.id, *this, effects_); });
     };
     asio::post(io_, [this, arrive] { when_not_full(arrive); });
+  } else if (effect.bytes.size() > max_frame) {
+    on_refusal("dropped a message to node " + std::to_string(effect.to.value) +
+               " that exceeds the limit of " + std::to_string(max_frame) + " bytes");
   } else if (const auto link = links_.find(effect.to); link != links_.end()) {
     if (rollbacks_) effect.bytes += encode(durable_);
     link->second->send(effect.bytes);

@@ -72,18 +72,19 @@ TEST(RequestReader, LimitsTheTotalRequestSize) {
   EXPECT_TRUE(reader.is_broken());
 }
 
-TEST(RequestReader, RejectsAnOversizedRequestEarly) {
-  RequestReader reader;
-  reader.feed("*2\r\n$3\r\nSET\r\n$2000000000\r\n");
-  const std::string piece(1U << 16, 'x');
-  std::size_t fed = 0;
-
-  while (!reader.is_broken() && fed < 2 * RequestReader::max_request) {
-    reader.feed(piece);
-    fed += piece.size();
+TEST(RequestReader, NamesTheLimitAsSoonAsARequestAnnouncesMore) {
+  const auto problem_of = [](const std::string& bytes) {
+    RequestReader reader;
+    reader.feed(bytes);
     EXPECT_EQ(reader.next(), std::nullopt);
-  }
-  EXPECT_LE(fed, RequestReader::max_request + piece.size());
+    return reader.problem();
+  };
+
+  const std::string too_large = "the request exceeds the limit of 4194304 bytes";
+  EXPECT_EQ(problem_of("*2\r\n$3\r\nSET\r\n$4194301\r\n"), "");
+  EXPECT_EQ(problem_of("*2\r\n$3\r\nSET\r\n$4194302\r\n"), too_large);
+  EXPECT_EQ(problem_of("*2\r\n$3\r\nSET\r\n$9000000000000000000\r\n"), too_large);
+  EXPECT_EQ(problem_of("*1001\r\n"), "the request exceeds the limit of 1000 words");
 }
 
 }  // namespace

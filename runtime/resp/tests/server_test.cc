@@ -78,10 +78,16 @@ TEST(RespServer, AProtocolErrorClosesOnlyThatConnection) {
   RedisClient client(store.port());
   EXPECT_EQ(client.ask("x"), "x1");
   EXPECT_EQ(answer_to(store.port(), "POST / HTTP/1.1\r\n\r\n"),
-            "-ERR Protocol error: invalid or oversized request\r\n");
+            "-ERR Protocol error: invalid request\r\n");
   EXPECT_TRUE(
       answer_to(store.port(), "*0\r\n*1\r\n$1\r\ny\r\n*9999\r\n").starts_with("$2\r\ny1\r\n-ERR "));
   EXPECT_EQ(client.ask("x"), "x2");
+}
+
+TEST(RespServer, AClientThatKeepsSendingLearnsTheLimit) {
+  const CountingServer store;
+  EXPECT_EQ(answer_to(store.port(), "*1\r\n$5000000\r\n" + std::string(5'000'000, 'x') + "\r\n"),
+            "-ERR Protocol error: the request exceeds the limit of 4194304 bytes\r\n");
 }
 
 /// Sends `lines` followed by QUIT, and returns all of the server's replies.

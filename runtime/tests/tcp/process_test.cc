@@ -246,15 +246,16 @@ TEST(TcpProcess, RejectsPeersThatSendGarbage) {
   pair.process(1).signal(SIGTERM);
   std::vector<std::string> errors;
   while (const auto line = pair.process(1).read_line()) errors.push_back(*line);
-  EXPECT_EQ(errors,
-            (std::vector<std::string>{
-                "node 1: refused a connection: the frame length exceeds the limit",
-                "node 1: refused a connection: the peer is not an Octet node of this version",
-                "node 1: refused a connection: the node uses another protocol",
-                "node 1: refused a connection: the node does not belong to this cluster",
-                "node 1: dropped a message from node 2 that cannot be decoded",
-                "node 1: closed a connection from node 2: the frame length exceeds the limit",
-                "node 1: dropped a message to node 9, which does not belong to this cluster"}))
+  EXPECT_EQ(
+      errors,
+      (std::vector<std::string>{
+          "node 1: refused a connection: a frame exceeds the limit of 16384 bytes",
+          "node 1: refused a connection: the peer is not an Octet node of this version",
+          "node 1: refused a connection: the node uses another protocol",
+          "node 1: refused a connection: the node does not belong to this cluster",
+          "node 1: dropped a message from node 2 that cannot be decoded",
+          "node 1: closed a connection from node 2: a frame exceeds the limit of 67108864 bytes",
+          "node 1: dropped a message to node 9, which does not belong to this cluster"}))
       << "each distinct error should be logged once";
   EXPECT_EQ(pair.process(1).wait(), ExitStatus{});
 }

@@ -11,12 +11,20 @@
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 #include <cstdint>
+#include <stdexcept>
 #include <utility>
 
 #include "runtime/tcp/accept.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::kafka {
+namespace {
+
+struct UnacknowledgedWriteFailed : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+}  // namespace
 
 Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                RefusalHandler on_refusal)
@@ -32,6 +40,21 @@ asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
     co_await serve_connection(socket);
   } catch (const DecodeError& error) {
     on_refusal_(fmt::format("refused a Kafka client: {}", error.what()));
+  } catch (const UnacknowledgedWriteFailed& error) {
+    on_refusal_(fmt::format("disconnected a Kafka client: {}", error.what()));
+  }
+}
+
+/// A closed connection is the only way for a producer with acks=0 to learn of an error. It then
+/// refreshes its metadata, instead of writing to a former leader indefinitely.
+void Server::check_unsent(const Produce::Reply& reply) {
+  for (const auto& [topic, outcomes] : reply.topics) {
+    for (const Produce::Outcome& outcome : outcomes) {
+      if (outcome.error == Error::none) continue;
+      throw UnacknowledgedWriteFailed(
+          fmt::format("its write to partition {} with acks=0 failed with error code {}",
+                      outcome.number, static_cast<int>(outcome.error)));
+    }
   }
 }
 
@@ -47,7 +70,10 @@ asio::awaitable<void> Server::serve_connection(asio::ip::tcp::socket& socket) {
                               asio::redirect_error(asio::use_awaitable, error));
     if (error) co_return;
     const std::size_t size = read<std::uint32_t>(head);
-    if (size > max_request_bytes) throw DecodeError("the request is too long");
+    if (size > max_request_bytes) {
+      throw DecodeError(fmt::format("a request of {} bytes exceeds the limit of {} bytes", size,
+                                    max_request_bytes));
+    }
 
     std::string request;
     co_await asio::async_read(socket, asio::dynamic_buffer(request, size),

@@ -16,7 +16,8 @@
 namespace octet::kafka {
 
 /// Accepts Kafka clients and, like Kafka, handles one request per connection at a time. On an
-/// invalid request, we close the connection and pass the reason to `on_refusal`.
+/// invalid request, or a failed write with acks=0, we close the connection and pass the reason to
+/// `on_refusal`.
 class Server {
  public:
   static constexpr std::size_t max_connections = 500;
@@ -34,8 +35,10 @@ class Server {
       auto request = read<Request>(body, version);
       const bool wants_reply = expects_reply(request);
       const typename Request::Reply reply = co_await handler(std::move(request));
-      if (!wants_reply) co_return std::string();
-      co_return write(reply, version);
+      if (wants_reply) co_return write(reply, version);
+
+      check_unsent(reply);
+      co_return std::string();
     };
     handlers_[Request::api.key] = {Request::api, call};
   }
@@ -48,6 +51,10 @@ class Server {
 
   static bool expects_reply(const auto&) { return true; }
   static bool expects_reply(const Produce& request) { return request.acks != 0; }
+
+  /// Throws if a reply that the client won't get contains an error.
+  static void check_unsent(const auto&) {}
+  static void check_unsent(const Produce::Reply& reply);
 
   asio::awaitable<void> serve(asio::ip::tcp::socket socket);
   asio::awaitable<void> serve_connection(asio::ip::tcp::socket& socket);

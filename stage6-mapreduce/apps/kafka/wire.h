@@ -139,7 +139,10 @@ class Reader {
 
   template <class T>
   void read_elements(std::vector<T>& elements, std::size_t count) {
-    if (count > max_elements) throw DecodeError("an array is too long");
+    if (count > max_elements) {
+      throw DecodeError("an array exceeds the limit of " + std::to_string(max_elements) +
+                        " elements");
+    }
     elements.clear();
     for (; count > 0; --count) read(elements.emplace_back());
   }

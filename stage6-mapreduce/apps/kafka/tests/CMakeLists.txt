@@ -1,5 +1,5 @@
 if(TARGET app_kafka_client)
-  add_unit_tests(kafka_test brokers_test.cc groups_test.cc wire_test.cc
+  add_unit_tests(kafka_test brokers_test.cc groups_test.cc server_test.cc wire_test.cc
     LIBRARIES app_kafka_client app_kafka stage6_reference
     LABELS reference)
 else()
