@@ -197,6 +197,13 @@ RespValue incrby(const Call& call) {
   return increment ? add(call, *increment) : not_an_integer;
 }
 
+/// Part 1b doesn't require this command, but redis-py sends it for decr().
+RespValue decrby(const Call& call) {
+  const auto decrement = parse_integer(call.args[1]);
+  if (!decrement || *decrement == std::numeric_limits<std::int64_t>::min()) return not_an_integer;
+  return add(call, -*decrement);
+}
+
 // Keys.
 
 RespValue del(const Call& call) {
@@ -270,6 +277,7 @@ constexpr Command command_table[] = {
     {"INCR", 1, 1, incr},
     {"DECR", 1, 1, decr},
     {"INCRBY", 2, 2, incrby},
+    {"DECRBY", 2, 2, decrby},
     {"DEL", 1, any, del},
     {"EXISTS", 1, any, exists},
     {"DBSIZE", 0, 0, dbsize},

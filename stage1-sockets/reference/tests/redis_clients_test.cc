@@ -64,6 +64,9 @@ TEST(RedisCli, PrintsEveryKindOfReply) {
   EXPECT_EQ(redis_cli(server, "GET greeting"), "\"hello world\"\n");
   EXPECT_EQ(redis_cli(server, "GET nothing"), "(nil)\n");
   EXPECT_EQ(redis_cli(server, "INCRBY count -7"), "(integer) -7\n");
+  EXPECT_EQ(redis_cli(server, "DECRBY other 3"), "(integer) -3\n");
+  EXPECT_TRUE(redis_cli(server, "DECRBY other -9223372036854775808").starts_with("(error) ERR"));
+  EXPECT_EQ(redis_cli(server, "DEL other"), "(integer) 1\n");
   EXPECT_EQ(redis_cli(server, "MGET count nothing"), "1) \"-7\"\n2) (nil)\n");
   EXPECT_EQ(redis_cli(server, "INCR greeting"),
             "(error) ERR value is not an integer or out of range\n");

@@ -37,7 +37,7 @@ resp::Parsed<Operation> level(const Request& command) {
   return Operation(UseLevel{found->second});
 }
 
-/// Explains why INCR is unsupported, since redis-benchmark sends it by default.
+/// Explains why counters are unsupported, since redis-benchmark sends INCR by default.
 resp::Parsed<Operation> incr(const Request&) {
   return resp::error(
       "ERR this store cannot count: two nodes could add 1 to the same value, and it has no "
@@ -57,6 +57,9 @@ resp::Parsed<Operation> parse_command(const Request& command) {
        {"SET", {3, 5, set}},
        {"DEL", {2, 2, [](const Request& words) { return Operation(Overwrite{words[1], {}}); }}},
        {"INCR", {2, 2, incr}},
+       {"INCRBY", {3, 3, incr}},
+       {"DECR", {2, 2, incr}},
+       {"DECRBY", {3, 3, incr}},
        {"LEVEL", {1, 2, level}}});
   return all.parse_command(command);
 }

@@ -8,6 +8,13 @@ namespace {
 
 using resp::Request;
 
+resp::Parsed<Action> decrby(const Request& command) {
+  const auto number = number_of(command[2]);
+  if (!number || command[2].empty()) return resp::error("ERR value is not an integer");
+  if (*number == INT64_MIN) return resp::error("ERR decrement would overflow");
+  return Action(Add{command[1], -*number});
+}
+
 resp::Parsed<Action> incrby(const Request& command) {
   const auto number = number_of(command[2]);
   if (!number || command[2].empty()) return resp::error("ERR value is not an integer");
@@ -47,14 +54,16 @@ struct ReplyFormatter {
 resp::Parsed<Action> parse_command(const Request& command) {
   // Each entry has the minimum and maximum number of words, including the name, and a parser.
   static const resp::Commands<Action> all(
-      "GET, SET, APPEND, CAS, INCR and INCRBY",
+      "GET, SET, APPEND, CAS, INCR, INCRBY, DECR and DECRBY",
       {{"GET", {2, 2, [](const Request& words) { return Action(Get{words[1]}); }}},
        {"SET", {3, 3, [](const Request& words) { return Action(Put{words[1], words[2]}); }}},
        {"APPEND", {3, 3, [](const Request& words) { return Action(Append{words[1], words[2]}); }}},
        {"CAS",
         {4, 4, [](const Request& words) { return Action(Cas{words[1], words[2], words[3]}); }}},
        {"INCR", {2, 2, [](const Request& words) { return Action(Add{words[1], 1}); }}},
-       {"INCRBY", {3, 3, incrby}}});
+       {"INCRBY", {3, 3, incrby}},
+       {"DECR", {2, 2, [](const Request& words) { return Action(Add{words[1], -1}); }}},
+       {"DECRBY", {3, 3, decrby}}});
   return all.parse_command(command);
 }
 

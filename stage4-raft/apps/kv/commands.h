@@ -27,8 +27,10 @@ using Action = std::variant<Operation, Add>;
 ///     SET key value             returns OK
 ///     APPEND key value          returns OK, since the store does not report the new length
 ///     CAS key expected value    returns 1 if the value was swapped, and 0 otherwise
-///     INCR key                  returns the new value
+///     INCR key                  returns the new value, as do the following
 ///     INCRBY key number
+///     DECR key
+///     DECRBY key number
 ///
 /// Any other command is an error, unless resp::Server handles it first.
 resp::Parsed<Action> parse_command(const resp::Request& command);

@@ -25,6 +25,9 @@ TEST(KvCommands, AreOperationsOfTheStore) {
 TEST(KvCommands, IncrementsParseAsAdd) {
   EXPECT_EQ(std::get<Action>(parse_command({"INCR", "x"})), Action(Add{"x", 1}));
   EXPECT_EQ(std::get<Action>(parse_command({"IncrBy", "x", "-7"})), Action(Add{"x", -7}));
+  EXPECT_EQ(std::get<Action>(parse_command({"DECR", "x"})), Action(Add{"x", -1}));
+  EXPECT_EQ(std::get<Action>(parse_command({"DECRBY", "x", "7"})), Action(Add{"x", -7}));
+  EXPECT_TRUE(text({"DECRBY", "x", "-9223372036854775808"}).starts_with("-ERR "));
 }
 
 TEST(KvCommands, InvalidCommandsAreErrors) {
