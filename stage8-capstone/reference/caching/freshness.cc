@@ -53,6 +53,9 @@ Clock::duration age_of(const CacheResponse& response) {
 }  // namespace
 
 Clock::duration freshness_lifetime(const CacheRequest& request, const CacheResponse& response) {
+  // The client can forbid storing, too (RFC 9111, §5.2.1.5).
+  if (contains(split_list(value_of(request.headers, "cache-control")), "no-store")) return {};
+
   const std::vector<std::string> control = split_list(value_of(response.headers, "cache-control"));
   const auto has_directive = [&](std::string_view name) {
     return std::ranges::any_of(

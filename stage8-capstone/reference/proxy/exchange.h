@@ -20,6 +20,7 @@ struct RequestContext {
   FailedAttempt attempt;               // the latest attempt, as passed to retry()
   std::vector<NodeId> tried = {};      // upstreams already attempted
   std::string trace = {};              // traceparent header from which attempts get spans
+  bool is_new_trace = false;           // the client sent no valid traceparent
   bool has_response = false;           // we have started relaying a response to the client
   Clock::duration response_time = {};  // latency of that response's head
 };

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "heads.h"
+#include "runtime/http/fields.h"
 
 namespace octet::service {
 namespace {
@@ -34,6 +35,12 @@ Outcome outcome_of(const RequestContext& context, const Pool::Lease& upstream, R
   if (status >= 500) return Outcome::failure;
   if (status >= 400) return Outcome::client_error;
   return Outcome::success;
+}
+
+std::string problem_of(const MessageReader& requests) {
+  if (!requests.is_head_too_long()) return "malformed HTTP/1.1 request";
+  return "the request's head exceeds the limit of " +
+         std::to_string(http::Reader::default_max_head) + " bytes";
 }
 
 }  // namespace
@@ -73,7 +80,7 @@ asio::awaitable<void> Forwarder::serve(std::shared_ptr<Connection> client) {
   }
 
   if (requests.is_broken() && !has_response) {
-    client->send(local_reply(400, "malformed HTTP/1.1 request", /*closes=*/true));
+    client->send(local_reply(requests.head(), 400, problem_of(requests)));
   }
 }
 
@@ -95,6 +102,7 @@ RequestContext Forwarder::begin(Connection& client, MessageReader& requests,
     const Span span = call_begin_span(parent, random_());
     // Continue the client's trace if it sent a valid one, and start our own otherwise.
     context.trace = span.parent_id.empty() ? call_traceparent(span) : *parent;
+    context.is_new_trace = span.parent_id.empty();
   }
 
   retries_->begin(now);
@@ -104,6 +112,13 @@ RequestContext Forwarder::begin(Connection& client, MessageReader& requests,
 /// Tries upstreams until one responds, sending an error if the retry policy gives up or no host is
 /// available.
 asio::awaitable<Result> Forwarder::respond(RequestContext& context) {
+  const http::Head& request = context.requests.head();
+  if (max_forwards_of(request) == 0) {
+    const unsigned status = http::last_hop_status(request.method);
+    context.client.send(local_reply(request, status, "Max-Forwards ends the request at the proxy"));
+    co_return Result::closing;
+  }
+
   while (const auto host = cluster_.pick(context.downstream, context.tried)) {
     const Result result = co_await attempt_or_hedge(context, *host);
     if (result == Result::stale) continue;
@@ -117,11 +132,11 @@ asio::awaitable<Result> Forwarder::respond(RequestContext& context) {
 
   const bool is_late = !call_time_left(context.attempt.deadline, Clock::now());
   if (is_late) {
-    context.client.send(local_reply(504, "timed out waiting for an upstream", /*closes=*/true));
+    context.client.send(local_reply(request, 504, "timed out waiting for an upstream"));
   } else if (context.attempt.was_sent) {
-    context.client.send(local_reply(502, "the upstream did not respond", /*closes=*/true));
+    context.client.send(local_reply(request, 502, "the upstream did not respond"));
   } else {
-    context.client.send(local_reply(503, "no server can take this request", /*closes=*/true));
+    context.client.send(local_reply(request, 503, "no server can take this request"));
   }
   co_return Result::closing;
 }
@@ -185,6 +200,11 @@ asio::awaitable<Result> Forwarder::attempt(RequestContext& context, NodeId host)
   if (traces_) span = call_begin_span(context.trace, random_());
   const std::string traceparent = traces_ ? call_traceparent(span) : "";
   if (traces_) overrides.push_back({.name = "traceparent", .value = traceparent});
+  if (context.is_new_trace) overrides.push_back({.name = "tracestate", .value = ""});
+
+  const auto max_forwards = max_forwards_of(context.requests.head());
+  const std::string forwards_left = max_forwards ? std::to_string(*max_forwards - 1) : "";
+  if (max_forwards) overrides.push_back({.name = "Max-Forwards", .value = forwards_left});
 
   Cluster::ActiveAttempt active(cluster_, host, is_retry, span);
   active.attempt.is_shed = pool_.is_overloaded(host, context.attempt.deadline);

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "runtime/contains.h"
+#include "runtime/http/fields.h"
 
 namespace octet::service {
 namespace {
@@ -59,6 +60,7 @@ void append_headers(std::string& out, const http::Head& head,
   }
 
   for (const http::Header& header : overrides) {
+    if (header.value.empty()) continue;
     out.append(header.name).append(": ").append(header.value).append("\r\n");
   }
 }
@@ -76,6 +78,7 @@ std::string forwarded_request(const http::Head& request, const Client& client,
 
   append_headers(out, request, overrides);
   out.append(http::connection_line(request, /*closes=*/false));
+  out.append(request.is_http_1_0 ? "Via: 1.0 octet\r\n" : "Via: 1.1 octet\r\n");
   out.append("X-Forwarded-For: ").append(client.address).append("\r\n\r\n");
   return out;
 }
@@ -90,11 +93,21 @@ std::string forwarded_response(const http::Head& response, std::string_view conn
   return out;
 }
 
-std::string local_reply(unsigned status, std::string_view text, bool closes) {
-  return fmt::format(
-      "HTTP/1.1 {} {}\r\nContent-Type: text/plain\r\nContent-Length: {}\r\n{}{}\r\n{}\n", status,
-      http::reason_phrase(status), text.size() + 1, status == 503 ? "Retry-After: 1\r\n" : "",
-      closes ? "Connection: close\r\n" : "", text);
+std::string local_reply(const http::Head& request, unsigned status, std::string_view text) {
+  std::string out = fmt::format(
+      "HTTP/1.1 {} {}\r\nContent-Type: text/plain\r\nContent-Length: {}\r\nConnection: close\r\n",
+      status, http::reason_phrase(status), text.size() + 1);
+  if (status < 500) out.append("Date: ").append(http::date()).append("\r\n");
+  if (status == 503) out.append("Retry-After: 1\r\n");
+
+  out.append("\r\n");
+  if (request.method != "HEAD") out.append(text).append("\n");
+  return out;
+}
+
+std::optional<std::uint64_t> max_forwards_of(const http::Head& request) {
+  const std::string_view* const value = request.find("Max-Forwards");
+  return value == nullptr ? std::nullopt : http::max_forwards(request.method, *value);
 }
 
 bool is_idempotent(std::string_view method) {

@@ -33,6 +33,8 @@ class MessageReader {
   /// an empty view at the end of the body or if the connection fails.
   asio::awaitable<std::string_view> body();
 
+  bool is_head_too_long() const { return reader_.is_head_too_long(); }
+
   /// Whether the current message has been received in full.
   bool is_complete() const { return reader_.is_complete(); }
   bool is_broken() const { return reader_.is_broken(); }

@@ -52,6 +52,12 @@ TEST_F(HttpCache, OnlyASuccessfulWriteInvalidates) {
   EXPECT_TRUE(std::holds_alternative<Fetch>(look_up()));
 }
 
+TEST_F(HttpCache, ARequestCanForbidStoring) {
+  fetch({.target = "/", .headers = {{"cache-control", "max-age=5, No-Store"}}},
+        {{"cache-control", "max-age=60"}});
+  EXPECT_TRUE(std::holds_alternative<Fetch>(look_up()));
+}
+
 TEST_F(HttpCache, AnEmptyHeaderDiffersFromAMissingOne) {
   fetch({.target = "/", .headers = {{"accept-encoding", ""}}},
         {{"cache-control", "max-age=60"}, {"vary", "Accept-Encoding"}});

@@ -3,6 +3,7 @@
 #include <asio/buffer.hpp>
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
+#include <asio/read.hpp>
 #include <asio/read_until.hpp>
 #include <asio/write.hpp>
 #include <atomic>
@@ -48,6 +49,77 @@ TEST(ProxyClients, AClientOfHttp10KeepsItsConnection) {
     EXPECT_NE(response.find("Connection: keep-alive\r\n"), response.npos) << response;
   }
   io.stop();
+}
+
+/// Responds with the headers of the request.
+asio::awaitable<http::Response> list_headers(const http::Request& request) {
+  http::Response response;
+  for (const auto& [name, value] : request.headers) response.body += name + "=" + value + ";";
+  co_return response;
+}
+
+enum class Upstreams { one, none };
+
+/// Sends a request through a tracing proxy, and returns all that the client receives.
+std::string reply_to(const std::string& method, const std::string& lines,
+                     Upstreams upstreams = Upstreams::one) {
+  asio::io_context io(1);
+  const http::Server upstream(io, any_port, list_headers);
+  ProxyConfig config{.on_attempt = [](const Attempt&) {}};
+  if (upstreams == Upstreams::one) {
+    config.upstreams = {{.host = {.id = 1}, .endpoint = {any_port.address(), upstream.port()}}};
+  }
+  const auto proxy = make_proxy(io, any_port, config);
+
+  tcp::socket client(io);
+  client.connect({any_port.address(), proxy->port()});
+  const std::string request =
+      method + " / HTTP/1.1\r\nHost: notes\r\nConnection: close\r\n" + lines + "\r\n";
+  asio::async_write(client, asio::buffer(request), [](asio::error_code, std::size_t) {});
+
+  std::string reply;
+  asio::async_read(client, asio::dynamic_buffer(reply),
+                   [&](asio::error_code, std::size_t) { io.stop(); });
+  io.run();
+  return reply;
+}
+
+bool has(const std::string& text, const std::string& part) {
+  return text.find(part) != text.npos;
+}
+
+TEST(ProxyHeaders, ViaGainsOneEntry) {
+  const std::string reply = reply_to("GET", "Via: 1.0 earlier\r\n");
+  EXPECT_TRUE(has(reply, "Via=1.0 earlier;")) << reply;
+  EXPECT_TRUE(has(reply.substr(reply.find("earlier")), "Via=1.1 octet;")) << reply;
+}
+
+TEST(ProxyHeaders, MaxForwardsCountsDownForOptionsAndTrace) {
+  EXPECT_TRUE(has(reply_to("OPTIONS", "Max-Forwards: 1\r\n"), "Max-Forwards=0;"));
+  EXPECT_TRUE(has(reply_to("GET", "Max-Forwards: 0\r\n"), "Max-Forwards=0;"));
+
+  const std::string last_hop = "Max-Forwards: 0\r\n";
+  EXPECT_TRUE(reply_to("OPTIONS", last_hop, Upstreams::none).starts_with("HTTP/1.1 200 "));
+  EXPECT_TRUE(reply_to("TRACE", last_hop, Upstreams::none).starts_with("HTTP/1.1 501 "));
+}
+
+TEST(ProxyHeaders, TraceStateStaysOnlyWithItsTrace) {
+  const std::string state = "tracestate: k=v\r\n";
+  const std::string parent =
+      "traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01\r\n";
+  EXPECT_TRUE(has(reply_to("GET", parent + state), "tracestate=k=v;"));
+  EXPECT_FALSE(has(reply_to("GET", "traceparent: bad\r\n" + state), "tracestate"));
+  EXPECT_FALSE(has(reply_to("GET", state), "tracestate"));
+}
+
+TEST(ProxyErrors, HaveNoBodyForHead) {
+  EXPECT_TRUE(reply_to("HEAD", "", Upstreams::none).ends_with("\r\n\r\n"));
+  EXPECT_TRUE(reply_to("HEAD", "Host: twice\r\n").ends_with("\r\n\r\n"));
+  EXPECT_TRUE(reply_to("GET", "", Upstreams::none).ends_with("request\n"));
+}
+
+TEST(ProxyErrors, NameTheLimitOfAHead) {
+  EXPECT_TRUE(has(reply_to("GET", "Cookie: " + std::string(70'000, 'x') + "\r\n"), "65536 bytes"));
 }
 
 /// Freezes time so that no timer fires until the test calls advance().
