@@ -1,5 +1,6 @@
 #include "observing/histogram.h"
 #include "observing/tracing.h"
+#include "stage8-capstone/api/new_traces.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service {
@@ -30,7 +31,9 @@ std::unique_ptr<AnyHistogram> make_histogram() {
 }
 
 Span call_begin_span(const std::optional<std::string>& header, std::uint64_t random) {
-  return begin_span(header, random);
+  Span span = begin_span(header, random);
+  if (on_new_trace && span.parent_id.empty()) on_new_trace(span);
+  return span;
 }
 
 std::string call_traceparent(const Span& span) {

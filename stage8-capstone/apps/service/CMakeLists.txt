@@ -3,6 +3,7 @@ find_package(prometheus-cpp CONFIG QUIET)
 if(NOT TARGET app_postgres OR NOT prometheus-cpp_FOUND)
   return()
 endif()
+find_package(ZLIB REQUIRED)
 embed_page(dashboard ${CMAKE_SOURCE_DIR}/tools/shared/view)
 
 # stages/CMakeLists.txt declares the files that call an earlier stage directly, since that stage might be missing.
@@ -12,7 +13,7 @@ add_library(app_service STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_p
 target_link_libraries(app_service
   PUBLIC app_postgres octet_crash_report octet_fleet octet_hosts octet_http octet_tcp OpenSSL::SSL prometheus-cpp::core
   PRIVATE octet_authority octet_files octet_plot octet_resp octet_strict octet_worlds
-          CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json)
+          CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json ZLIB::ZLIB)
 
 # Compiling each top-level folder as one unit saves parsing the same headers for all of its subfolders.
 set_target_properties(app_service PROPERTIES UNITY_BUILD_MODE GROUP)

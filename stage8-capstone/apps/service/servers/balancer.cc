@@ -13,6 +13,7 @@
 #include "runtime/http/server.h"
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/api/box_office.h"
+#include "stage8-capstone/api/new_traces.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
@@ -68,7 +69,13 @@ class BalancerHost {
 
     membership_.on_change = [this] { update_upstreams(); };
     update_upstreams();
+
+    on_new_trace = [this](const Span& span) { roots_.begin(span, Clock::now()); };
+    asio::co_spawn(io, expire_roots(), tcp::rethrow);
   }
+  ~BalancerHost() { on_new_trace = nullptr; }
+  BalancerHost(const BalancerHost&) = delete;
+  BalancerHost& operator=(const BalancerHost&) = delete;
 
   /// Starts the proxy. A student's proxy might not be able to share its port with a twin, in which
   /// case this one is a hot standby that takes over the port as soon as the twin dies.
@@ -141,10 +148,18 @@ class BalancerHost {
     return config;
   }
 
+  asio::awaitable<void> expire_roots() {
+    for (;;) {
+      co_await wait_for(std::chrono::seconds(1));
+      roots_.expire(Clock::now());
+    }
+  }
+
   void on_attempt(const Attempt& attempt) {
     const std::string& target = names_.target_of(attempt.host);
     traffic_[target].add(attempt.end - attempt.begin, /*has_failed=*/!is_served(attempt));
     tracer_.finish(attempt, target);
+    roots_.add(attempt);
 
     const bool is_error = attempt.outcome == Outcome::failure || attempt.is_shed;
     requests_.add(attempt.span.trace_id, is_error, attempt.end);
@@ -224,6 +239,7 @@ class BalancerHost {
   ControlPort control_;
 
   Tracer tracer_;
+  RootSpans roots_{upstream_timeout, [this](const RootSpans::Root& root) { tracer_.finish(root); }};
   RequestCounter requests_;
   std::map<std::string, UpstreamStats> traffic_;  // by the upstream's HOST:PORT
 

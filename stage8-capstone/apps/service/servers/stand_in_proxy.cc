@@ -1,6 +1,7 @@
 #include "stage8-capstone/apps/service/servers/stand_in_proxy.h"
 
 #include "runtime/contains.h"
+#include "runtime/http/fields.h"
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/web/fields.h"
@@ -60,7 +61,14 @@ asio::awaitable<void> StandInProxy::check_health(NodeId host) {
 
 /// Failing over is safe because all requests of the box office are idempotent, even purchases.
 asio::awaitable<http::Response> StandInProxy::forward(http::Request request) {
-  keep_headers(request.headers, {"Client", "Cookie", time_left_header, timestamp_header});
+  const auto max_forwards =
+      http::max_forwards(request.method, find_header(request.headers, "Max-Forwards").value_or(""));
+  if (max_forwards == 0) co_return http::Response{.status = http::last_hop_status(request.method)};
+
+  keep_headers(request.headers, {"Client", "Cookie", "Via", "traceparent", "tracestate",
+                                 time_left_header, timestamp_header});
+  if (max_forwards) request.headers.emplace_back("Max-Forwards", std::to_string(*max_forwards - 1));
+  request.headers.emplace_back("Via", "1.1 octet");
   request.headers.emplace_back("X-Forwarded-For", request.client_address);
   // We forward HEAD as GET, because our server computes Content-Length from the response's body.
   if (request.method == "HEAD") request.method = "GET";

@@ -174,8 +174,8 @@ void run_gateway(const Options& options) {
   OrderLog log(io, log_options(options));
   GatewayHost gateway(io, options.node, log);
 
-  const auto answer = [&](const http::Request& request, const CallContext&) {
-    return gateway.answer(request);
+  const auto answer = [&](const http::Request& request, const CallContext& context) {
+    return gateway.answer(request, context);
   };
   serve_requests(io, options,
                  {.answer = answer, .status = [&] { return status_of(log); }, .log = &log});
@@ -190,7 +190,8 @@ void run_application_server(const Options& options) {
 
   const bool is_sql = options.fleet.database == "postgres";
   auto store = is_sql ? make_sql_store(io, options.next.front()) : make_raft_store(options.next);
-  ServerHost server(io, options.node, cores, std::move(store), options.payments, log);
+  Tracer tracer(io, options.name, options.dashboard);
+  ServerHost server(io, options.node, cores, std::move(store), options.payments, log, tracer);
 
   const auto not_found = [](const http::Request&, const CallContext&) -> Reply {
     co_return error_response("there is no such page", 404);

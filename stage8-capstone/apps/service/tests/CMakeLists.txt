@@ -1,8 +1,8 @@
 # In-process tests of the service's components, linked with the reference.
 add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc frontend_test.cc
   alerts_test.cc logs_test.cc store_test.cc tls_test.cc routing_test.cc order_log_test.cc view_counts_test.cc
-  books_test.cc verdict_test.cc
-  LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json
+  books_test.cc verdict_test.cc tracing_test.cc
+  LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json ZLIB::ZLIB
   LABELS reference)
 
 add_unit_tests(stored_data_test stored_data_test.cc LIBRARIES app_service app_postgres stage8_reference LABELS reference)

@@ -46,6 +46,7 @@ class FakeClock {
 struct FakeGateway {
   asio::awaitable<http::Response> answer(const http::Request& request, const CallContext&) {
     targets.push_back(request.target);
+    tracestate = find_header(request.headers, "tracestate");
     if (request.method == "PUT" && status == 200) taken = {5};
     http::Response response = json_response({{"taken", taken}}, status);
     if (status == 200) response.headers.emplace_back("Cache-Control", "max-age=1");
@@ -53,7 +54,8 @@ struct FakeGateway {
     co_return response;
   }
 
-  std::vector<std::string> targets;  // one per request received
+  std::vector<std::string> targets;       // one per request received
+  std::optional<std::string> tracestate;  // of the latest request
   std::vector<int> taken;
   unsigned status = 200;
 };
@@ -413,7 +415,7 @@ TEST(Frontend, NothingBeginsAfterTheDeadline) {
 
 TEST(Frontend, ARequestLeavesOneTrace) {
   Service service;
-  service.ask({{.target = "/seats"}});
+  service.ask({{.target = "/seats?section=3"}});
 
   std::set<std::string> traces;
   std::set<std::string> names;
@@ -425,6 +427,18 @@ TEST(Frontend, ARequestLeavesOneTrace) {
   EXPECT_EQ(traces.size(), 1u);
   EXPECT_EQ(names, (std::set<std::string>{"gateway-1: GET /seats", "frontend-1: GET /seats",
                                           "frontend-1: ask a gateway"}));
+}
+
+TEST(Frontend, TraceStateStaysOnlyWithItsTrace) {
+  Service service;
+  const auto state_after = [&](const std::string& parent) {
+    service.ask(
+        {{.target = "/seats", .headers = {{"traceparent", parent}, {"tracestate", "k=v"}}}});
+    return service.gateway.tracestate;
+  };
+
+  EXPECT_EQ(state_after("00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01"), "k=v");
+  EXPECT_EQ(state_after("bad"), std::nullopt);
 }
 
 TEST(Frontend, PrometheusUnderstandsTheNumbers) {

@@ -23,22 +23,29 @@ Clock::time_point deadline_of(const http::Request& request) {
   return call_deadline_of(find_header(request.headers, time_left_header), max_time, now);
 }
 
+/// Tracing systems group spans by name, so it must not contain the query.
+std::string span_name_of(const http::Request& request) {
+  return request.method + " " + std::string(split_target(request.target).first);
+}
+
 }  // namespace
 
 CallContext::CallContext(Tracer& server_tracer, const http::Request& request)
     : tracer(server_tracer),
-      span(tracer.begin(request.method + " " + request.target,
-                        find_header(request.headers, "traceparent"))),
+      span(tracer.begin(span_name_of(request), find_header(request.headers, "traceparent"))),
+      tracestate(span.span.parent_id.empty() ? "" : tracestate_of(request.headers)),
       deadline(deadline_of(request)) {}
 
 SpanRecord CallContext::begin_span(std::string what, std::string server) const {
   return tracer.begin(std::move(what), traceparent_of(span), std::move(server));
 }
 
+TraceContext CallContext::trace_context(const SpanRecord& parent) const {
+  return {.traceparent = traceparent_of(parent).value_or(""), .tracestate = tracestate};
+}
+
 bool CallContext::inject_headers(http::Request& outgoing, const SpanRecord& call_span) const {
-  if (const auto parent = traceparent_of(call_span)) {
-    outgoing.headers.emplace_back("traceparent", *parent);
-  }
+  add_trace_context(outgoing.headers, trace_context(call_span));
 
   if (!has_deadlines()) return true;
   const auto left = call_time_left(deadline, Clock::now());

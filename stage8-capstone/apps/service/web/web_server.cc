@@ -31,7 +31,10 @@ asio::awaitable<http::Response> WebServer::answer(const http::Request& request) 
   const CallContext context(tracer_, request);
   http::Response response = co_await handle(request, context);
 
-  tracer_.finish(context.span, response.status >= 500);
+  // A path that we don't serve would be a new operation to a tracing system.
+  SpanRecord span = context.span;
+  if (response.status == 404) span.name = request.method;
+  tracer_.finish(std::move(span), response.status >= 500);
   count(Clock::now() - begin, response.status);
   add_trace_headers(response, context.span);
   co_return response;

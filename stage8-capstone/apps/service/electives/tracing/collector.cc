@@ -6,12 +6,18 @@
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <exception>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
 #include <string_view>
 #include <utility>
 
+#include "runtime/http/reader.h"
 #include "runtime/text/untrusted_text.h"
+#include "stage8-capstone/apps/service/electives/tracing/gzip.h"
 #include "stage8-capstone/apps/service/electives/tracing/otlp.h"
 #include "stage8-capstone/apps/service/electives/tracing/request_picture.h"
+#include "stage8-capstone/apps/service/web/fields.h"
+#include "stage8-capstone/apps/service/web/web_server.h"
 
 namespace octet::service::app {
 namespace {
@@ -19,8 +25,9 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t max_traces = 2'000;
-constexpr std::size_t max_spans = 100;       // per trace
-constexpr std::size_t max_bytes = 32 << 20;  // across all traces
+constexpr std::size_t max_spans = 100;                   // per trace
+constexpr std::size_t max_bytes = 32 << 20;              // across all traces
+constexpr std::size_t max_decompressed_bytes = 4 << 20;  // per request
 constexpr std::size_t max_shown = 20;
 
 constexpr std::string_view page = R"(<!doctype html>
@@ -62,6 +69,11 @@ std::size_t bytes_of(const SpanRecord& record) {
          record.span.trace_id.size() + record.span.span_id.size() + record.span.parent_id.size();
 }
 
+/// OTLP describes a failure with a Status message.
+http::Response otlp_failure(unsigned status, const std::string& message) {
+  return json_response({{"message", message}}, status);
+}
+
 asio::awaitable<void> send_copy(http::Client& other, std::string spans) {
   http::Request request{.method = "POST", .target = "/v1/traces", .body = std::move(spans)};
   request.headers.emplace_back("Content-Type", "application/json");
@@ -75,17 +87,32 @@ Collector::Collector(asio::io_context& io, std::function<std::string(const std::
 
 std::optional<http::Response> Collector::answer(const http::Request& request) {
   constexpr std::string_view picture = "/trace/";
-  if (request.target == "/v1/traces" && request.method == "POST") return ingest(request.body);
+  if (request.target == "/v1/traces" && request.method == "POST") return ingest(request);
   if (request.target == "/traces") return list();
   if (request.target.starts_with(picture)) return show(request.target.substr(picture.size()));
   return std::nullopt;
 }
 
-http::Response Collector::ingest(const std::string& spans) {
+http::Response Collector::ingest(const http::Request& request) {
+  const std::string type = find_header(request.headers, "Content-Type").value_or("");
+  if (type.starts_with("application/x-protobuf")) {
+    return otlp_failure(415, "this collector reads only JSON; use the protocol http/json");
+  }
+
+  const std::string coding = find_header(request.headers, "Content-Encoding").value_or("identity");
+  const bool is_gzip = http::is_same(coding, "gzip");
+  if (!is_gzip && !http::is_same(coding, "identity")) {
+    return otlp_failure(415, "the only supported compression is gzip");
+  }
+
+  std::string spans;
   try {
+    spans = is_gzip ? gunzip(request.body, max_decompressed_bytes) : request.body;
     for (SpanRecord& span : read_otlp(spans)) store(std::move(span));
+  } catch (const std::length_error& error) {
+    return otlp_failure(413, error.what());
   } catch (const std::exception& error) {
-    return {.status = 400, .body = error.what()};
+    return otlp_failure(400, error.what());
   }
 
   if (mirror_) asio::co_spawn(io_, send_copy(*mirror_, spans), asio::detached);

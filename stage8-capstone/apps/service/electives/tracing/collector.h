@@ -17,7 +17,7 @@ namespace octet::service::app {
 
 /// Keeps the latest traces and shows them:
 ///
-///     POST /v1/traces   takes the spans of a server
+///     POST /v1/traces   takes the spans of a server as JSON, which gzip may compress
 ///     GET /traces       the slowest traces, those with a failed attempt, and the latest
 ///     GET /trace/ID     a picture of one request
 class Collector {
@@ -32,7 +32,7 @@ class Collector {
   std::optional<http::Response> answer(const http::Request& request);
 
  private:
-  http::Response ingest(const std::string& spans);
+  http::Response ingest(const http::Request& request);
   void store(SpanRecord span);
   http::Response list() const;
   http::Response show(const std::string& trace) const;

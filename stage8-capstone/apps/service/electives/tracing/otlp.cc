@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 
 #include "runtime/http/json.h"
 #include "runtime/text/untrusted_text.h"
@@ -40,9 +41,17 @@ std::string text(const Json& owner, const char* name) {
   return printable(owner.value(name, "").substr(0, max_text_bytes));
 }
 
+/// Returns a repeated field, which a sender omits if it is empty.
+const Json& list_of(const Json& owner, const char* name) {
+  static const Json none = Json::array();
+  if (!owner.is_object())
+    throw std::invalid_argument("expected an object around " + std::string(name));
+  return owner.contains(name) ? owner.at(name) : none;
+}
+
 /// Returns an attribute of a span or resource, or an empty string if it is missing.
 std::string attribute(const Json& owner, const char* key) {
-  for (const Json& each : owner.value("attributes", Json::array())) {
+  for (const Json& each : list_of(owner, "attributes")) {
     if (each.at("key") == key) return text(each.at("value"), "stringValue");
   }
   return {};
@@ -88,11 +97,11 @@ std::string write_otlp(const std::string& server, const std::vector<SpanRecord>&
 std::vector<SpanRecord> read_otlp(const std::string& request) {
   std::vector<SpanRecord> records;
   const Json all = http::parse_untrusted_json(request);
-  for (const Json& resource : all.at("resourceSpans")) {
+  for (const Json& resource : list_of(all, "resourceSpans")) {
     const std::string server =
         attribute(resource.value("resource", Json::object()), "service.name");
-    for (const Json& scope : resource.at("scopeSpans")) {
-      for (const Json& span : scope.at("spans")) records.push_back(record_of(server, span));
+    for (const Json& scope : list_of(resource, "scopeSpans")) {
+      for (const Json& span : list_of(scope, "spans")) records.push_back(record_of(server, span));
     }
   }
   return records;

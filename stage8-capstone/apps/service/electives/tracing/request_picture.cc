@@ -203,7 +203,7 @@ RequestSummary summary_of(const std::vector<SpanRecord>& trace) {
 
   Time earliest = Time::max();
   for (const SpanRecord& span : trace) {
-    if (span.callee.empty() && span.begin < earliest) {
+    if (span.callee.empty() && span.name != root_span_name && span.begin < earliest) {
       summary.name = span.name;
       earliest = span.begin;
     }

@@ -7,6 +7,9 @@
 
 namespace octet::service::app {
 
+/// The name of a balancer's root span, since a proxy doesn't tell us what the request was for.
+inline constexpr const char* root_span_name = "request";
+
 /// A span with its timing and labels, representing either a server's own work or a call to another
 /// server.
 struct SpanRecord {

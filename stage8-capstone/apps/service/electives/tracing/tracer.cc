@@ -19,6 +19,10 @@ using namespace std::chrono_literals;
 constexpr Clock::duration send_interval = 500ms;
 constexpr std::size_t max_finished = 50;  // spans per send_interval
 
+std::chrono::system_clock::time_point system_time_of(Clock::time_point time) {
+  return std::chrono::system_clock::now() - (Clock::now() - time);
+}
+
 http::Request batch_of(const std::string& server, std::multimap<std::string, SpanRecord> finished) {
   std::vector<SpanRecord> spans;
   for (auto& [trace, span] : finished) spans.push_back(std::move(span));
@@ -53,14 +57,22 @@ void Tracer::finish(SpanRecord span, bool has_failed) {
 }
 
 void Tracer::finish(const Attempt& attempt, std::string callee) {
-  const auto now = std::chrono::system_clock::now();
   record({.server = server_,
           .name = "attempt",
           .callee = std::move(callee),
           .span = attempt.span,
-          .begin = now - (attempt.end - attempt.begin),
-          .end = now,
+          .begin = system_time_of(attempt.begin),
+          .end = system_time_of(attempt.end),
           .has_failed = attempt.outcome != Outcome::success});
+}
+
+void Tracer::finish(const RootSpans::Root& root) {
+  record({.server = server_,
+          .name = root_span_name,
+          .span = root.span,
+          .begin = system_time_of(root.begin),
+          .end = system_time_of(root.end),
+          .has_failed = root.has_failed});
 }
 
 /// When there are too many spans, we keep the smallest trace ids, so that all servers tend to

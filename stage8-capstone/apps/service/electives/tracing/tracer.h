@@ -9,6 +9,7 @@
 
 #include "runtime/http/client.h"
 #include "stage8-capstone/api/proxy.h"
+#include "stage8-capstone/apps/service/electives/tracing/root_spans.h"
 #include "stage8-capstone/apps/service/electives/tracing/span_record.h"
 
 namespace octet::service::app {
@@ -29,6 +30,9 @@ class Tracer {
 
   /// Records a balancer's attempt that has just finished.
   void finish(const Attempt& attempt, std::string callee);
+
+  /// Records the span with which a balancer has started a trace.
+  void finish(const RootSpans::Root& root);
 
  private:
   void record(SpanRecord span);

@@ -58,13 +58,14 @@ struct ToHttp {
 GatewayHost::GatewayHost(asio::io_context& io, const NodeOptions& options, OrderLog& log)
     : io_(io),
       log_(log),
-      runner_(make_runner(io, options, log)),
+      runner_(make_runner(io, options, log, traces_)),
       last_id_(runner_.choose(1ULL << 52)) {
   runner_.on_output = std::bind_front(&GatewayHost::on_output, this);
   start_node(runner_);
 }
 
-asio::awaitable<http::Response> GatewayHost::answer(const http::Request& request) {
+asio::awaitable<http::Response> GatewayHost::answer(const http::Request& request,
+                                                    const CallContext& context) {
   const auto [path, query] = split_target(request.target);
   if (path != "/seats") co_return error_response("there is no such page", 404);
   if (request.method != "GET" && request.method != "HEAD" && request.method != "PUT") {
@@ -77,7 +78,7 @@ asio::awaitable<http::Response> GatewayHost::answer(const http::Request& request
   const std::optional<std::string> client = find_header(request.headers, "Client");
   const box_office::Request input = {id, client ? std::hash<std::string>()(*client) : id,
                                      parse_operation(request.method, query)};
-  if (request.method == "PUT") co_return co_await sell(request, input);
+  if (request.method == "PUT") co_return co_await sell(request, context, input);
 
   const box_office::Result result = co_await call(input);
   co_return std::visit(ToHttp{input.operation}, result);
@@ -85,12 +86,15 @@ asio::awaitable<http::Response> GatewayHost::answer(const http::Request& request
 
 /// Handles an order, and logs both its arrival and its outcome.
 asio::awaitable<http::Response> GatewayHost::sell(const http::Request& request,
+                                                  const CallContext& context,
                                                   box_office::Request input) {
   const std::uint64_t order = std::get<box_office::Buy>(input.operation).order;
   log_.observe(request.headers);
   log_.record(OrderEvent::forwarded, order);
 
+  const std::uint64_t trace = traces_.open({order, context.trace_context(context.span)});
   const box_office::Result result = co_await call(input);
+  traces_.close(trace);
   log_.record(event_of(result), order);
 
   http::Response response = std::visit(ToHttp{input.operation}, result);

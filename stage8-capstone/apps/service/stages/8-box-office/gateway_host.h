@@ -7,6 +7,7 @@
 
 #include "runtime/http/message.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/node_runner.h"
+#include "stage8-capstone/apps/service/web/call_context.h"
 
 namespace octet::service::app {
 
@@ -23,7 +24,7 @@ class GatewayHost {
  public:
   GatewayHost(asio::io_context& io, const NodeOptions& options, OrderLog& log);
 
-  asio::awaitable<http::Response> answer(const http::Request& request);
+  asio::awaitable<http::Response> answer(const http::Request& request, const CallContext& context);
 
  private:
   struct OpenRequest {
@@ -31,12 +32,14 @@ class GatewayHost {
     std::optional<box_office::Result> result = {};
   };
 
-  asio::awaitable<http::Response> sell(const http::Request& request, box_office::Request input);
+  asio::awaitable<http::Response> sell(const http::Request& request, const CallContext& context,
+                                       box_office::Request input);
   asio::awaitable<box_office::Result> call(box_office::Request request);
   void on_output(const Bytes& bytes);
 
   asio::io_context& io_;
   OrderLog& log_;
+  OrderTraces traces_;
   tcp::Runner runner_;
   std::uint64_t last_id_;  // starts at random, to be unique across gateways and restarts
   std::map<std::uint64_t, OpenRequest> open_;

@@ -15,7 +15,8 @@
 
 namespace octet::service::app {
 
-tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderLog& log) {
+tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderLog& log,
+                        OrderTraces& traces) {
   tcp::RunnerOptions runner{.id = options.id, .protocol = "box office", .listen = {}, .peers = {}};
   const auto add_peers = [&](const std::vector<std::string>& endpoints) {
     std::vector<NodeId> ids;
@@ -45,6 +46,7 @@ tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderL
   }
 
   auto node = contains(config.gateways, runner.id) ? make_gateway(config) : make_server(config);
+  node = with_order_traces(std::move(node), traces);
   return {io, runner, with_timestamps(std::move(node), log), std::make_unique<NullDisk>()};
 }
 

@@ -9,6 +9,7 @@
 
 #include "runtime/tcp/runner.h"
 #include "stage8-capstone/api/box_office.h"
+#include "stage8-capstone/apps/service/electives/tracing/order_traces.h"
 #include "stage8-capstone/apps/service/stages/2-clocks/order_log.h"
 
 namespace octet::service::app {
@@ -23,9 +24,10 @@ struct NodeOptions {
 };
 
 /// Connects a gateway or an application server to its peers over TCP, without starting it. As in
-/// the simulator, its records do not survive a crash. Its messages carry the timestamps of `log`.
-/// Throws std::invalid_argument for bad options.
-tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderLog& log);
+/// the simulator, its records do not survive a crash. Its messages carry the timestamps of `log`
+/// and the announcements of `traces`. Throws std::invalid_argument for bad options.
+tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderLog& log,
+                        OrderTraces& traces);
 
 /// Starts the node, and reports on stderr when it rejects a peer or a message.
 void start_node(tcp::Runner& runner);

@@ -34,10 +34,12 @@ asio::awaitable<std::optional<kv::Result>> try_execute(Store& store, kv::Operati
 }  // namespace
 
 ServerHost::ServerHost(asio::io_context& io, const NodeOptions& options, Workers& cores,
-                       std::unique_ptr<Store> store, const net::Address& payments, OrderLog& log)
+                       std::unique_ptr<Store> store, const net::Address& payments, OrderLog& log,
+                       Tracer& tracer)
     : io_(io),
       log_(log),
-      runner_(make_runner(io, options, log)),
+      tracer_(tracer),
+      runner_(make_runner(io, options, log, traces_)),
       cores_(cores),
       store_(std::move(store)),
       payments_(io, payments) {
@@ -69,11 +71,17 @@ asio::awaitable<void> ServerHost::perform(box_office::Work work) {
 asio::awaitable<void> ServerHost::perform(box_office::Charge charge) {
   log_.record(OrderEvent::charging, charge.order);
 
-  const http::Request request{.method = "POST",
-                              .target = fmt::format("/charges?order={}", charge.order),
-                              .body = charge.idempotency_key};
+  http::Request request{.method = "POST",
+                        .target = fmt::format("/charges?order={}", charge.order),
+                        .body = charge.idempotency_key};
+  const TraceContext purchase = traces_.find(charge.order);
+  const SpanRecord span = tracer_.begin("charge", purchase.traceparent, "the payment provider");
+  add_trace_context(request.headers, {traceparent_of(span).value_or(""), purchase.tracestate});
+
   const auto response = co_await payments_.ask(request, call_timeout);
-  if (!response || response->status != 200) co_return;
+  const bool has_failed = !response || response->status != 200;
+  tracer_.finish(span, has_failed);
+  if (has_failed) co_return;
 
   log_.record(OrderEvent::charged, charge.order);
   deliver(box_office::Charged{charge.idempotency_key});

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "runtime/http/client.h"
+#include "stage8-capstone/apps/service/electives/tracing/tracer.h"
 #include "stage8-capstone/apps/service/metrics/upstream_stats.h"
 #include "stage8-capstone/apps/service/stages/4-raft/store.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/node_runner.h"
@@ -18,7 +19,8 @@ namespace octet::service::app {
 class ServerHost {
  public:
   ServerHost(asio::io_context& io, const NodeOptions& options, Workers& cores,
-             std::unique_ptr<Store> store, const net::Address& payments, OrderLog& log);
+             std::unique_ptr<Store> store, const net::Address& payments, OrderLog& log,
+             Tracer& tracer);
 
   /// Reports the load on the cores in the format that a balancer uses for an upstream, counting
   /// each Work as one attempt.
@@ -40,6 +42,8 @@ class ServerHost {
 
   asio::io_context& io_;
   OrderLog& log_;
+  Tracer& tracer_;
+  OrderTraces traces_;
   tcp::Runner runner_;
   Workers& cores_;
   std::unique_ptr<Store> store_;
