@@ -1,3 +1,5 @@
+find_package(ZLIB REQUIRED)
+
 # In-process tests of the service's components, linked with the reference.
 add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc frontend_test.cc
   alerts_test.cc logs_test.cc store_test.cc tls_test.cc routing_test.cc order_log_test.cc view_counts_test.cc
