@@ -7,6 +7,11 @@ log=$root/.lab/build.log
 # The exit status when the machine or our own build has prevented a result (runtime/support/exit_status.h).
 no_result=3
 
+# Prints how many processes the kernel has killed for lack of memory since it booted.
+oom_kills() {
+  sed -n 's/^oom_kill //p' /proc/vmstat 2>/dev/null || true
+}
+
 terminal_width() {
   local size
   if size=$(stty size <&2 2>/dev/null) && [ "${size#* }" -gt 0 ]; then
@@ -52,6 +57,7 @@ stop() {
 logged() {
   local what=$1
   shift
+  oom_kills_before=$(oom_kills)
   "$@" 2>&1 </dev/null | log_lines "$what"
 }
 
@@ -107,7 +113,8 @@ require_writable_folders() {
   done
 }
 
-# failed ADVICE: prints the errors in the log and exits. The advice appears only if the machine doesn't seem to be at fault.
+# failed MESSAGE: prints the errors in the log, and exits with no result. If there is evidence of a fault of the machine, we
+# name that instead of printing the message. tools/shared/project/failed_step.cc does the same for the lab program.
 failed() {
   clear_line
   if ! grep -m 5 -E '(error|^E): |undefined reference' "$log" >&2; then
@@ -115,11 +122,27 @@ failed() {
   fi
 
   require_writable_folders
+  local disk_remedy='free up some space, or use a scratch disk (docs/learn/setup.md)'
+  local memory_fault='the build ran out of memory; it needs 1 GB, which ./lab doctor can check'
   if grep -qE 'No space left|[Qq]uota exceeded' "$log"; then
-    stop "the disk or your quota is full; the build needs 3 GB, which can be on a scratch disk (docs/learn/setup.md)" "$no_result"
+    stop "the disk or your quota is full; $disk_remedy" "$no_result"
   fi
-  if grep -qE 'Killed|code=137|out of memory|memory exhausted|Cannot allocate memory' "$log"; then
-    stop "the build seems to have run out of memory; it needs 1 GB, which ./lab doctor can check" "$no_result"
+  if grep -qE 'out of memory|memory exhausted|Cannot allocate memory' "$log"; then
+    stop "$memory_fault" "$no_result"
+  fi
+
+  if grep -qE 'Killed|code=137' "$log"; then
+    if [ "$(oom_kills)" != "${oom_kills_before-$(oom_kills)}" ]; then
+      stop "$memory_fault" "$no_result"
+    fi
+    stop "a step of the build was killed by SIGKILL (full log: .lab/build.log)" "$no_result"
+  fi
+
+  # A linker that fills the disk dies without saying so, and its output is deleted.
+  local min_free_mb=200 kilobytes
+  read -r _ _ _ kilobytes _ < <(df -Pk "$root/build/" | tail -n 1) || true
+  if [[ $kilobytes = [0-9]* ]] && ((kilobytes / 1000 < min_free_mb)); then
+    stop "the build failed with only $((kilobytes / 1000)) MB of disk space left; $disk_remedy" "$no_result"
   fi
   stop "$1 (full log: .lab/build.log)" "$no_result"
 }

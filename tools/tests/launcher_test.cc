@@ -205,9 +205,11 @@ TEST(Launcher, RecreatesTheBuildOnAWipedScratchDisk) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "link to /proc/gone", tree.lab({"grade", "1"}).output);
 }
 
-TEST(Launcher, AFullQuotaOrAKilledBuildIsNoResult) {
-  for (const auto& [error, advice] :
-       {std::pair("Disk quota exceeded", "scratch disk"), {"Killed", "out of memory"}}) {
+TEST(Launcher, AFailedBuildIsNoResult) {
+  for (const auto& [error, advice] : {std::pair("Disk quota exceeded", "scratch disk"),
+                                      {"Killed", "killed by SIGKILL"},
+                                      {"LLVM ERROR: out of memory", "needs 1 GB"},
+                                      {"no idea", "no idea\nlab: configuring failed"}}) {
     const FreshTree tree;
     tree.fake_program("cmake", fmt::format("echo {}; exit 1", error));
     const Captured answer = tree.lab({"grade", "1"});

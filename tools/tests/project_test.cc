@@ -11,9 +11,11 @@
 #include <string>
 
 #include "tools/shared/project/compiler_errors.h"
+#include "tools/shared/project/failed_step.h"
 #include "tools/shared/system/interrupt.h"
 #include "tools/shared/system/parallel.h"
 #include "tools/shared/system/subprocess.h"
+#include "tools/shared/system/utf16.h"
 
 namespace octet::lab {
 namespace {
@@ -73,27 +75,70 @@ TEST(CompilerErrors, ReadsWhatLldSays) {
   EXPECT_EQ(errors.all()[1].message, "unknown file type");
 }
 
-TEST(CompilerErrors, AKilledCompilerIsNoMistakeInTheCode) {
+std::string fault_after(const char* line, bool has_oom_killer_run = false) {
+  FailedStep step("/octet", "/octet/build");
+  step.read(line);
+  return step.machine_fault(has_oom_killer_run).value_or("none");
+}
+
+TEST(FailedStep, BlamesMemoryForAKillOnlyIfTheKernelSaysSo) {
+  for (const char* line : {"c++: fatal error: Killed signal terminated program cc1plus",
+                           "g++: internal compiler error: Killed (program cc1plus)",
+                           "collect2: fatal error: ld terminated with signal 9 [Killed]",
+                           "clang++-19: error: unable to execute command: Killed", "Killed"}) {
+    EXPECT_TRUE(fault_after(line).ends_with("killed by SIGKILL")) << line;
+    EXPECT_TRUE(
+        fault_after(line, /*has_oom_killer_run=*/true).starts_with("the build ran out of memory"))
+        << line;
+  }
+}
+
+TEST(FailedStep, NamesTheFaultThatTheToolReports) {
   for (const char* line :
-       {"c++: fatal error: Killed signal terminated program cc1plus",
-        "g++: internal compiler error: Killed (program cc1plus)",
-        "cc1plus: out of memory allocating 65536 bytes after a total of 811008 bytes",
-        "collect2: fatal error: ld terminated with signal 9 [Killed]",
-        "clang++-19: error: unable to execute command: Killed", "LLVM ERROR: out of memory",
-        "fatal error: error in backend: IO failure on output stream: No space left on device",
-        "virtual memory exhausted: Cannot allocate memory", "Killed",
-        "/octet/x.cc:9:1: fatal error: error writing to /tmp/c.s: No space left on device"}) {
-    CompilerErrors errors("/octet");
-    errors.read(line);
-    EXPECT_TRUE(errors.is_out_of_resources()) << line;
+       {"cc1plus: out of memory allocating 65536 bytes after a total of 811008 bytes",
+        "LLVM ERROR: out of memory", "virtual memory exhausted: Cannot allocate memory"}) {
+    EXPECT_TRUE(fault_after(line).starts_with("the build ran out of memory")) << line;
+  }
+  for (const char* line :
+       {"fatal error: error in backend: IO failure on output stream: No space left on device",
+        "/octet/x.cc:9:1: fatal error: error writing to /tmp/c.s: No space left on device",
+        "ld.lld: error: failed to open x: Disk quota exceeded"}) {
+    EXPECT_TRUE(fault_after(line).starts_with("the disk or your quota is full")) << line;
   }
 
+  EXPECT_TRUE(fault_after("ld.lld: error: cannot open output file x: Read-only file system")
+                  .starts_with("the build cannot read or write"));
+  EXPECT_EQ(fault_after("clang++-19: error: unable to execute command: Bus error"), "none");
+}
+
+TEST(CompilerErrors, LocatesAFileThatClangCannotDecode) {
+  for (const std::string includer : {"", "/octet/a.cc:1:10: "}) {
+    CompilerErrors errors("/octet");
+    errors.read(includer +
+                "fatal error: UTF-16 (LE) byte order mark detected in '/octet/b.h', but encoding "
+                "is not supported");
+    ASSERT_EQ(errors.all().size(), 1u);
+    EXPECT_EQ(errors.all()[0].location, "b.h:1");
+  }
+}
+
+TEST(Utf16, IsRecognizedWithOrWithoutAMark) {
+  using namespace std::string_view_literals;
+  for (const auto source : {"\xff\xfe#\0"sv, "\xfe\xff\0#"sv, "#\0i\0"sv, "\0#\0i"sv}) {
+    EXPECT_TRUE(is_utf16(source));
+  }
+  for (const auto source : {"#inc"sv, "\0\0\0\0"sv, "#\0"sv, "\xef\xbb\xbf#"sv}) {
+    EXPECT_FALSE(is_utf16(source));
+  }
+}
+
+TEST(CompilerErrors, AnErrorInTheCodeIsNoFaultOfTheMachine) {
   CompilerErrors errors("/octet");
   errors.read("/octet/x.cc:12:5: error: #error Cannot allocate memory");
   errors.read("   12 | #error Cannot allocate memory");
   errors.read("No space left on device:1:2: error: #error as if it came from this file");
   errors.read("/octet/x.cc:1:2: error: error writing to disk");
-  EXPECT_FALSE(errors.is_out_of_resources());
+  EXPECT_EQ(errors.machine_fault(), BuildFault::none);
   EXPECT_EQ(errors.all().size(), 3u);
 }
 

@@ -45,6 +45,20 @@ TEST(RepairBuild, ADamagedProgramIsBuiltAgain) {
   EXPECT_EQ(output_after("truncate -s 2000 build/dev/grader"), "old\n");
 }
 
+TEST(RepairBuild, TheLauncherSurvivesTruncatedBuildFiles) {
+  const TemporaryFolder tree;
+  EXPECT_EQ(capture({OCTET_ROOT "/tools/tests/scripts/lab-after-damage", tree.path()}).output,
+            "works\nworks\nworks\nworks\n");
+}
+
+TEST(RepairBuild, ADamagedProgramIsNoticedAfterAFailedLink) {
+  EXPECT_EQ(output_after("mkdir .lab; echo 'error: linker command failed' >.lab/build.log; "
+                         "$tools/repair-build --after-failure dev 0 || echo intact; "
+                         "truncate -s 2000 build/dev/grader; "
+                         "$tools/repair-build --after-failure dev 0 2>/dev/null; ls build/dev"),
+            "intact\nbuild.ninja\nold\n");
+}
+
 TEST(RepairBuild, FollowsALinkToTheBuild) {
   EXPECT_EQ(output_after("mv build scratch; ln -s scratch build; : >build/dev/grader"), "old\n");
 }

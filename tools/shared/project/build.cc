@@ -4,81 +4,143 @@
 
 #include <cstdio>
 #include <cstdlib>
-#include <deque>
 #include <fstream>
 #include <map>
 #include <optional>
 #include <set>
 
-#include "tools/shared/project/compiler_errors.h"
+#include "graders/harness/sandbox/machine/disturbance.h"
+#include "runtime/read_file.h"
+#include "tools/shared/project/failed_step.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/subprocess.h"
 #include "tools/shared/system/terminal.h"
+#include "tools/shared/system/utf16.h"
 
 namespace octet::lab {
 namespace {
 
 constexpr int timed_out_status = 124;  // exit status of timeout(1) when time runs out
 constexpr std::size_t shown_errors = 5;
-constexpr std::size_t shown_log_lines = 15;
 
-/// Runs commands while appending their output to .lab/build.log, which the launcher truncates, and
-/// retains the last lines for error reports.
-class BuildLog {
- public:
-  explicit BuildLog(const Project& project)
-      : log_(project.root() / ".lab/build.log", std::ios::app) {}
-
-  int run(const Command& command, const std::function<void(std::string_view)>& on_line) {
-    return run_lines(command, [&](std::string_view line) {
-      log_ << line << '\n';
-      tail_.emplace_back(line);
-      if (tail_.size() > shown_log_lines) tail_.pop_front();
-      on_line(line);
-    });
-  }
-
-  void print_tail() {
-    log_.flush();
-    for (const std::string& line : tail_) fmt::print(stderr, "{}\n", line);
-  }
-
- private:
-  std::ofstream log_;
-  std::deque<std::string> tail_;
-};
-
-void configure(const Project& project, const std::string& preset, BuildLog& log) {
-  if (std::filesystem::exists(build_folder(project, preset) / "build.ninja")) return;
-
-  fmt::print(stderr, "configuring {}\n", preset);
-  const int status = log.run({"cmake", "-S", project.root(), "--preset", preset}, [](auto) {});
-  if (status == 0) return;
-  log.print_tail();
-  throw Failure(fmt::format("configuring {} failed; the whole log: .lab/build.log", preset));
+/// Runs a command while appending its output to .lab/build.log, which the launcher truncates.
+int run_logged(const Project& project, const Command& command,
+               const std::function<void(std::string_view)>& on_line) {
+  std::ofstream log(project.root() / ".lab/build.log", std::ios::app);
+  return run_lines(command, [&](std::string_view line) {
+    log << line << '\n';
+    on_line(line);
+  });
 }
 
 std::string title_of(const BuildRequest& request) {
   return request.title.empty() ? request.target : request.title;
 }
 
-/// Throws Failure if a build step failed for any reason other than an error in the code.
-void check_machine(const CompilerErrors& errors, const BuildRequest& request, BuildLog& log) {
-  if (errors.is_out_of_resources()) {
-    log.print_tail();
-    throw Failure(
-        "this machine has too little memory or disk space; compiling needs 1 GB of memory and 3 GB "
-        "of disk space");
-  }
-  if (!errors.missing_packages().empty()) throw Failure(errors.missing_packages());
-  if (errors.all().empty()) {
-    log.print_tail();
-    throw Failure(
-        fmt::format("building {} failed without a compiler error, perhaps for lack of memory; see "
-                    ".lab/build.log, or run ./lab doctor",
-                    title_of(request)));
-  }
+/// The failed steps of a build, by output file. If CMake or Ninja itself has failed, the only key
+/// is the empty string.
+using FailedSteps = std::map<std::string, FailedStep>;
+
+FailedSteps configure(const Project& project, const std::string& preset) {
+  const std::filesystem::path folder = build_folder(project, preset);
+  if (exists(folder / "build.ninja")) return {};
+
+  fmt::print(stderr, "configuring {}\n", preset);
+  FailedStep cmake(project.root(), folder);
+  const int status = run_logged(project, {"cmake", "-S", project.root(), "--preset", preset},
+                                [&](std::string_view line) { cmake.read(line); });
+  if (status == 0) return {};
+  return {{"", cmake}};
+}
+
+FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
+  const std::filesystem::path folder = build_folder(project, request.preset);
+  Command targets = request.files;
+  if (!request.target.empty()) targets.push_back(request.target);
+  request_targets(project, request.preset, targets);
+
+  Command command = request.wrapper;
+  add_words(command, {"ninja", "-C", folder});
+  add_words(command, {"-j", std::to_string(build_jobs()), "-k", request.keeps_going ? "0" : "1"});
+  add_words(command, targets);
+  setenv("NINJA_STATUS", "[%f/%t] ", 1);
+
+  // Ninja prints a status line for each step. If the step fails, "FAILED:" and its output follow.
+  FailedSteps steps;
+  FailedStep ninja(project.root(), folder);
+  FailedStep* current = nullptr;
+  Progress progress("building " + title_of(request));
+
+  const int status = run_logged(project, command, [&](std::string_view line) {
+    int done = 0;
+    int total = 0;
+    const std::string text(line);
+    if (std::sscanf(text.c_str(), "[%d/%d]", &done, &total) == 2) {
+      if (done > 0 && total > 1) progress.at(done, total);
+      current = nullptr;
+    } else if (text.starts_with("FAILED: ")) {
+      const std::string files = text.substr(0, text.find_last_not_of(' ') + 1);
+      const std::string last_file = files.substr(files.rfind(' ') + 1);
+      const std::filesystem::path output = folder / last_file;
+      current = &steps.try_emplace(last_file, project.root(), output.parent_path()).first->second;
+    } else if (current != nullptr) {
+      current->read(line);
+    } else if (text.starts_with("ninja: ") && !text.starts_with("ninja: Entering")) {
+      ninja.read(line);
+    }
+  });
+
+  if (status == 0) return {};
+  if (!steps.empty()) return steps;
+  if (status == timed_out_status) throw Failure("the build ran out of time");
+  return {{"", ninja}};
+}
+
+FailedSteps configure_and_build(const Project& project, const BuildRequest& request) {
+  const FailedSteps failed = configure(project, request.preset);
+  return failed.empty() ? run_ninja(project, request) : failed;
+}
+
+/// Builds, and builds again if the first attempt has stumbled over a file that we can regenerate.
+FailedSteps build_with_repair(const Project& project, const BuildRequest& request) {
+  std::error_code no_log;
+  const std::uintmax_t log_size = file_size(project.root() / ".lab/build.log", no_log);
+
+  FailedSteps failed = configure_and_build(project, request);
+  if (failed.empty()) return failed;
+
+  const Command repair{"env",
+                       "-C",
+                       project.root(),
+                       "tools/repair-build",
+                       "--after-failure",
+                       request.preset,
+                       std::to_string(no_log ? 0 : log_size)};
+  return run(repair) == 0 ? configure_and_build(project, request) : failed;
+}
+
+/// Throws NoResult, after showing the tool's message, unless the step has found an error in the
+/// code.
+void require_compiler_error(const FailedStep& step, const BuildRequest& request,
+                            bool has_oom_killer_run) {
+  const std::optional<std::string> fault = step.machine_fault(has_oom_killer_run);
+  if (!fault && !step.errors.all().empty()) return;
+
+  if (step.errors.missing_packages().empty()) step.print_output();
+  throw NoResult(fault.value_or(
+      fmt::format("building {} failed with the message above; the full log is .lab/build.log",
+                  title_of(request))));
+}
+
+/// Returns the file of the first error if it is in UTF-16, and an empty string otherwise.
+std::string find_utf16_file(const Project& project, const CompilerErrors& errors) {
+  const std::string& location = errors.all().front().location;
+  const std::string file = location.substr(0, location.rfind(':'));
+
+  const std::filesystem::path path = project.root() / file;
+  std::error_code missing;
+  return is_regular_file(path, missing) && is_utf16(try_read_file(path).value_or("")) ? file : "";
 }
 
 /// Deduplicates errors, since several files can include the same broken header.
@@ -148,51 +210,25 @@ void build(const Project& project, const BuildRequest& request) {
 
 std::vector<FailedFile> try_build(const Project& project, const BuildRequest& request,
                                   const FileLock& /*lock*/) {
-  BuildLog log(project);
-  configure(project, request.preset, log);
-  Command targets = request.files;
-  if (!request.target.empty()) targets.push_back(request.target);
-  request_targets(project, request.preset, targets);
-
-  Command command = request.wrapper;
-  add_words(command, {"ninja", "-C", build_folder(project, request.preset)});
-  add_words(command, {"-j", std::to_string(build_jobs()), "-k", request.keeps_going ? "0" : "1"});
-  add_words(command, targets);
-  setenv("NINJA_STATUS", "[%f/%t] ", 1);
-
-  // Ninja prints a status line for each step. If the step fails, "FAILED:" and its output follow.
-  std::map<std::string, CompilerErrors> errors;  // by failed output file
-  CompilerErrors* current = nullptr;
-  std::optional<Progress> progress(std::in_place, "building " + title_of(request));
-
-  const int status = log.run(command, [&](std::string_view line) {
-    int done = 0;
-    int total = 0;
-    const std::string text(line);
-    if (std::sscanf(text.c_str(), "[%d/%d]", &done, &total) == 2) {
-      if (done > 0 && total > 1) progress->at(done, total);
-      current = nullptr;
-    } else if (text.starts_with("FAILED: ")) {
-      const std::string files = text.substr(0, text.find_last_not_of(' ') + 1);
-      const std::string last_file = files.substr(files.rfind(' ') + 1);
-      current = &errors.try_emplace(last_file, project.root()).first->second;
-    } else if (current != nullptr) {
-      current->read(line);
-    }
-  });
-  progress.reset();
-
-  if (status == 0) return {};
-  if (errors.empty() && status == timed_out_status) throw Failure("the build ran out of time");
-  if (errors.empty()) check_machine(CompilerErrors(project.root()), request, log);
+  const long oom_kills_before = grading::oom_kills();
+  FailedSteps steps = build_with_repair(project, request);
+  const bool has_oom_killer_run = grading::oom_kills() > oom_kills_before;
 
   std::vector<FailedFile> failed;
   std::vector<CompilerError> all;
-  for (auto& [file, own] : errors) {
-    check_machine(own, request, log);
-    if (!request.folder.empty()) own.locate_in_solution(request.folder);
-    all.insert(all.end(), own.all().begin(), own.all().end());
-    failed.push_back({file, explain(own, request)});
+  for (auto& [file, step] : steps) {
+    require_compiler_error(step, request, has_oom_killer_run);
+
+    // The compiler's errors about such a file are only noise.
+    if (const std::string source = find_utf16_file(project, step.errors); !source.empty()) {
+      failed.push_back({file, fmt::format("{} does not compile: {} is in UTF-16; save it as UTF-8",
+                                          request.owner, source)});
+      continue;
+    }
+
+    if (!request.folder.empty()) step.errors.locate_in_solution(request.folder);
+    all.insert(all.end(), step.errors.all().begin(), step.errors.all().end());
+    failed.push_back({file, explain(step.errors, request)});
   }
 
   print_first_errors(all);

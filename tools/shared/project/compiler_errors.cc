@@ -15,24 +15,31 @@ namespace {
 /// We truncate lines to this many bytes, since longer ones would overflow the stack in std::regex.
 constexpr std::size_t max_line = 4'000;
 
-/// Whether a compiler, assembler or linker reports running out of memory or disk space.
-bool reports_resource_exhaustion(std::string_view line) {
-  constexpr std::string_view signs[] = {"Killed signal terminated program",
-                                        "Killed (program",
-                                        "[Killed]",
-                                        "command: Killed",
-                                        "out of memory allocating",
-                                        "LLVM ERROR: out of memory",
-                                        "memory exhausted",
-                                        "Cannot allocate memory",
-                                        "No space left on device",
-                                        "Disk quota exceeded"};
+/// Returns the fault that a compiler, assembler or linker reports in this line.
+BuildFault fault_in(std::string_view line) {
+  constexpr std::pair<std::string_view, BuildFault> signs[] = {
+      {"Killed signal terminated program", BuildFault::killed},
+      {"Killed (program", BuildFault::killed},
+      {"[Killed]", BuildFault::killed},
+      {"command: Killed", BuildFault::killed},
+      {"out of memory allocating", BuildFault::memory},
+      {"LLVM ERROR: out of memory", BuildFault::memory},
+      {"memory exhausted", BuildFault::memory},
+      {"Cannot allocate memory", BuildFault::memory},
+      {"No space left on device", BuildFault::disk_space},
+      {"Disk quota exceeded", BuildFault::disk_space},
+      {"Input/output error", BuildFault::file_system},
+      {"Read-only file system", BuildFault::file_system},
+      {"Permission denied", BuildFault::file_system},
+      {"Too many open files", BuildFault::file_system}};
 
   // Ignore warnings, whose text a student can forge using #warning.
-  if (line.find(": warning: ") != std::string_view::npos) return false;
-  return line == "Killed" || std::ranges::any_of(signs, [&](std::string_view sign) {
-           return line.find(sign) != std::string_view::npos;
-         });
+  if (line.find(": warning: ") != std::string_view::npos) return BuildFault::none;
+  if (line == "Killed") return BuildFault::killed;
+  for (const auto& [sign, fault] : signs) {
+    if (line.find(sign) != std::string_view::npos) return fault;
+  }
+  return BuildFault::none;
 }
 
 /// Removes the first argument from "A<B, C>, D>" and returns it.
@@ -136,6 +143,9 @@ void CompilerErrors::read(std::string_view full_line) {
       R"((?:(?:^|\s)([^\s:]+:[0-9]+))?: ((?:undefined reference to|multiple definition of) .*)$)");
   // ld.lld: error: undefined symbol: NAME; or ld.lld: error: FILE.o: MESSAGE
   static const std::regex lld(R"(^ld\.lld(?:-\d+)?: error: (?:\S*\.o: )?(.*)$)");
+  // If Clang can't decode a file, it names that file only in the message.
+  static const std::regex wrong_encoding(
+      R"(fatal error: (UTF-[^']{1,10}) byte order mark detected in '([^']{1,500})', but encoding)");
 
   if (full_line.starts_with(' ')) return;  // quoted source code
   const std::string text = with_relative_paths(full_line.substr(0, max_line));
@@ -143,7 +153,10 @@ void CompilerErrors::read(std::string_view full_line) {
   read_encoded_type(text);
 
   std::match_results<std::string_view::const_iterator> match;
-  if (std::regex_search(line.begin(), line.end(), match, diagnostic)) {
+  if (std::regex_search(line.begin(), line.end(), match, wrong_encoding)) {
+    locations_.push_back(normalized_path(match[2].str() + ":1"));
+    errors_.push_back({locations_.back(), match[1].str() + " is not supported; use UTF-8"});
+  } else if (std::regex_search(line.begin(), line.end(), match, diagnostic)) {
     const std::string file = match.prefix();
     const std::string location = normalized_path(file.substr(file.rfind(' ') + 1) + match[1].str());
     locations_.push_back(location);
@@ -155,7 +168,8 @@ void CompilerErrors::read(std::string_view full_line) {
 
     if (!match[2].str().ends_with("error")) return;
     if (match[2] == "fatal error" && match[3].str().starts_with("error writing to ")) {
-      is_out_of_resources_ = true;
+      machine_fault_ = fault_in(line) == BuildFault::disk_space ? BuildFault::disk_space
+                                                                : BuildFault::file_system;
       return;
     }
 
@@ -169,8 +183,8 @@ void CompilerErrors::read(std::string_view full_line) {
     errors_.push_back({location, readable(match[2])});
   } else if (line.find("In instantiation of ") != std::string_view::npos) {
     read_instantiation(text);
-  } else if (reports_resource_exhaustion(line)) {
-    is_out_of_resources_ = true;
+  } else if (const BuildFault fault = fault_in(line); fault != BuildFault::none) {
+    machine_fault_ = fault;
   } else if (line.starts_with("packages are missing: ")) {
     missing_packages_ = line;
   } else if (std::regex_match(line.begin(), line.end(), match, lld)) {

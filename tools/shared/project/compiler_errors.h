@@ -15,6 +15,10 @@ struct CompilerError {
   std::string encoded = {};  // the type that the codec was working on: "octet::rpc::Reply"
 };
 
+/// What a compiler or linker has reported about the machine. These are only its claims, which a
+/// student's code can forge.
+enum class BuildFault { none, memory, disk_space, file_system, killed };
+
 /// Extracts compiler and linker errors from build output, making paths relative to `root`.
 class CompilerErrors {
  public:
@@ -32,8 +36,7 @@ class CompilerErrors {
   /// Returns the first location of an error or note inside `folder` ("stage1-sockets/starter/").
   std::optional<std::string> first_location(std::string_view folder) const;
 
-  /// True if a compiler or linker did not finish because the machine lacks memory or disk space.
-  bool is_out_of_resources() const { return is_out_of_resources_; }
+  BuildFault machine_fault() const { return machine_fault_; }
 
   /// Returns the installation advice from tools/cmake/packages.cmake, if packages are missing.
   const std::string& missing_packages() const { return missing_packages_; }
@@ -50,7 +53,7 @@ class CompilerErrors {
   std::string node_;  // arguments of the latest MissingHandler instantiation
   std::string content_;
   std::string encoded_;  // what GCC has said the next error is about
-  bool is_out_of_resources_ = false;
+  BuildFault machine_fault_ = BuildFault::none;
   std::string missing_packages_;
   std::vector<CompilerError> errors_;
   std::vector<std::string> locations_;  // of errors and of their notes

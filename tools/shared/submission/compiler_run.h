@@ -50,7 +50,7 @@ struct CompilerRun {
   /// mentions a resource shortage, or there is neither a compiler error nor an exceeded limit. A
   /// student's mistake normally produces one of those two.
   bool may_be_disturbed() const {
-    return status != 0 && (names_shortage || errors.is_out_of_resources() ||
+    return status != 0 && (names_shortage || errors.machine_fault() != BuildFault::none ||
                            (errors.all().empty() && exceeded == nullptr));
   }
 

@@ -19,6 +19,7 @@
 #include "tools/shared/source/tokens.h"
 #include "tools/shared/submission/places.h"
 #include "tools/shared/system/errors.h"
+#include "tools/shared/system/utf16.h"
 
 namespace octet::lab {
 namespace {
@@ -81,6 +82,7 @@ std::optional<std::string> read_source(const fs::path& folder, const fs::path& f
   if (text.find("graders/harness/my_test.h\"") != std::string::npos) {
     return "is a test, so it is not used";
   }
+  if (is_utf16(text)) return "is in UTF-16 instead of UTF-8";
   if (text.find('\0') != std::string::npos) return "is not a text file";
   return std::nullopt;
 }
