@@ -63,4 +63,5 @@ add_visit(service.dashboard visit_service $<TARGET_FILE:lab> ${BROWSER} stage8-c
 add_visit(service.shards shards_trial READS whole-stage-8 LABELS service stage8)
 add_visit(service.pieces pieces_test READS whole-stage-8 LABELS service stage8)
 add_visit(service.nights nights_test READS whole-stage-8 LABELS service stage8)
+add_visit(service.trace purchase_trace_test READS whole-stage-8 LABELS service stage8)
 add_visit(service.availability availability_test READS whole-stage-8 LABELS service stage8)

@@ -46,6 +46,7 @@ endfunction()
 
 include(planted.cmake)
 add_service_trial(availability_test)
+add_service_trial(purchase_trace_test)
 add_service_trial(nights_test PLANTED_OFFICE=planted_office PLANTED_STORE=planted_store)
 add_service_trial(pieces_test
   PLANTED_COLLECTOR=planted_collector PLANTED_CLOCK=planted_clock PLANTED_RING=planted_ring
