@@ -39,8 +39,11 @@ StoreViews::StoreViews(asio::io_context& io, const Fleet& fleet) : io_(io), flee
 
 nlohmann::json StoreViews::of(const std::string& server) const {
   const auto probe = probes_.find(server);
-  const bool is_known = probe != probes_.end() && probe->second.hall == fleet_.hall_id();
-  return is_known ? probe->second.view : nlohmann::json();
+  if (probe == probes_.end()) return nullptr;
+
+  const bool is_current =
+      probe->second.server->is_running() && probe->second.hall == fleet_.hall_id();
+  return is_current ? probe->second.view : nlohmann::json();
 }
 
 nlohmann::json StoreViews::log_of(const std::string& server) const {
@@ -72,6 +75,7 @@ asio::awaitable<void> StoreViews::poll(std::shared_ptr<Server> server) {
   using asio::experimental::awaitable_operators::operator||;
 
   Probe& probe = probes_[server->name];
+  probe.server = server;
   if (!server->is_running()) probe.view = nullptr;
   if (!server->is_running() || probe.is_waiting) co_return;
 

@@ -31,6 +31,7 @@ class StoreViews {
 
  private:
   struct Probe {
+    std::shared_ptr<const Server> server;
     nlohmann::json view;
     std::uint64_t hall = 0;  // the Fleet::hall_id() that the view belongs to
     bool is_waiting = false;
