@@ -9,17 +9,16 @@
 #include <mutex>
 #include <utility>
 
+#include "runtime/storage/replace_file.h"
 #include "runtime/text/count_of.h"
 #include "tools/instructor/class/grading/grader_version.h"
 #include "tools/instructor/class/grading/preconditions.h"
 #include "tools/instructor/class/grading/tasks.h"
-#include "tools/instructor/class/grading/unassigned_code.h"
+#include "tools/instructor/class/intake.h"
 #include "tools/instructor/class/reports/reports.h"
-#include "tools/instructor/class/reports/student_page.h"
 #include "tools/instructor/class/team_grading.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/file_lock.h"
-#include "tools/shared/system/files.h"
 #include "tools/shared/system/interrupt.h"
 #include "tools/shared/system/parallel.h"
 
@@ -35,32 +34,29 @@ bool has_any_of(const TeamGrading& team, const plan::Names& students) {
                              [&](const std::string& member) { return students.contains(member); });
 }
 
+/// Returns a digest of everything besides a student's files that her raw scores depend on.
+std::string setup_of(const Job& job, const std::string& grader) {
+  std::string all =
+      fmt::format("{} {} {} {} {} {}", grader, job.grading.seed, job.is_sealed,
+                  job.course.safety_cap, job.grading.fresh, job.tests.visible.empty());
+  for (const auto& [name, text] : lab::with_starter_files({}, job.assignment.stage))
+    all += name + text;
+  return hex_digest(all);
+}
+
 /// One run, in which everyone gets a turn before we return to those who need longer.
 class ClassRun {
  public:
-  ClassRun(const lab::Project& project, const Job& job) : project_(project), job_(job) {}
+  ClassRun(const lab::Project& project, Job& job) : project_(project), job_(job) {}
 
   void record() {
-    if (job_.no_fetch) return;
-
-    const std::vector<Student> listed =
-        read_class(whole_stage_, job_.sources, !job_.course.file.empty());
-    if (lab::DelayedInterrupt::is_pending()) return;
-
-    // A snapshot of repositories doesn't depend on the starter, and can't be made up for later.
-    if (std::ranges::any_of(listed, [](const Student& each) { return !each.attempts.empty(); }))
-      check_starter(stage_);
-
-    check_stage(project_, stage_, listed);
-    if (job_.course.file.empty() && job_.assignment.has_deadline() &&
-        std::ranges::all_of(listed, [](const Student& each) { return each.remotes.empty(); })) {
-      throw lab::UsageError("--deadline applies only to a list of git repositories");
+    Intake intake(project_, job_);
+    if (job_.no_fetch) {
+      intake.resolve_course();
+      intake.accept();
+    } else {
+      listed_ = intake.collect(budgets_, unfetched_);
     }
-
-    for (const Student& student : listed) listed_.insert(student.name);
-    const lab::FileLock lock(project_, folder_.lock_file().c_str(), "with the records");
-    folder_.add(job_.assignment.name, listed, job_.clock());
-    unfetched_ = folder_.fetch(listed, budgets_, budgets_.glance(), job_.clock);
   }
 
   /// Throws Failure if a submission could not be recorded.
@@ -85,16 +81,18 @@ class ClassRun {
     if (!records_.assignments.contains(job_.assignment.name))
       throw lab::Failure("no submissions have been recorded yet; leave out --no-fetch");
 
-    previous_ = folder_.read_scores()[job_.assignment.name];
-    const plan::Names names = students_of(job_.course, records_);
-    std::map<std::ptrdiff_t, plan::Names> members;  // by the position of the first partner
-    for (const std::string& name : names) {
-      const plan::Team team = work_of(name, job_.assignment, records_, {}).team;
-      members[std::distance(names.begin(), names.lower_bound(*team.begin()))].insert(name);
-    }
+    previous_ = folder_.read_scores(job_.assignment.name);
+    scores_.collected = last_collection(job_.assignment.name, records_);
+    scores_.setup = setup_of(job_, scores_.grader);
 
-    for (const auto& [position, team] : members) {
-      if (position % job_.shard.count != job_.shard.number - 1) continue;
+    const plan::Names names = students_of(job_.course, records_);
+    std::map<std::string, plan::Names> members;  // by the first partner
+    for (const std::string& name : names)
+      members[*whole_team(name, job_.assignment, records_).begin()].insert(name);
+
+    int position = 0;
+    for (const auto& [first, team] : members) {
+      if (position++ % job_.shard.count != job_.shard.number - 1) continue;
       const auto is_listed = [&](const std::string& name) { return listed_.contains(name); };
       const bool regrades = job_.regrade && (job_.no_fetch || std::ranges::any_of(team, is_listed));
       teams_.emplace_back(context_, team, regrades && !job_.delegate);
@@ -214,7 +212,12 @@ class ClassRun {
     if (teams.empty()) return;
     prepare_grader();
     plan::Names tested;
-    for (const auto& marker : fs::directory_iterator(markers_)) tested.insert(marker.path().stem());
+    const Renaming labels = records_.roster.labels_by_id();
+    for (const fs::path& marker : fs::directory_iterator(markers_)) {
+      const std::string id = marker.stem();
+      tested.merge(labels.contains(id) ? plan::Names{labels.at(id)}
+                                       : records_.roster.matches({id}));
+    }
 
     std::vector<Task> tasks;
     for (TeamGrading* const team : teams) {
@@ -240,27 +243,30 @@ class ClassRun {
   }
 
   std::string grade(TeamGrading& team) {
-    for (const std::string& name : team.members()) lab::write_file(markers_ / (name + ".txt"), "");
+    for (const std::string& name : team.members()) {
+      const std::string& id = records_.roster.students().at(name).id;
+      replace_file(markers_ / (id + ".txt"), "", private_file);
+    }
     std::string summary = team.grade(grader_);
     if (lab::DelayedInterrupt::is_pending()) return summary;
 
     const std::lock_guard lock(mutex_);
     team.add_to(scores_, "not graded yet");
     had_turn_.insert(team.members().begin(), team.members().end());
-    unreported_.push_back(&team);
+    unreported_.insert(team.members().begin(), team.members().end());
     return summary;
   }
 
   /// Updates the gradebook with the scores so far, and writes the reports of those who are done.
   void publish() {
     if (job_.shard.count > 1) return;
-    Teams done;
+    plan::Names done;
     {
       const std::lock_guard lock(mutex_);
       folder_.save_scores(job_.assignment.name, scores_);
       done = std::exchange(unreported_, {});
     }
-    write_student_pages(class_of(done, refresh_gradebook(project_, job_)), results_);
+    write_early_reports(project_, job_, done);
   }
 
   void write_reports() {
@@ -272,30 +278,9 @@ class ClassRun {
     scores_.slow = slow_students();
     folder_.save_scores(job_.assignment.name, scores_);
 
-    Class all = class_of(all_teams(), write_gradebook(project_, job_));
-    all.released_code = released_code(project_, stage_);
     if (withholds_tests_)
       fmt::print("reports withhold hidden tests unless you add --early, because {}\n", why_open_);
-    write_pages(all, results_);
-  }
-
-  Class class_of(const Teams& teams, const Gradebook& book) const {
-    Class all{.stage = stage_,
-              .has_leaderboard = job_.course.leaderboard,
-              .withholds_tests = withholds_tests_,
-              .wants_oral_sheets = job_.grading.has_questions};
-    for (const TeamGrading* const team : teams) {
-      for (const std::string& name : team->members()) {
-        GradedStudent& graded = all.students.emplace_back(team->results_of(name));
-        apply_entry(book.entry(name, job_.assignment.name), graded);
-        graded.free_days = free_days_section(book, name);
-        graded.feedback = team->feedback_on(graded.student.attempts.back());
-      }
-    }
-
-    std::ranges::sort(all.students, {},
-                      [](const GradedStudent& each) { return each.student.name; });
-    return all;
+    write_all_reports(project_, job_);
   }
 
   /// Returns a line for each student whose work we could not read or grade.
@@ -304,16 +289,17 @@ class ClassRun {
     for (const TeamGrading& team : teams_) {
       for (const std::string& name : team.members()) {
         const TeamWork work = work_of(name, job_.assignment, records_, scores_);
+        if (work.problem.empty()) continue;
         const GradebookEntry entry =
             entry_of(job_.course, job_.assignment, name, work, scores_.versions, /*free_days=*/0);
-        if (!work.problem.empty() && !entry.points) lines.push_back(name + ": " + work.problem);
+        if (entry.is_blocked) lines.push_back(name + ": " + work.problem);
       }
     }
     return lines;
   }
 
   const lab::Project& project_;
-  const Job& job_;
+  Job& job_;
   const lab::StageFolder& stage_ = job_.assignment.stage;
   const lab::StageFolder whole_stage_ = project_.stage(std::to_string(stage_.number));
   const std::string why_open_ =
@@ -321,7 +307,9 @@ class ClassRun {
   const bool withholds_tests_ = !why_open_.empty();
 
   RawScores scores_{.grader = grader_version(project_, stage_),
-                    .safety_cap = job_.course.safety_cap};
+                    .safety_cap = job_.course.safety_cap,
+                    .withholds_tests = withholds_tests_,
+                    .visible_tests = job_.tests.visible};
   const ResultsFolder results_{job_.out(), stage_, job_.is_sealed, scores_.grader};
   const RecordsFolder folder_{job_.root};
   const fs::path markers_ = job_.out() / "grades/tested";  // whose code has run all tests
@@ -334,6 +322,7 @@ class ClassRun {
       .results = results_,
       .records = records_,
       .previous = previous_,
+      .setup = scores_.setup,
       .feedback = {.seed = job_.grading.seed, .tests = job_.tests.visible}};
 
   Budgets budgets_{job_.budget};
@@ -344,12 +333,12 @@ class ClassRun {
 
   std::mutex mutex_;      // guards scores_ and the following while tasks run
   plan::Names had_turn_;  // whose search has ended within its time limit
-  Teams unreported_;
+  plan::Names unreported_;
 };
 
 }  // namespace
 
-void grade_class(const lab::Project& project, const Job& job) {
+void grade_class(const lab::Project& project, Job job) {
   const lab::DelayedInterrupt interrupt("run the same command again to resume");
   check_tree(project, job.assignment.stage);
   if (job.out() != job.root) claim_for_term(job.root, job.course);

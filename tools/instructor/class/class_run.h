@@ -31,20 +31,26 @@ struct Job {
   std::vector<std::string> formats = {};  // "canvas", "gradescope", "moodle"
   bool snapshot_only = false;             // record the submissions without grading them
   bool no_fetch = false;                  // grade only what has already been recorded
+  bool closes = false;                    // confirm the list that the last run has shown
+  bool enrolls_unknown = false;           // add unknown names to the roster instead of stopping
+  std::string column = {};                // the title of the points in a table of scores
   release::TestSplit tests = {};          // reports withhold hidden tests until the last deadline
   std::function<void()> delegate = {};    // if set, called instead of grading in this process
   std::function<plan::Timestamp()> clock = plan::now;
   Grader grader = {};  // if set, replaces the compiler and the tests
 
   /// Returns the folder that receives this assignment's results.
-  std::filesystem::path out() const { return course.file.empty() ? root : root / assignment.name; }
+  std::filesystem::path out() const { return out_of(assignment); }
+  std::filesystem::path out_of(const plan::Assignment& any) const {
+    return course.file.empty() ? root : root / any.name;
+  }
 };
 
 /// Records the submissions to a lab, grades all ungraded work in parallel, and writes the reports
 /// unless the job covers only one shard of the class. The gradebook is updated as results arrive,
 /// and so are the students' reports. Throws lab::Failure if a machine fault, an unreadable
 /// repository or an exceeded budget leaves any student without a score.
-void grade_class(const lab::Project& project, const Job& job);
+void grade_class(const lab::Project& project, Job job);
 
 /// Builds the grader of `stage.parts`. Throws lab::NoResult if this machine's jail would let a
 /// solution read the job's files.

@@ -6,7 +6,7 @@
 #include "tools/instructor/class/class_run.h"
 #include "tools/instructor/class/marks/by_hand.h"
 #include "tools/instructor/class/marks/exam_run.h"
-#include "tools/instructor/class/reports/tables.h"
+#include "tools/instructor/class/reports/platform_tables.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/system/subprocess.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -21,6 +21,8 @@ constexpr int max_minutes = 7 * 24 * 60;
 struct Options {
   std::string what;  // a stage number, an assignment name, or an exam's key file
   std::string course;
+  bool has_no_course = false;
+  std::string roster;
   std::vector<std::string> submissions;
   std::string out;
   std::string deadline;
@@ -63,6 +65,8 @@ void grade_with_slurm(const Project& project, const classroom::Job& job, const O
                          shell_quote(job.root), job.grading.seed, jobs);
   if (!job.course.file.empty())
     command += " --course " + shell_quote(fs::absolute(job.course.file));
+  if (options.has_no_course) command += " --no-course";
+  if (!options.roster.empty()) command += " --roster " + shell_quote(job.course.roster);
   if (!options.deadline.empty()) command += " --deadline " + shell_quote(options.deadline);
   if (options.minutes) command += fmt::format(" --minutes {}", *options.minutes);
   if (!job.is_sealed) command += " --unsealed";
@@ -90,6 +94,14 @@ void grade_with_slurm(const Project& project, const classroom::Job& job, const O
 /// Builds an implicit course whose only assignment is a whole stage.
 plan::Course course_of_stage(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.what);
+  for (const char* const file : {"course.yaml", "course.yml"}) {
+    if (options.has_no_course || !fs::exists(file)) continue;
+    throw UsageError(
+        fmt::format("name an assignment of {}, or add --no-course to grade the whole stage without "
+                    "that file's deadlines and hidden tests",
+                    file));
+  }
+
   plan::Assignment only{.name = fmt::format("stage{}", stage.number), .stage = stage, .weight = 1};
   if (options.deadline.empty()) return {.assignments = {only}};
 
@@ -136,6 +148,15 @@ void choose_assignment(const Project& project, const Options& options, classroom
     job.assignment = job.course.assignment(options.what);
   }
 
+  if (!options.roster.empty()) {
+    if (!job.course.file.empty())
+      throw UsageError(
+          "--roster can't be used with a course file; add the key roster to that file");
+    job.course.roster = fs::absolute(options.roster);
+  }
+  if (!job.column.empty() && job.assignment.kind != plan::AssignmentKind::by_hand)
+    throw UsageError("--column applies only to a table of scores");
+
   const bool has_lab_option = job.snapshot_only || job.no_fetch || job.grading.has_questions ||
                               job.grading.fresh > 0 || options.slurm > 0 || !options.shard.empty();
   if (has_lab_option && job.assignment.kind != plan::AssignmentKind::lab) {
@@ -178,6 +199,10 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--out", options.out)->required();
 
   app.add_option("--course", options.course);
+  app.add_flag("--no-course", options.has_no_course)->excludes("--course");
+  app.add_option("--roster", options.roster);
+  app.add_flag("--enroll", options.job.enrolls_unknown);
+  app.add_option("--column", options.job.column);
   app.add_option("--deadline", options.deadline);
   app.add_option("--accept", options.accepted)->needs("--deadline")->allow_extra_args(false);
 
@@ -198,6 +223,7 @@ void define(CLI::App& app, Options& options) {
       ->excludes("--slurm", "--shard", "--regrade", "--format");
   app.add_flag("--no-fetch", options.job.no_fetch)->excludes("--snapshot");
   app.add_flag("--early", options.early);
+  app.add_flag("--close", options.job.closes)->excludes("--snapshot", "--shard", "--regrade");
 }
 
 const Subcommand subcommand("grade-class", define, grade_submissions);

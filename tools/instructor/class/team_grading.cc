@@ -5,28 +5,43 @@
 #include <algorithm>
 #include <ranges>
 
+#include "runtime/contains.h"
+#include "tools/instructor/class/gradebook/migration.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/instructor/class/submissions/contained.h"
-#include "tools/instructor/class/submissions/missing_work.h"
 #include "tools/instructor/class/submissions/repositories.h"
 #include "tools/shared/system/interrupt.h"
 
 namespace octet::classroom {
 namespace {
 
-/// Explains why a score might be unfairly low, or returns "".
-std::string why_review(const Attempt& attempt, const AttemptResults& results,
-                       const lab::StageFolder& stage) {
-  if (attempt.is_ambiguous)
-    return fmt::format("commit {:.10} contains several solutions", attempt.commit);
-  if (std::string doubt = doubt_about(attempt, stage); !doubt.empty()) return doubt;
-  if (!results.has_compile_error) return {};
+/// Adds to the attempt's ungraded files a compile error that may not be the assignment's fault.
+std::vector<std::string> ungraded_in(const Attempt& attempt, const AttemptResults& results,
+                                     const lab::StageFolder& stage) {
+  std::vector<std::string> ungraded = attempt.ungraded;
+  const bool may_lie_outside = is_unassigned(results.broken_folder, stage) ||
+                               has_unclear_origin(results.broken_folder, attempt.files, stage);
+  if (results.has_compile_error && may_lie_outside)
+    ungraded.push_back("her code, since what may belong to another assignment " + results.problem);
+  return ungraded;
+}
 
-  if (is_unassigned(results.broken_folder, stage))
-    return "code outside this assignment " + results.problem;
-  if (has_unclear_origin(results.broken_folder, attempt.files, stage))
-    return "code that may be outside this assignment " + results.problem;
-  return {};
+bool has_work_on(const lab::StageFolder& stage, const Attempt& attempt) {
+  const std::set<std::string> edited = lab::folders_with_own_code(attempt.files, stage);
+  return std::ranges::any_of(stage.compiled_parts(), [&](const lab::Part& part) {
+    const auto has_code_in_it = [&](const lab::Part& assigned) {
+      return assigned.id == part.id || contains(assigned.extends, part.id);
+    };
+    return edited.contains(part.folder) && std::ranges::any_of(stage.parts, has_code_in_it);
+  });
+}
+
+/// Whether the snapshots that `history` lacks show nothing new.
+bool is_current(const History& history, const std::vector<Snapshot>& snapshots) {
+  if (history.snapshots == 0 || history.snapshots > snapshots.size()) return false;
+  const std::vector<Branch>& known = snapshots[history.snapshots - 1].branches;
+  return std::ranges::all_of(snapshots | std::views::drop(history.snapshots),
+                             [&](const Snapshot& each) { return each.branches == known; });
 }
 
 }  // namespace
@@ -64,16 +79,20 @@ std::string TeamGrading::grade(const Grader& grader) {
   search(&grader);
   if (!is_finished_) return "not graded: " + error_;
 
-  const AttemptResults* best = nullptr;
-  const GradedStudent all = results_of(*members_.begin());
-  for (const AttemptResults& each : all.grades) {
-    if (best == nullptr || each.total() >= best->total()) best = &each;
+  const RawScore* best = nullptr;
+  for (const Version& version : work_.versions) {
+    const auto score = scores_.versions.find(version.id);
+    if (score == scores_.versions.end() || score->second.is_upper_bound) continue;
+    if (best == nullptr || score->second.points >= best->points) best = &score->second;
   }
 
   if (best == nullptr) return "nothing to grade";
-  if (best->tests.empty()) return best->problem;
-  return fmt::format("{} of {}{}", best->score(), assignment_.stage.points(),
-                     best->problem.empty() ? "" : "; a part " + best->problem);
+  if (!best->problem.empty()) return best->problem;
+  const AttemptResults results =
+      load_results(context_.job.root / best->file, context_.job.course.safety_cap)
+          .value_or(AttemptResults());
+  return fmt::format("{} of {}{}", results.score(), assignment_.stage.points(),
+                     results.problem.empty() ? "" : "; a part " + results.problem);
 }
 
 void TeamGrading::add_to(RawScores& scores, const std::string& otherwise) const {
@@ -91,38 +110,53 @@ void TeamGrading::add_to(RawScores& scores, const std::string& otherwise) const 
   }
 }
 
-GradedStudent TeamGrading::results_of(const std::string& member) const {
-  GradedStudent student{{.name = member, .team = work_.team}};
-  for (const Version& version : work_.versions) {
-    if (!graded_.contains(version.id)) continue;
-    const auto& [attempt, results] = graded_.at(version.id);
-    student.student.attempts.push_back(attempt);
-    student.grades.push_back(results);
-  }
-  return student;
-}
-
-std::optional<AttemptResults> TeamGrading::feedback_on(const Attempt& attempt) const {
-  const std::set<std::string>& visible = context_.feedback.tests;
-  if (visible.empty() || attempt.own.empty()) return std::nullopt;
-
-  std::optional<AttemptResults> feedback = context_.results.find(attempt, context_.feedback);
-  if (feedback)
-    std::erase_if(feedback->tests, [&](const auto& test) { return !visible.contains(test.name); });
-  return feedback;
-}
-
 void TeamGrading::read_histories() {
+  const bool is_first_call = work_.team.empty();
   const std::string& member = *members_.begin();
-  for (const std::string& remote : work_of(member, assignment_, context_.records, {}).remotes) {
+  for (const std::string& remote : remotes_of(whole_team(member, assignment_, context_.records))) {
     const std::vector<Snapshot>& snapshots = context_.records.repositories.at(remote).snapshots;
-    const auto known = scores_.histories.find(remote);
-    if (known != scores_.histories.end() && known->second.snapshots == snapshots.size()) continue;
+    if (is_first_call && can_recall() && context_.previous.histories.contains(remote))
+      scores_.histories[remote] = context_.previous.histories.at(remote);
 
+    const auto known = scores_.histories.find(remote);
+    if (known != scores_.histories.end() && is_current(known->second, snapshots)) {
+      known->second.snapshots = snapshots.size();
+      continue;
+    }
     History history = read_history(context_.folder.mirror_of(remote), snapshots, assignment_.stage);
     scores_.histories[remote] = std::move(history);
   }
+
   work_ = work_of(member, assignment_, context_.records, scores_);
+  if (can_recall()) recall_scores();
+}
+
+std::set<std::string> TeamGrading::remotes_of(const plan::Team& team) const {
+  const AssignmentRecord& submitted = context_.records.assignments.at(assignment_.name);
+  std::set<std::string> remotes;
+  for (const std::string& member : team) {
+    if (submitted.contains(member)) remotes.merge(std::set(submitted.at(member).remotes));
+  }
+  return remotes;
+}
+
+/// Questions for an oral check aren't part of a score, so asking for them reopens every version.
+bool TeamGrading::can_recall() const {
+  return context_.previous.setup == context_.setup && !regrades_ &&
+         !context_.job.grading.has_questions;
+}
+
+/// Adopts the last run's scores, which spares us unpacking those versions again.
+void TeamGrading::recall_scores() {
+  for (const Version& version : work_.versions) {
+    const auto found = context_.previous.versions.find(version.id);
+    if (found == context_.previous.versions.end()) continue;
+
+    const RawScore& score = found->second;
+    const bool has_results =
+        score.file.empty() || std::filesystem::exists(context_.job.root / score.file);
+    if (has_results && !contains(score.ungraded, unlisted_files)) scores_.versions.insert(*found);
+  }
 }
 
 /// Without a grader, we stop at the first version that needs one.
@@ -175,11 +209,18 @@ std::optional<TeamGrading::Candidate> TeamGrading::next_candidate(
       // Uploads are few, and the class page shows the progress between them, so they run all tests.
       const Version* const rival = standings.rival_of(*version);
       if (rival == nullptr || version->remote.empty()) return Candidate{*version};
-      const AttemptResults& best = graded_.at(rival->id).results;
-      return Candidate{*version, Rival{best.total(), best.failed_tests()}};
+      return Candidate{*version, rival_with(*standings.score_of(*rival))};
     }
   }
   return std::nullopt;
+}
+
+std::optional<Rival> TeamGrading::rival_with(const RawScore& score) const {
+  if (score.file.empty()) return Rival();
+  const std::optional<AttemptResults> results =
+      load_results(context_.job.root / score.file, context_.job.course.safety_cap);
+  if (!results) return std::nullopt;
+  return Rival{results->total(), results->failed_tests()};
 }
 
 double TeamGrading::previous_points(const Version& version) const {
@@ -192,10 +233,7 @@ double TeamGrading::previous_points(const Version& version) const {
 Attempt TeamGrading::open(const Version& version) {
   Attempt attempt = context_.folder.open(version, context_.whole_stage);
   if (lab::DelayedInterrupt::is_pending()) throw lab::Failure("interrupted");
-  if (!attempt.is_readable && !attempt.is_ambiguous) throw ReadError(attempt.problem);
-
-  const std::string doubt = doubt_about(attempt, assignment_.stage);
-  if (!doubt.empty() && doubt != attempt.problem) attempt.remarks += doubt + '\n';
+  if (!attempt.is_readable) throw ReadError(attempt.problem);
 
   if (!first_attempt_) first_attempt_ = attempt;
   return attempt;
@@ -233,25 +271,32 @@ bool TeamGrading::score(const Candidate& candidate, const Grader* grader,
     fresh_.insert(name);
   }
 
-  results->file = (context_.job.out() / name).lexically_relative(context_.job.root);
+  results->file = path_in_term(name);
   record(candidate.version, attempt, *results);
   return true;
 }
 
-void TeamGrading::record(const Version& version, const Attempt& attempt, AttemptResults results) {
-  if (results.is_upper_bound) {
-    scores_.versions[version.id] = {.points = results.total().value(), .is_upper_bound = true};
-    return;
-  }
+void TeamGrading::record(const Version& version, const Attempt& attempt,
+                         const AttemptResults& results) {
+  RawScore& score = scores_.versions[version.id];
+  score = {.points = results.total().value(),
+           .is_upper_bound = results.is_upper_bound,
+           .has_work = has_work_on(assignment_.stage, attempt),
+           .ungraded = ungraded_in(attempt, results, assignment_.stage)};
+  if (results.is_upper_bound) return;
 
-  scores_.versions[version.id] = {.points = results.total().value(),
-                                  .problem = results.tests.empty() ? results.problem : "",
-                                  .commit = attempt.commit,
-                                  .file = results.file,
-                                  .remarks = attempt.remarks,
-                                  .needs_review = why_review(attempt, results, assignment_.stage),
-                                  .warning = results.fallback};
-  graded_[version.id] = {attempt, std::move(results)};
+  score.problem = results.tests.empty() ? results.problem : "";
+  score.commit = attempt.commit;
+  score.file = results.file;
+  score.remarks = attempt.remarks;
+  score.warning = results.fallback;
+  score.signs = attempt.signs;
+  if (!context_.feedback.tests.empty() && !attempt.own.empty())
+    score.feedback_file = path_in_term(context_.results.name_of(attempt, context_.feedback));
+}
+
+std::string TeamGrading::path_in_term(const std::string& name) const {
+  return (context_.job.out() / name).lexically_relative(context_.job.root);
 }
 
 }  // namespace octet::classroom

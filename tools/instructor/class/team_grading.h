@@ -7,8 +7,8 @@
 
 #include "tools/instructor/class/class_run.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
+#include "tools/instructor/class/gradebook/standings.h"
 #include "tools/instructor/class/grading/results_folder.h"
-#include "tools/instructor/class/reports/roster.h"
 
 namespace octet::classroom {
 
@@ -20,6 +20,7 @@ struct GradingContext {
   const ResultsFolder& results;
   const Records& records;
   const RawScores& previous;  // from the last run
+  const std::string& setup;   // of this run, as in RawScores
   GradingOptions feedback;    // selects the visible tests
 };
 
@@ -47,34 +48,28 @@ class TeamGrading {
   /// or `otherwise`.
   void add_to(RawScores& scores, const std::string& otherwise) const;
 
-  /// Returns a member's complete results in chronological order.
-  GradedStudent results_of(const std::string& member) const;
-
-  /// Returns the saved feedback, without any tests that have since been hidden or removed.
-  std::optional<AttemptResults> feedback_on(const Attempt& attempt) const;
-
   /// Returns the first version that we have read, if any.
   const std::optional<Attempt>& first_attempt() const { return first_attempt_; }
 
  private:
-  struct Graded {
-    Attempt attempt;
-    AttemptResults results;
-  };
-
   struct Candidate {
     Version version;
     std::optional<Rival> rival = {};
   };
 
   void read_histories();
+  std::set<std::string> remotes_of(const plan::Team& team) const;
+  bool can_recall() const;
+  void recall_scores();
+  std::optional<Rival> rival_with(const RawScore& score) const;
   void search(const Grader* grader);
   std::optional<Candidate> next_candidate(const std::set<std::string>& skipped) const;
   double previous_points(const Version& version) const;
   Attempt open(const Version& version);
   std::optional<AttemptResults> saved(const Attempt& attempt, const GradingOptions& options) const;
   bool score(const Candidate& candidate, const Grader* grader, lab::ObjectCache* objects);
-  void record(const Version& version, const Attempt& attempt, AttemptResults results);
+  void record(const Version& version, const Attempt& attempt, const AttemptResults& results);
+  std::string path_in_term(const std::string& name) const;
 
   const GradingContext& context_;
   const plan::Assignment& assignment_ = context_.job.assignment;
@@ -83,8 +78,7 @@ class TeamGrading {
 
   TeamWork work_;
   RawScores scores_;
-  std::map<std::string, Graded> graded_;  // by Version::id, without the upper bounds
-  std::set<std::string> fresh_;           // the files of the results from this run
+  std::set<std::string> fresh_;  // the files of the results from this run
   std::optional<Attempt> first_attempt_;
   std::string in_progress_;  // the ID of the last version that we began to grade
   std::string slow_;         // likewise, as of the end of the previous turn

@@ -28,36 +28,6 @@ struct Seat {
   std::vector<Question> hand;
 };
 
-/// Returns what is wrong with a name in the roster, or null.
-const char* problem_with(const std::string& name, const plan::Names& earlier,
-                         const plan::Names& students) {
-  if (name[0] == '.' || name.find('/') != name.npos || printable_line(name) != name)
-    return "is not a valid folder name";
-  if (earlier.contains(name)) return "appears twice";
-  return students.empty() || students.contains(name) ? nullptr : "is not in the gradebook";
-}
-
-std::vector<std::string> read_roster(const Options& options) {
-  if (!fs::is_regular_file(options.roster))
-    throw lab::Failure("there is no file " + options.roster);
-
-  std::vector<std::string> names;
-  plan::Names distinct;
-  std::string problems;
-  for (std::string name : lab::lines_of(read_file(options.roster))) {
-    name.erase(name.find_last_not_of(" \t\r") + 1);
-    if (name.empty()) continue;
-    if (const char* const problem = problem_with(name, distinct, options.students))
-      problems += fmt::format("\n\"{}\" {}", printable_line(name), problem);
-    names.push_back(name);
-    distinct.insert(name);
-  }
-
-  if (!problems.empty()) throw lab::Failure("correct these names in the roster:" + problems);
-  if (names.empty()) throw lab::Failure("the roster is empty; write one name per line");
-  return names;
-}
-
 /// Returns the questions whose tests are in `tree`, since a student has to see her bug fail.
 std::vector<Question> visible_questions(const release::Stages& stages, const fs::path& own,
                                         const fs::path& tree) {
@@ -144,7 +114,6 @@ std::string summary_of(const std::vector<Seat>& seats) {
 
 std::string write_exam(const lab::Project& project, const release::Request& request,
                        const Options& options, const fs::path& out) {
-  const std::vector<std::string> roster = read_roster(options);
   const release::Stages all = project.stages();
   release::Contents contents = release::next_release(all, {}, request, plan::now());
   contents.has_hints = false;
@@ -157,7 +126,7 @@ std::string write_exam(const lab::Project& project, const release::Request& requ
 
   Deck deck(visible_questions(syllabus(all, contents), options.bugs, tree), options.seed);
   std::vector<Seat> seats;
-  for (const std::string& student : roster) seats.push_back({student, deck.deal()});
+  for (const std::string& student : options.students) seats.push_back({student, deck.deal()});
 
   check_deadlines(all, request, seats);
   write_hands(seats, out);

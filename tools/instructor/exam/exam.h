@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "tools/instructor/release/next_release.h"
 #include "tools/shared/project/project.h"
@@ -11,10 +12,9 @@
 namespace octet::exam {
 
 struct Options {
-  std::string roster;  // a file with one name per line, in seating order
+  std::vector<std::string> students = {};  // distinct folder names, in seating order
   std::uint64_t seed = 0;
   std::string bugs;  // a folder with the instructor's own bugs, which replace ours (pool.h)
-  plan::Names students = {};  // if not empty, the roster may have only these names
 };
 
 /// Creates an exam in `out`, consisting of octet/ (a student tree without hints, solutions or

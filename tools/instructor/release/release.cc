@@ -6,7 +6,7 @@
 
 #include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
-#include "tools/instructor/class/marks/marks.h"
+#include "tools/instructor/class/roster/seating.h"
 #include "tools/instructor/exam/exam.h"
 #include "tools/instructor/release/hidden_tests.h"
 #include "tools/instructor/release/history.h"
@@ -33,6 +33,7 @@ struct Options {
   std::string through;
   release::Request request;
   std::string course_file;
+  std::string seating;  // the file that --exam names
   bool no_course = false;
   std::string out;
   bool update = false;
@@ -224,11 +225,10 @@ int make_autograder(const Project& project, const Options& options, const fs::pa
 
 int make_exam(const Project& project, Options options, const fs::path& out) {
   check_new(project, out);
-  if (!options.results.empty()) {
-    if (!options.request.course) throw UsageError("--results requires a course file");
-    options.exam.students =
-        classroom::KnownStudents(*options.request.course, options.results).names();
-  }
+  if (!options.results.empty() && !options.request.course)
+    throw UsageError("--results requires a course file");
+  options.exam.students = classroom::read_seating(
+      options.seating, options.request.course.value_or(plan::Course()), options.results);
 
   fs::create_directories(out.parent_path());
   const TemporaryFolder folder(out.parent_path());
@@ -287,7 +287,7 @@ int run_release(const Project& project, Options options) {
   const DelayedInterrupt interrupt("run the same command again");
   const fs::path out = (fs::absolute(options.out) / "").lexically_normal().parent_path();
   if (!options.gradescope.empty()) return make_autograder(project, options, out);
-  if (!options.exam.roster.empty()) return make_exam(project, options, out);
+  if (!options.seating.empty()) return make_exam(project, options, out);
   return options.update ? update(project, options, out) : make_tree(project, options, out);
 }
 
@@ -313,7 +313,7 @@ void define(CLI::App& app, Options& options) {
       ->needs("--gradescope");
   app.add_flag("--weak-jail", options.autograder.accepts_weak_jail)->needs("--gradescope");
 
-  CLI::Option* const exam = app.add_option("--exam", options.exam.roster)
+  CLI::Option* const exam = app.add_option("--exam", options.seating)
                                 ->excludes("--update", "--solutions", "--gradescope");
   exam->needs(app.add_option("--seed", options.exam.seed)->needs(exam));
   app.add_option("--bugs", options.exam.bugs)->needs(exam);

@@ -4,33 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <clocale>
-#include <cwctype>
-#include <regex>
-#include <unordered_map>
 
-#include "runtime/text/untrusted_text.h"
 #include "tools/shared/system/errors.h"
 
 namespace octet::plan {
-namespace {
-
-const std::u32string& key_of(const std::string& name) {
-  static const locale_t unicode = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
-  static const std::regex with_id(R"(.* \((\d{5,}|\S+@\S+)\))");
-  thread_local std::unordered_map<std::string, std::u32string> cache;
-  std::u32string& key = cache[name];
-  if (!key.empty()) return key;
-  key = std::filesystem::path(std::regex_replace(printable(name), with_id, "$1")).u32string();
-  for (char32_t& letter : key) letter = unicode ? towlower_l(letter, unicode) : towlower(letter);
-  return key;
-}
-
-}  // namespace
-
-bool NameOrder::operator()(const std::string& one, const std::string& other) const {
-  return key_of(one) < key_of(other);
-}
 
 Team Assignment::team_of(const std::string& student) const {
   const auto team =

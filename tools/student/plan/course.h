@@ -14,14 +14,11 @@
 /// The course file used by ./lab plan, release and grade-class, as documented in docs/course.yaml.
 namespace octet::plan {
 
-/// Treats different spellings of a student's name as equivalent by ignoring case and, for names
-/// like "Ann Lee (ann@example.org)" or "leeann (12345)", comparing only the platform id.
-struct NameOrder {
-  bool operator()(const std::string& one, const std::string& other) const;
-};
-using Names = std::set<std::string, NameOrder>;
+/// Students as the course file names them, until ./lab grade-class has looked them up on its
+/// roster.
+using Names = std::set<std::string>;
 template <class Value>
-using ByStudent = std::map<std::string, Value, NameOrder>;
+using ByStudent = std::map<std::string, Value>;
 
 /// Students who submit together, or a single student who works alone.
 using Team = Names;
@@ -70,6 +67,7 @@ struct Assignment {
   AssignmentKind kind = AssignmentKind::lab;
   int points = 0;                       // unless it is a lab
   std::filesystem::path exam_key = {};  // an exam's key.yaml
+  std::string teams_where = {};         // "course.yaml:31"
 
   bool has_deadline() const { return due != Timestamp::max(); }
 
@@ -111,6 +109,7 @@ struct Course {
   /// The most that a part can earn after a safety violation, in percent of its points; 100 disables
   /// the cap.
   int safety_cap = grading::default_safety_cap;
+  std::filesystem::path roster = {};  // the file that lists the students, if there is one
 
   /// Throws lab::UsageError if no assignment has this name.
   const Assignment& assignment(const std::string& name) const;

@@ -17,10 +17,21 @@ using lab::YamlValue;
 using Stages = std::vector<lab::StageFolder>;
 
 constexpr std::size_t hash_digits = 40;
+constexpr std::size_t max_name_length = 64;
+
+/// A plan has a row for each week, so a mistyped year must not reach it.
+void check_year(const YamlValue& value, Date day) {
+  constexpr int first = 2000;
+  constexpr int last = 2200;
+  const int year = static_cast<int>(std::chrono::year_month_day(day).year());
+  if (year >= first && year <= last) return;
+  value.fail(fmt::format("this date is outside the limit of the years {} to {}", first, last));
+}
 
 Date read_day(const YamlValue& value) {
   const std::optional<Date> day = read_date(value.text());
   if (!day) value.must_be("a date, such as 2027-02-01");
+  check_year(value, *day);
   return *day;
 }
 
@@ -28,6 +39,7 @@ Timestamp read_due(const YamlValue& value, const TimeZone& zone, Timestamp earli
                    const char* what_is_earliest) {
   const std::optional<Timestamp> due = zone.read(value.text());
   if (!due) value.must_be("a date, such as 2027-02-14 or 2027-02-14 18:00 +0100");
+  check_year(value, zone.date_of(*due));
   if (*due < earliest) value.fail(fmt::format("this date is before {}", what_is_earliest));
   return *due;
 }
@@ -149,6 +161,8 @@ void read_contents(const YamlValue& value, const Course& course, const Stages& s
 Assignment read_assignment(const YamlValue& value, const Course& course, const Stages& stages) {
   const AssignmentKind kind = read_kind(value);
   const YamlValue name = value.at("name");
+  if (name.text().size() > max_name_length)
+    name.fail(fmt::format("this name exceeds the limit of {} characters", max_name_length));
   if (!std::regex_match(name.text(), std::regex(R"([A-Za-z][\w-]*)"))) {
     name.must_be("one word that begins with a letter, such as raft-1");
   }
@@ -190,7 +204,7 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
 Course read_course(const std::filesystem::path& file, const Stages& stages) {
   const YamlValue top = YamlValue::load(file);
   top.entries({"start", "timezone", "assignments", "late", "teams", "dropped", "hints",
-               "leaderboard", "tutor_instructions", "safety_cap", "breaks", "hand_in"});
+               "leaderboard", "tutor_instructions", "safety_cap", "breaks", "hand_in", "roster"});
 
   Course course{.file = file, .start = read_day(top.at("start"))};
   for (const YamlValue& day : top.or_empty("breaks").list()) course.breaks.push_back(read_day(day));
@@ -201,6 +215,7 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
       value->must_be("AoE, UTC, or a zone that the package tzdata installs, such as Europe/Berlin");
   }
 
+  if (const auto value = top.find("roster")) course.roster = file.parent_path() / value->text();
   for (const YamlValue& name : top.or_empty("dropped").list()) course.dropped.insert(name.text());
   if (const auto value = top.find("hints")) course.hints = value->flag();
   if (const auto value = top.find("leaderboard")) course.leaderboard = value->flag();
@@ -223,6 +238,7 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
     // Work that is graded by hand, such as an oral check, is individual unless it has teams itself.
     if (assignment.kind == AssignmentKind::lab) assignment.teams = teams;
     if (const auto own = value.find("teams")) assignment.teams = read_teams(*own);
+    assignment.teams_where = value.find("teams").value_or(top.or_empty("teams")).where();
     course.assignments.push_back(std::move(assignment));
   }
 

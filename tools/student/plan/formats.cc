@@ -107,6 +107,14 @@ std::string as_csv(const std::vector<Week>& weeks) {
 
 std::string as_calendar(const std::vector<Week>& weeks) {
   const std::time_t now = std::time(nullptr);
+
+  // Importing a revised plan replaces its events, but not those of a course that begins otherwise.
+  std::string course;
+  for (const Week& week : weeks) {
+    if (course.empty() && !week.portions.empty())
+      course = calendar_date(week.first_day.value()) + "-" + week.portions.front().task.part.id;
+  }
+
   std::string text = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Octet//lab plan//EN\r\n";
   for (const Week& week : weeks) {
     std::vector<std::string> titles;
@@ -118,7 +126,7 @@ std::string as_calendar(const std::vector<Week>& weeks) {
         fmt::format("Octet, week {}: {}", week.number, fmt::join(titles, ", "));
     const std::string lines[] = {
         "BEGIN:VEVENT",
-        fmt::format("UID:octet-week-{}", week.number),  // stable, so reimporting replaces the event
+        fmt::format("UID:octet-{}-week-{}", course, week.number),
         fmt::format("DTSTAMP:{:%Y%m%dT%H%M%SZ}", fmt::gmtime(now)),
         fmt::format("SEQUENCE:{}", now / 60),  // calendars keep the highest SEQUENCE
         "DTSTART;VALUE=DATE:" + first,

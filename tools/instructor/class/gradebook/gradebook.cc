@@ -74,8 +74,7 @@ class RowMaker {
       return choices_of(course_, assignment, student,
                         work_of(student, assignment, records_, scores), scores.versions);
     }
-    const auto [work, scores] =
-        marked_work(student, assignment, records_.marks.at(assignment.name));
+    const auto [work, scores] = marked_work(student, assignment, records_);
     return choices_of(course_, assignment, student, work, scores);
   }
 
@@ -136,6 +135,12 @@ const GradebookEntry& Gradebook::entry(const std::string& student,
                                        const std::string& assignment) const {
   const auto column = std::ranges::find(assignments, assignment, &plan::Assignment::name);
   return rows.at(student).entries.at(column - assignments.begin());
+}
+
+plan::ByStudent<GradebookEntry> Gradebook::column(const std::string& assignment) const {
+  plan::ByStudent<GradebookEntry> entries;
+  for (const auto& [student, row] : rows) entries[student] = entry(student, assignment);
+  return entries;
 }
 
 }  // namespace octet::classroom

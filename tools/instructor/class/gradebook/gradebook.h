@@ -23,6 +23,9 @@ struct Gradebook {
 
   /// Throws std::out_of_range if there is no such row or column.
   const GradebookEntry& entry(const std::string& student, const std::string& assignment) const;
+
+  /// Returns everyone's entry for the assignment.
+  plan::ByStudent<GradebookEntry> column(const std::string& assignment) const;
 };
 
 /// Computes the gradebook for the labs in `scores`, which is keyed by name, and for the other

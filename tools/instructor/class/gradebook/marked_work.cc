@@ -7,34 +7,47 @@ namespace {
 
 std::optional<Mark> mark_of(const std::string& student, const plan::Team& team,
                             const Marks& marks) {
-  if (marks.contains(student)) return marks.at(student);
+  if (marks.contains(student)) {
+    const Mark& own = marks.at(student);
+    return own.partner.empty() ? own : marks.at(own.partner);
+  }
 
   std::optional<Mark> shared;
   for (const std::string& partner : team) {
     if (!marks.contains(partner)) continue;
-    if (shared && shared->points != marks.at(partner).points)
+    const Mark mark = *mark_of(partner, team, marks);
+    if (shared && shared->points != mark.points)
       return Mark{.problem = "her partners have different scores, so she needs one of her own"};
-    shared = marks.at(partner);
+    shared = mark;
   }
   return shared;
 }
 
-std::string problem_with(const std::optional<Mark>& mark, const plan::Assignment& assignment) {
-  if (!mark) return "no score has been recorded";
-  if (mark->points <= assignment.max_points()) return mark->problem;
-  return fmt::format("stale, because {} points now exceed the maximum; grade {} again",
-                     mark->points, assignment.name);
+std::string problem_with(const Mark& mark, const plan::Assignment& assignment) {
+  if (mark.points <= assignment.max_points()) return mark.problem;
+  return fmt::format("stale, because {} points now exceed the maximum; grade {} again", mark.points,
+                     assignment.name);
 }
 
 }  // namespace
 
 MarkedWork marked_work(const std::string& student, const plan::Assignment& assignment,
-                       const Marks& marks) {
+                       const Records& records) {
+  const Marks& marks = records.marks.at(assignment.name);
   TeamWork work{.team = assignment.team_of(student), .known_until = plan::Timestamp::max()};
   work.cutoffs = assignment.cutoffs_for(work.team);
+  work.publication = publication_of(student, assignment, records);
+  for (const auto& [name, each] : marks)
+    work.class_collected = std::max(work.class_collected, each.time);
 
   const std::optional<Mark> mark = mark_of(student, work.team, marks);
-  work.problem = problem_with(mark, assignment);
+  if (!mark || mark->is_absent) {
+    work.absence = mark ? mark->problem : "no score has been recorded";
+    if (assignment.has_deadline()) work.known_until = work.class_collected;
+    return {work};
+  }
+
+  work.problem = problem_with(*mark, assignment);
   if (!work.problem.empty()) return {work};
 
   // A zero from before her deadline may only mean that she hasn't had her turn, as with a makeup
@@ -46,7 +59,8 @@ MarkedWork marked_work(const std::string& student, const plan::Assignment& assig
   work.versions = {{.id = "mark", .late_days = mark->late_days, .upload = {.time = mark->time}}};
   const RawScore score{.points = mark->points,
                        .problem = is_zero ? "no points were earned" : "",
-                       .comment = mark->comment};
+                       .comment = mark->comment,
+                       .ungraded = mark->ungraded};
   return {work, {{"mark", score}}};
 }
 

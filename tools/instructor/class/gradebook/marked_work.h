@@ -14,6 +14,6 @@ struct MarkedWork {
 /// Presents the student's mark, or else a partner's, as a single scored version of her work. This
 /// lets the same policy handle labs, exams and assignments that are graded by hand.
 MarkedWork marked_work(const std::string& student, const plan::Assignment& assignment,
-                       const Marks& marks);
+                       const Records& records);
 
 }  // namespace octet::classroom

@@ -13,7 +13,7 @@ namespace octet::classroom {
 namespace {
 
 std::string cause_of_zero(const GradebookEntry& entry) {
-  if (!entry.score) return "we have no timely submission under this name";
+  if (!entry.score) return "we have no timely submission";
   const RawScore& score = *entry.score;
   if (score.points > 0) return "the work was submitted too late";
   const std::string cause = score.problem.empty() ? "no test passes" : score.problem;
@@ -45,9 +45,8 @@ class Policy {
     const Version* const version = best_version(free_days);
     const GradebookEntry best = version ? entry_for(*version, free_days) : without_work();
 
-    GradebookEntry entry =
-        correction_.points ? corrected(best, free_days) : with_status(best, version);
-    if (entry.points) entry.rule += decisions();
+    GradebookEntry entry = correction_.points ? corrected(best, free_days) : with_status(best);
+    if (entry.points) add_decisions(entry);
     if (entry.score && !entry.score->comment.empty()) entry.rule += "; " + entry.score->comment;
     add_warnings(entry);
     return entry;
@@ -69,15 +68,6 @@ class Policy {
             .free_days = free};
   }
 
-  /// Returns a phrase such as "first seen 2027-02-15 02:05, 2 hours after the deadline".
-  std::string first_seen(const Version& version) const {
-    const auto delay = version.seen - std::min(version.seen, work_.cutoffs.front());
-    const auto hours = static_cast<std::size_t>(delay / std::chrono::hours(1));
-    return fmt::format("first seen {}, {} after the deadline",
-                       assignment_.zone.to_text(version.seen),
-                       hours < 48 ? count_of(hours, "hour") : count_of(hours / 24, "day"));
-  }
-
   GradebookEntry without_work() const {
     const bool has_any = !work_.versions.empty() || !work_.late_commit.empty();
     return {.points = 0, .rule = has_any ? "we saw no work in time" : "nothing was submitted"};
@@ -96,12 +86,12 @@ class Policy {
     GradebookEntry entry = after_penalty(score.points, days, free_days);
     entry.score = score;
     if (days == 0 && version.is_undated()) entry.rule = "undated, so there is no penalty";
-    if (standings_.needs_acceptance(version))
+    if (version.evidence != Evidence::observed && assignment_.accepted.contains(version.hash())) {
       entry.rule += fmt::format("; the staff accepted the date of {:.10}, {}", version.hash(),
-                                first_seen(version));
-    if (version.evidence == Evidence::first_run && !version.remote.empty() && entry.points > 0)
-      entry.warnings.emplace_back(
-          "the commit date is unverified because --snapshot wasn't run in time");
+                                first_seen(version, work_, assignment_.zone));
+    } else if (!standings_.is_verified(version) && !version.is_undated()) {
+      entry.rule += "; we couldn't verify the commit's date";
+    }
     return entry;
   }
 
@@ -120,7 +110,7 @@ class Policy {
         rank = {.points = *after_penalty(score.points, days, free_days).points,
                 .passes_a_test = true,
                 .days_early = -days,
-                .is_verified = !standings_.needs_acceptance(version)};
+                .is_verified = standings_.is_verified(version)};
       }
 
       if (rank < best_rank) continue;
@@ -142,64 +132,83 @@ class Policy {
     return {};
   }
 
-  /// Returns the questions that only the staff can settle, and lists the dates that they could
-  /// accept in `entry`. `best` is the version that counts, if any.
-  std::set<std::string> doubts(const Version* best, GradebookEntry& entry) const {
-    std::set<std::string> all;
-    for (const Version& version : work_.versions) {
-      const RawScore* const score = standings_.score_of(version);
-      const std::optional<int> days = standings_.late_days_of(version);
-      if (!score || !days || standings_.has_reached(assignment_.max_points(), *days)) continue;
-
-      // A problem that she had solved by the version that counts can't have cost her anything.
-      const bool is_recent = best == nullptr || &version >= best;
-      if (!score->needs_review.empty() && is_recent && *days <= assignment_.max_late_days)
-        all.insert(score->needs_review + "; review it and add a correction with points");
-
-      const bool is_best_claim = score->points > 0 && standings_.rival_of(version) == &version &&
-                                 !standings_.has_reached(score->points, *days);
-      if (!is_best_claim) continue;
-      entry.unverified.emplace(version.hash(), first_seen(version));
-      all.insert(fmt::format("{:.10} claims {} points with {}, but was {}", version.hash(),
-                             score->points, count_of(static_cast<std::size_t>(*days), "late day"),
-                             first_seen(version)));
-    }
-    return all;
-  }
-
-  /// Explains how long further work can count, or returns "" once we have collected all of it.
+  /// Explains how long further work can count.
   std::string open_until() const {
     const plan::Timestamp due = work_.cutoffs.front();
-    if (work_.known_until >= work_.cutoffs.back()) return {};
-
-    if (!work_.why_missing.empty()) return work_.why_missing;
-
-    const bool is_due = work_.known_until >= due;
+    const bool is_due = collected() >= due;
     const char* const before = due > assignment_.due ? "extension" : "open";
     return fmt::format("{} until {}; collect and grade it again after that",
                        is_due ? "late work counts" : before,
                        assignment_.zone.to_text(is_due ? work_.cutoffs.back() : due));
   }
 
-  GradebookEntry with_status(GradebookEntry entry, const Version* best) const {
-    // Nothing can improve on full marks in time, so they are final as soon as the class's deadline
-    // has passed, even during an extension or if the repository is gone.
-    const bool is_due = work_.known_until >= assignment_.due;
-    const bool has_passed = is_due || work_.last_fetch >= assignment_.due;
-    entry.status = Status::final;
-    if (has_passed && standings_.has_reached(assignment_.max_points(), 0)) return entry;
+  /// When we last collected her work or a classmate's.
+  plan::Timestamp collected() const { return std::max(work_.known_until, work_.class_collected); }
 
-    if (!work_.problem.empty()) return {.waits_for = work_.problem};
-    if (!is_due) return {.waits_for = open_until()};
-    if (const std::string why = obstacle(); !why.empty()) return {.waits_for = why};
+  GradebookEntry with_status(GradebookEntry entry) const {
+    // Nothing can improve on full marks in time, so they need only the class's deadline to pass,
+    // even during an extension or if the repository is gone.
+    const bool is_perfect = std::max(collected(), work_.last_fetch) >= assignment_.due &&
+                            standings_.has_reached(assignment_.max_points(), 0);
+    if (!is_perfect) {
+      if (!work_.problem.empty()) return {.waits_for = work_.problem, .is_blocked = true};
+      if (collected() < assignment_.due) return {.waits_for = open_until()};
+      if (const std::string why = obstacle(); !why.empty())
+        return {.waits_for = why, .is_blocked = true};
+    }
 
-    entry.waits_for = fmt::format("{}", fmt::join(doubts(best, entry), "; "));
-    if (entry.waits_for.empty()) entry.waits_for = open_until();
-    if (entry.waits_for.empty()) return entry;
+    const bool is_over = is_perfect || collected() >= work_.cutoffs.back();
+    std::vector<Question> open = unconfirmed(entry);
+    if (is_over && open.empty()) {
+      entry.status = Status::final;
+      return entry;
+    }
 
+    const double points = *entry.points;
     entry.status = Status::provisional;
-    if (entry.points > 0) return entry;
-    return {.waits_for = entry.waits_for, .unverified = entry.unverified};
+    if (points == 0 || (!is_perfect && work_.known_until < assignment_.due)) entry = {};
+
+    if (!is_over) {
+      entry.waits_for = open_until();
+      for (const Question& question : open) {
+        if (question.kind != Question::Kind::absence) entry.warnings.push_back(question.text);
+      }
+      return entry;
+    }
+
+    entry.waits_for = "waits until the assignment is closed";
+    entry.questions = std::move(open);
+    entry.points_if_closed = points;
+    return entry;
+  }
+
+  /// Returns the questions that the staff hasn't answered, and notes any answer in the entry's
+  /// rule.
+  std::vector<Question> unconfirmed(GradebookEntry& entry) const {
+    if (was_final(*entry.points)) return {};
+
+    std::vector<Question> open;
+    std::optional<plan::Timestamp> closed;
+    for (Question& question : questions_about(assignment_, work_, standings_)) {
+      const auto answer = work_.publication.confirmed.find(question.key);
+      if (answer == work_.publication.confirmed.end()) {
+        open.push_back(std::move(question));
+      } else {
+        closed = std::max(closed.value_or(answer->second), answer->second);
+      }
+    }
+
+    if (closed && open.empty())
+      entry.rule += "; confirmed by the staff on " + assignment_.zone.to_text(*closed);
+    return open;
+  }
+
+  /// Whether these points were final before there was closing, and we have seen no new work since.
+  bool was_final(double points) const {
+    const Publication& published = work_.publication;
+    const auto is_old = [&](const Version& each) { return each.seen <= published.final_since; };
+    return published.final_since != plan::Timestamp() &&
+           published.grades.front().points == points && std::ranges::all_of(work_.versions, is_old);
   }
 
   GradebookEntry corrected(const GradebookEntry& best, int free_days) const {
@@ -217,19 +226,20 @@ class Policy {
     return entry;
   }
 
-  std::string decisions() const {
-    std::string text;
-    if (work_.team.size() > 1) text += fmt::format("; team of {}", fmt::join(work_.team, " and "));
+  void add_decisions(GradebookEntry& entry) const {
+    if (work_.team.size() > 1)
+      entry.rule += fmt::format("; team of {}", fmt::join(work_.team, " and "));
     for (const auto& [student, extension] : assignment_.extensions) {
       if (!work_.team.contains(student)) continue;
-      text += fmt::format("; extension until {} ({})", assignment_.zone.to_text(extension.due),
-                          extension.where);
+      entry.rule += "; extension until " + assignment_.zone.to_text(extension.due);
+      entry.sources.push_back(extension.where);
     }
 
-    if (correction_.reason.empty()) return text;
-    text += "; corrected";
-    if (correction_.points) text += fmt::format(" to {} points", *correction_.points);
-    return text + fmt::format(" ({}): {}", correction_.where, correction_.reason);
+    if (correction_.reason.empty()) return;
+    entry.rule += "; corrected";
+    if (correction_.points) entry.rule += fmt::format(" to {} points", *correction_.points);
+    entry.rule += ": " + correction_.reason;
+    entry.sources.push_back(correction_.where);
   }
 
   /// Whether a commit would improve the grade if a snapshot hadn't refuted its date.
@@ -285,8 +295,11 @@ const char* to_text(Status status) {
 }
 
 std::string GradebookEntry::explanation() const {
-  std::vector<std::string> all = warnings;
-  all.insert(all.begin(), {rule, waits_for});
+  std::vector<std::string> all = {rule, waits_for};
+  for (const Question& question : questions) all.push_back(question.text);
+  for (const std::string& source : sources) all.push_back("see " + source);
+  all.insert(all.end(), warnings.begin(), warnings.end());
+  all.insert(all.end(), changes.begin(), changes.end());
   std::erase(all, "");
   return fmt::format("{}", fmt::join(all, "; "));
 }

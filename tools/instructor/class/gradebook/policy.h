@@ -5,14 +5,14 @@
 #include <string>
 #include <vector>
 
-#include "tools/instructor/class/gradebook/standings.h"
+#include "tools/instructor/class/gradebook/questions.h"
 
 /// Applies the course's policy to one student's work on one assignment.
 namespace octet::classroom {
 
 enum class Status {
   pending,      // no points assigned yet
-  provisional,  // late or unverified work can still change the points
+  provisional,  // late work or an open question can still change the points
   final         // only the staff can change the points
 };
 
@@ -27,10 +27,17 @@ struct GradebookEntry {
   std::vector<std::string> warnings = {};  // for the staff
   int free_days = 0;                       // free late days spent on this assignment
   std::optional<RawScore> score = {};      // raw score of the selected version
-  /// Better versions that the staff could accept, as a map from hash to "first seen ...".
-  std::map<std::string, std::string> unverified = {};
+  std::vector<std::string> sources = {};   // the lines of the course file that apply
+  bool is_blocked = false;                 // we need more from the staff than a confirmation
 
-  /// The rule, the reason for waiting and the warnings, in one line.
+  /// What closing the assignment would confirm, and the points that she would then have. There are
+  /// no questions while further work can count.
+  std::vector<Question> questions = {};
+  double points_if_closed = 0;
+
+  std::vector<std::string> changes = {};  // a sentence for each earlier grade (publication.h)
+
+  /// Everything that explains the entry to the staff, in one line.
   std::string explanation() const;
 };
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/instructor/class/roster/roster.h"
 #include "tools/student/plan/course.h"
 
 /// Records of what we observed during a term and when, independent of any deadline or policy.
@@ -44,6 +45,8 @@ struct StudentRecord {
   plan::Team group = {};                                   // her group on the learning platform
   plan::Timestamp collected = {};                          // `uploads` is complete up to this time
   std::string problem = {};  // why the latest upload could not be read
+  std::string account = {};  // such as "Moodle participant 17", which tells namesakes apart
+  std::string list = {};     // the file that gave us `remotes`
 };
 
 using AssignmentRecord = plan::ByStudent<StudentRecord>;
@@ -52,11 +55,34 @@ using AssignmentRecord = plan::ByStudent<StudentRecord>;
 struct Mark {
   double points = 0;
   int late_days = 0;
-  std::string comment = {};   // for the student
-  std::string problem = {};   // why there is no result yet
-  plan::Timestamp time = {};  // when we recorded it
+  std::string comment = {};                // for the student
+  std::string problem = {};                // why there is no result yet
+  plan::Timestamp time = {};               // when we recorded it
+  bool is_absent = false;                  // if so, `problem` says what we lack
+  std::vector<std::string> ungraded = {};  // as in RawScore
+  std::string partner = {};                // if set, her mark counts instead of this one
 };
 using Marks = plan::ByStudent<Mark>;
+
+/// A grade that has appeared in the gradebook.
+struct PublishedGrade {
+  plan::Timestamp time = {};
+  double points = 0;
+  std::string rule = {};
+  double raw_points = 0;  // before any penalty or correction
+  std::string commit = {};
+};
+
+/// What we have told the staff about one student's grade for one assignment, and their answers.
+struct Publication {
+  std::vector<PublishedGrade> grades = {};                // oldest first, each with other points
+  std::set<std::string> shown = {};                       // the keys of the last list's questions
+  std::map<std::string, plan::Timestamp> confirmed = {};  // by key
+
+  /// If set, a version of Octet without closing had made the first grade final by this time.
+  plan::Timestamp final_since = {};
+};
+using Publications = std::map<std::string, plan::ByStudent<Publication>>;  // by assignment
 
 struct Records {
   std::map<std::string, RepositoryRecord> repositories = {};  // by remote, for all assignments
@@ -64,6 +90,8 @@ struct Records {
   std::set<plan::Timestamp> fetches = {};                     // when we tried to fetch repositories
   std::map<std::string, std::set<plan::Timestamp>> runs = {};  // collection times, by assignment
   std::map<std::string, Marks> marks = {};                     // by assignment
+  Roster roster = {};
+  Publications publications = {};
 };
 
 /// Test score for one version of a student's work, before any penalty.
@@ -72,17 +100,24 @@ struct RawScore {
   bool is_upper_bound = false;  // we have run only enough tests to rule this version out
   std::string problem = {};     // why no tests ran, if none did
   std::string commit = {};
-  std::string file = {};          // test results, relative to the term's folder
-  std::string remarks = {};       // notes on files, which can explain a zero
-  std::string needs_review = {};  // why the score might be unfairly low
-  std::string warning = {};       // for the staff, if this version counts
-  std::string comment = {};       // from a Mark
+  std::string file = {};     // test results, relative to the term's folder
+  std::string remarks = {};  // notes on files, which can explain a zero
+  std::string warning = {};  // for the staff, if this version counts
+  std::string comment = {};  // from a Mark
+  bool has_work = true;      // whether she has changed the code of the assignment's parts
+
+  /// Her changes that no test has seen: mostly paths, and otherwise what kept us from grading them.
+  std::vector<std::string> ungraded = {};
+
+  std::string signs = {};          // see Attempt
+  std::string feedback_file = {};  // like `file`, for the visible tests; it may not exist
 };
 
 struct Commit {
   std::string hash = {};
-  plan::Timestamp authored = {};  // as claimed by the student
-  std::size_t snapshot = 0;       // the first one that contains it
+  plan::Timestamp authored = {};   // as claimed by the student
+  std::size_t snapshot = 0;        // the first one that contains it
+  plan::Timestamp committed = {};  // likewise a claim, but an amendment or a rebase updates it
 };
 
 /// The commits of one repository that might have changed a stage's solution.
@@ -99,6 +134,10 @@ struct RawScores {
   plan::Names slow = {};                          // who has exceeded her budget
   std::string grader = {};                        // see grader_version()
   int safety_cap = grading::default_safety_cap;
+  plan::Timestamp collected = {};  // the latest collection of anyone's work before this run
+  std::string setup = {};          // a digest of all else that these scores depend on
+  bool withholds_tests = false;    // if so, reports show only `visible_tests`
+  std::set<std::string> visible_tests = {};
 };
 
 }  // namespace octet::classroom

@@ -3,13 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
 #include <mutex>
-#include <nlohmann/json.hpp>
+#include <tuple>
 
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
-#include "tools/instructor/class/gradebook/old_scores.h"
+#include "runtime/storage/replace_file.h"
+#include "tools/instructor/class/gradebook/migration.h"
+#include "tools/instructor/class/gradebook/record_format.h"
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/class/submissions/repositories.h"
@@ -17,66 +18,17 @@
 #include "tools/shared/system/interrupt.h"
 #include "tools/shared/system/parallel.h"
 
-/// Serializes a timestamp as seconds since the Unix epoch.
-template <>
-struct nlohmann::adl_serializer<octet::plan::Timestamp> {
-  static void to_json(json& value, octet::plan::Timestamp time) {
-    value = time.time_since_epoch().count();
-  }
-  static void from_json(const json& value, octet::plan::Timestamp& time) {
-    time = octet::plan::Timestamp(std::chrono::seconds(value.get<std::int64_t>()));
-  }
-};
-
 namespace octet::classroom {
-
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Branch, name, commit)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Snapshot, time, branches, is_rewritten)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RepositoryRecord, snapshots, problem)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Upload, digest, time, is_marked_late)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(StudentRecord, remotes, uploads, first_seen, group, collected,
-                                   problem)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Mark, points, late_days, comment, problem, time)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Records, repositories, assignments, fetches, runs)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScore, points, is_upper_bound, problem, commit,
-                                                file, remarks, needs_review, warning)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Commit, hash, authored, snapshot)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(History, commits, snapshots)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScores, versions, histories, unfinished, slow,
-                                                grader, safety_cap)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Attempt, own, replaced, remarks, signs, problem,
-                                                doubts)
-
 namespace {
 
 namespace fs = std::filesystem;
 
-[[noreturn]] void reject_damaged(const fs::path& file) {
-  throw lab::Failure(fmt::format("{} is damaged; restore it from a backup", file.string()));
-}
-
-template <class Value>
-Value load(const fs::path& file) try {
-  return nlohmann::json::parse(try_read_file(file).value_or("")).get<Value>();
-} catch (const nlohmann::json::exception&) {
-  reject_damaged(file);
-}
-
-/// Reads a file from version 5.2 or earlier, which also lists the versions without a result.
-RawScores old_scores_in(const nlohmann::json& json) {
-  auto scores = json.get<RawScores>();
-  std::erase_if(scores.versions, [&](const auto& version) {
-    return !json.at("versions").at(version.first).value("has_result", true);
-  });
-  return scores;
-}
-
 /// Loads each NAME.json in `folder`.
 template <class Value>
-std::map<std::string, Value> load_all(const fs::path& folder) {
+std::map<std::string, Value> load_all(const fs::path& folder, const Renaming& labels) {
   std::map<std::string, Value> all;
-  for (const fs::directory_entry& file : fs::directory_iterator(folder)) {
-    if (file.path().extension() == ".json") all[file.path().stem()] = load<Value>(file);
+  for (const fs::path& file : fs::directory_iterator(folder)) {
+    if (file.extension() == ".json") all[file.stem()] = renamed(load<Value>(file), labels);
   }
   return all;
 }
@@ -89,29 +41,59 @@ bool is_copy_of(const Attempt& attempt, const fs::path& copy) {
   const auto is_unchanged = [&](const std::string& file) {
     return try_read_file(copy / "starter" / file) == attempt.files.at(file);
   };
-  return saved.own == attempt.own && saved.doubts == attempt.doubts &&
-         std::ranges::all_of(attempt.own, is_unchanged);
+  return saved.own == attempt.own && std::ranges::all_of(attempt.own, is_unchanged) &&
+         (saved.ungraded == attempt.ungraded || contains(saved.ungraded, unlisted_files));
 }
 
 }  // namespace
 
 RecordsFolder::RecordsFolder(const fs::path& results)
     : folder_(fs::absolute(results) / "_records") {
-  fs::create_directories(folder_ / "scores");
-  fs::create_directories(folder_ / "marks");
+  if (!fs::exists(results / ".gitignore")) lab::make_private_folder(results);
+  for (const char* const name : {"marks", "scores", "uploads"}) create_folder(folder_ / name);
 }
 
-Records RecordsFolder::read() const {
-  const bool is_new = !fs::exists(folder_ / "records.json") && fs::is_empty(folder_ / "scores");
-  Records records = is_new ? Records() : load<Records>(folder_ / "records.json");
-  records.marks = load_all<Marks>(folder_ / "marks");
+void RecordsFolder::migrate() const {
+  // Without this file, the next run would take every submission for a new one.
+  if (!fs::exists(folder_ / "records.json") && !fs::is_empty(folder_ / "scores"))
+    reject_damaged(folder_ / "records.json");
+
+  migrate_records(folder_.parent_path());
+  if (fs::exists(folder_ / "records.json") && !fs::exists(folder_ / "roster.json"))
+    reject_damaged(folder_ / "roster.json");
+}
+
+Records RecordsFolder::read(Roster roster) const {
+  const Renaming labels = roster.labels_by_id();
+
+  Records records = renamed(load<Records>(folder_ / "records.json"), labels);
+  records.marks = load_all<Marks>(folder_ / "marks", labels);
+  records.publications = renamed(load<Publications>(folder_ / "published.json"), labels);
+  records.roster = std::move(roster);
   return records;
 }
 
+void RecordsFolder::save(const Records& records) const {
+  store(folder_ / "records.json", renamed(records, records.roster.ids_by_label()));
+}
+
+Roster RecordsFolder::read_roster() const {
+  return Roster(load<std::vector<Enrolled>>(folder_ / "roster.json"));
+}
+
+void RecordsFolder::save_roster(const Roster& roster) const {
+  store(folder_ / "roster.json", roster.in_order());
+}
+
+void RecordsFolder::save_publications(const Publications& publications) const {
+  store(folder_ / "published.json", renamed(publications, read_roster().ids_by_label()));
+}
+
 void RecordsFolder::add_marks(const std::string& assignment, const Marks& marks) const {
-  Marks all = marks;
-  all.merge(read().marks[assignment]);
-  replace_json(folder_ / "marks" / (assignment + ".json"), all);
+  const fs::path file = folder_ / "marks" / (assignment + ".json");
+  Marks all = renamed(marks, read_roster().ids_by_label());
+  all.merge(load<Marks>(file));
+  store(file, all);
 }
 
 void RecordsFolder::add(const std::string& assignment, const std::vector<Student>& students,
@@ -121,18 +103,12 @@ void RecordsFolder::add(const std::string& assignment, const std::vector<Student
   records.runs[assignment].insert(now);
 
   for (const Student& student : students) {
-    if (auto known = submitted.extract(student.name)) {
-      if (known.key() != student.name)
-        fmt::print(stderr, "{} is now spelled {}\n", known.key(), student.name);
-      submitted[student.name] = std::move(known.mapped());
-    }
-
     StudentRecord& record = submitted[student.name];
     if (const auto error = run_contained([&] { add_student(student, now, record); }))
       record.problem = *error;
     for (const std::string& remote : student.remotes) records.repositories.try_emplace(remote);
   }
-  replace_json(folder_ / "records.json", records);
+  save(records);
 }
 
 std::vector<Student> RecordsFolder::fetch(const std::vector<Student>& students, Budgets& budgets,
@@ -170,7 +146,7 @@ std::vector<Student> RecordsFolder::fetch(const std::vector<Student>& students, 
   lab::parallel_for(owners.size(), fetch_one, fetches_per_core);
 
   records.fetches.insert(clock());
-  replace_json(folder_ / "records.json", records);
+  save(records);
 
   std::vector<Student> waiting = students;
   std::erase_if(waiting, [&](const Student& student) { return !slow.contains(student.name); });
@@ -183,20 +159,16 @@ Attempt RecordsFolder::open(const Version& version, const lab::StageFolder& stag
 }
 
 std::map<std::string, RawScores> RecordsFolder::read_scores() const {
-  std::map<std::string, RawScores> all;
-  for (const auto& [name, json] : load_all<nlohmann::json>(folder_ / "scores")) {
-    try {
-      all[name] = json.contains("histories") ? json.get<RawScores>()
-                                             : with_histories(old_scores_in(json), read());
-    } catch (const nlohmann::json::exception&) {
-      reject_damaged(folder_ / "scores" / (name + ".json"));
-    }
-  }
-  return all;
+  return load_all<RawScores>(folder_ / "scores", read_roster().labels_by_id());
+}
+
+RawScores RecordsFolder::read_scores(const std::string& assignment) const {
+  return renamed(load<RawScores>(folder_ / "scores" / (assignment + ".json")),
+                 read_roster().labels_by_id());
 }
 
 void RecordsFolder::save_scores(const std::string& assignment, const RawScores& scores) const {
-  replace_json(folder_ / "scores" / (assignment + ".json"), scores);
+  store(folder_ / "scores" / (assignment + ".json"), renamed(scores, read_roster().ids_by_label()));
 }
 
 fs::path RecordsFolder::mirror_of(const std::string& remote) const {
@@ -212,10 +184,12 @@ void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
                  student.name);
     }
     record.remotes = student.remotes;
+    record.list = student.list;
   }
 
   if (student.attempts.empty()) return;
   record.group = student.team;
+  if (!student.account.empty()) record.account = student.account;
   record.collected = std::max(record.collected, std::min(now, student.collected));
   record.problem.clear();
 
@@ -240,7 +214,7 @@ Upload RecordsFolder::save_upload(const Attempt& attempt,
                                   const std::vector<Upload>& earlier) const {
   std::string contents = attempt.problem + attempt.remarks + attempt.signs;
   for (const std::string& file : attempt.own) contents += file + hex_digest(attempt.files.at(file));
-  for (const auto& [folder, doubt] : attempt.doubts) contents += folder + doubt;
+  for (const std::string& file : attempt.ungraded) contents += file;
   Upload upload{hex_digest(contents), attempt.time.value_or(plan::Timestamp()),
                 attempt.is_marked_late};
 
@@ -249,18 +223,23 @@ Upload RecordsFolder::save_upload(const Attempt& attempt,
   }
 
   const fs::path copy = folder_ / "uploads" / upload.digest;
-  if (fs::exists(copy / "notes.json")) return upload;
+  const bool is_saved = fs::exists(copy / "notes.json") &&
+                        load<Attempt>(copy / "notes.json").ungraded == attempt.ungraded;
+  if (is_saved) return upload;
 
-  fs::create_directories(copy);
+  // The notes come last, so that they vouch for a complete copy.
+  create_folder(copy);
   for (const std::string& file : attempt.own) {
-    lab::write_with_folders(copy / "starter" / file, attempt.files.at(file));
+    create_folder((copy / "starter" / file).parent_path());
+    replace_file(copy / "starter" / file, attempt.files.at(file), private_file);
   }
-  replace_json(copy / "notes.json", attempt);
+  store(copy / "notes.json", attempt);
   return upload;
 }
 
 Attempt RecordsFolder::open_upload(const Upload& upload, const lab::StageFolder& stage) const {
   const fs::path copy = folder_ / "uploads" / upload.digest;
+  if (!fs::exists(copy / "notes.json")) reject_damaged(copy);
   Attempt attempt = load<Attempt>(copy / "notes.json");
   lab::Submission submission;
   for (const std::string& file : attempt.own) {
@@ -281,7 +260,7 @@ void claim_for_term(const fs::path& folder, const plan::Course& course) {
     throw lab::Failure(
         fmt::format("{} contains unrelated files; choose a new folder", folder.string()));
   }
-  std::ofstream(folder / "reasons.csv", std::ios::app).close();
+  std::ignore = create_file(folder / "reasons.csv", "", private_file);
 }
 
 }  // namespace octet::classroom

@@ -14,6 +14,8 @@ namespace octet::classroom {
 
 /// Stores the records and a copy of every submission under `_records/` in the results folder:
 ///
+///     roster.json           the students, by whose IDs all other files are keyed
+///     published.json        the Publications
 ///     records.json          the Records, replaced atomically once the submissions are saved
 ///     repositories/DIGEST/  a bare repository with the commits of all snapshots
 ///     uploads/DIGEST/       the files of an upload
@@ -23,12 +25,23 @@ namespace octet::classroom {
 /// Every function throws lab::Failure if a file is corrupt or cannot be written.
 class RecordsFolder {
  public:
+  /// Makes `results` private when it first gets such a folder.
   explicit RecordsFolder(const std::filesystem::path& results);
 
   /// Callers have to lock this file before updating the records or the gradebook.
   std::filesystem::path lock_file() const { return folder_ / "lock"; }
 
-  Records read() const;
+  /// Call this first in each run (migration.h).
+  void migrate() const;
+
+  Records read() const { return read(read_roster()); }
+
+  /// Labels the students as `roster` does, which may have changes that aren't saved yet.
+  Records read(Roster roster) const;
+
+  Roster read_roster() const;
+  void save_roster(const Roster& roster) const;
+  void save_publications(const Publications& publications) const;
 
   /// Adds these students' uploads and the addresses of their repositories.
   void add(const std::string& assignment, const std::vector<Student>& students,
@@ -51,9 +64,11 @@ class RecordsFolder {
 
   /// Returns all saved scores, keyed by assignment name.
   std::map<std::string, RawScores> read_scores() const;
+  RawScores read_scores(const std::string& assignment) const;
   void save_scores(const std::string& assignment, const RawScores& scores) const;
 
  private:
+  void save(const Records& records) const;
   void add_student(const Student& student, plan::Timestamp now, StudentRecord& record) const;
   Upload save_upload(const Attempt& attempt, const std::vector<Upload>& earlier) const;
   Attempt open_upload(const Upload& upload, const lab::StageFolder& stage) const;

@@ -11,7 +11,7 @@ std::string last_undated(const TeamWork& work, const std::string& student) {
   for (const Version& version : work.versions) {
     if (!version.is_undated()) continue;
     any = version.id;
-    if (plan::Names{student}.contains(version.uploader)) own = version.id;
+    if (version.uploader == student) own = version.id;
   }
   return own.empty() ? any : own;
 }
@@ -31,6 +31,7 @@ Standings::Standings(const plan::Assignment& assignment, const std::string& stud
     if (score_of(version) == nullptr || !late_days_of(version)) continue;
     enter(version, claimed_);
     if (is_trusted(version)) enter(version, counting_);
+    if (is_verified(version)) enter(version, verified_);
   }
 }
 
@@ -51,12 +52,19 @@ std::vector<const Version*> Standings::ungraded() const {
 }
 
 const Version* Standings::rival_of(const Version& version) const {
-  return best_within(late_days_of(version).value_or(0), is_trusted(version) ? counting_ : claimed_);
+  const int days = late_days_of(version).value_or(0);
+  if (is_verified(version)) return best_within(days, verified_);
+  return best_within(days, is_trusted(version) ? counting_ : claimed_);
 }
 
 const RawScore* Standings::score_of(const Version& version) const {
+  const RawScore* const score = score_or_bound_of(version);
+  return score == nullptr || score->is_upper_bound ? nullptr : score;
+}
+
+const RawScore* Standings::score_or_bound_of(const Version& version) const {
   const auto score = scores_.find(version.id);
-  return score == scores_.end() || score->second.is_upper_bound ? nullptr : &score->second;
+  return score == scores_.end() ? nullptr : &score->second;
 }
 
 /// If a correction specifies late_days, that number applies to an upload without a date. For all
@@ -84,6 +92,20 @@ bool Standings::counts(const Version& version) const {
 
 bool Standings::has_reached(double points, int days) const {
   const Version* const best = best_within(days, counting_);
+  return best != nullptr && score_of(*best)->points >= points;
+}
+
+bool Standings::is_verified(const Version& version) const {
+  if (assignment_.accepted.contains(version.hash())) return true;
+  if (needs_acceptance(version)) return false;
+
+  // Whatever its real date, a version can't be later than a correction says.
+  return version.evidence == Evidence::observed ||
+         (correction_.late_days && late_days_of(version) == correction_.late_days);
+}
+
+bool Standings::has_proven(double points, int days) const {
+  const Version* const best = best_within(days, verified_);
   return best != nullptr && score_of(*best)->points >= points;
 }
 

@@ -24,12 +24,15 @@ class Standings {
   /// the punctual ones first, then those of each late day, and always the newest first.
   std::vector<const Version*> ungraded() const;
 
-  /// Returns the best graded version that could beat this one, or null. A version whose date is
-  /// unverified can only beat others of its kind.
+  /// Returns the best graded version that could beat this one, or null. A version can't beat one
+  /// whose date has better evidence.
   const Version* rival_of(const Version& version) const;
 
   /// Returns null unless the version has run all tests.
   const RawScore* score_of(const Version& version) const;
+
+  /// Returns null unless we have looked at the version.
+  const RawScore* score_or_bound_of(const Version& version) const;
 
   /// Returns how many days late a version is, or nullopt if only a staff correction can tell us.
   std::optional<int> late_days_of(const Version& version) const;
@@ -42,6 +45,12 @@ class Standings {
 
   /// True if a version that counts has scored at least `points` while being at most `days` late.
   bool has_reached(double points, int days) const;
+
+  /// Whether the version's late days rest on evidence or on a decision in the course file.
+  bool is_verified(const Version& version) const;
+
+  /// Like has_reached(), for verified versions.
+  bool has_proven(double points, int days) const;
 
   bool has_undated() const { return !last_undated_.empty(); }
 
@@ -58,8 +67,9 @@ class Standings {
   const plan::Correction correction_;
   const std::string last_undated_;
   const bool has_marked_;  // whether Canvas has marked any upload as late
-  Leaders counting_;
-  Leaders claimed_;  // including the unverified versions
+  Leaders verified_;
+  Leaders counting_;  // including the versions of the first collection after the deadline
+  Leaders claimed_;   // including all others
 };
 
 }  // namespace octet::classroom

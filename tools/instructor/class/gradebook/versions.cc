@@ -4,30 +4,13 @@
 
 #include <algorithm>
 
+#include "runtime/text/count_of.h"
+
 namespace octet::classroom {
 namespace {
 
 bool overlap(const std::set<std::string>& one, const std::set<std::string>& other) {
   return std::ranges::any_of(one, [&](const std::string& each) { return other.contains(each); });
-}
-
-/// Returns the transitive closure of partnerships from the course file and platform groups. Sharing
-/// a repository doesn't make a team, because anyone can hand in a classmate's URL.
-plan::Team whole_team(const std::string& student, const plan::Assignment& assignment,
-                      const AssignmentRecord& submitted) {
-  plan::Team team = {student};
-  for (plan::Team known; known != team;) {
-    known = team;
-    for (const std::string& member : known) {
-      team.merge(assignment.team_of(member));
-      if (!submitted.contains(member)) continue;
-      const StudentRecord& own = submitted.at(member);
-      for (const auto& [name, other] : submitted) {
-        if (own.group.contains(name) && other.group.contains(member)) team.insert(name);
-      }
-    }
-  }
-  return team;
 }
 
 int late_days_at(plan::Timestamp time, const TeamWork& work) {
@@ -69,6 +52,7 @@ void add_commits(const std::string& remote, const History& history,
                     .remote = remote,
                     .commit = commit.hash,
                     .claimed_late_days = late_days_at(commit.authored, work),
+                    .committed = commit.committed,
                     .seen = snapshots[commit.snapshot].time};
     if (version.late_days > assignment.max_late_days) {
       work.late_commit = commit.hash;
@@ -123,40 +107,41 @@ void add_repository(const std::string& remote, const plan::Assignment& assignmen
   }
 }
 
-/// For a student without a submission, explains why we might simply not have been given hers.
-/// Returns "" if she is absent from what appear to be the whole class's uploads.
-std::string why_missing(const std::string& student, const AssignmentRecord& submitted,
-                        const Records& records) {
-  plan::Names git_users, uploaders;
-  for (const auto& [assignment, all] : records.assignments) {
-    for (const auto& [name, record] : all)
-      (record.remotes.empty() ? uploaders : git_users).insert(name);
-  }
-  const auto has_repository = [](const auto& entry) { return !entry.second.remotes.empty(); };
-  const bool is_by_git = std::ranges::all_of(submitted, has_repository);
-  if (is_by_git || git_users.contains(student))
-    return "missing from the list of repositories; add her to it, or to the course's dropped";
-
-  std::erase_if(uploaders, [&](const std::string& name) { return git_users.contains(name); });
-  const auto present = std::ranges::count_if(
-      uploaders, [&](const std::string& name) { return submitted.contains(name); });
-  if (2 * present >= std::ssize(uploaders)) return {};
-  return "most of the class's uploads are missing; collect them, or add a correction with points";
-}
-
-plan::Timestamp last_collected(const AssignmentRecord& submitted) {
-  plan::Timestamp latest;
-  for (const auto& [name, record] : submitted) latest = std::max(latest, record.collected);
-  return latest;
+std::string absence_in(const TeamWork& work) {
+  if (!work.late_commit.empty())
+    return fmt::format("her work arrived too late to count (commit {:.10})", work.late_commit);
+  if (!work.remotes.empty()) return "her repository has no work on this assignment";
+  return work.versions.empty() ? "we have neither an upload nor a repository"
+                               : "her upload has no work on this assignment";
 }
 
 }  // namespace
 
+plan::Team whole_team(const std::string& student, const plan::Assignment& assignment,
+                      const Records& records) {
+  const AssignmentRecord& submitted = records.assignments.at(assignment.name);
+  plan::Team team = {student};
+  for (plan::Team known; known != team;) {
+    known = team;
+    for (const std::string& member : known) {
+      team.merge(assignment.team_of(member));
+      if (!submitted.contains(member)) continue;
+      for (const std::string& name : submitted.at(member).group) {
+        if (submitted.contains(name) && submitted.at(name).group.contains(member))
+          team.insert(name);
+      }
+    }
+  }
+  return team;
+}
+
 TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
                  const Records& records, const RawScores& scores) {
   const AssignmentRecord& submitted = records.assignments.at(assignment.name);
-  TeamWork work{.team = whole_team(student, assignment, submitted)};
+  TeamWork work{.team = whole_team(student, assignment, records)};
   work.cutoffs = assignment.cutoffs_for(work.team);
+  work.class_collected = scores.collected;
+  work.publication = publication_of(student, assignment, records);
 
   std::set<std::string>& remotes = work.remotes;
   std::vector<Version> uploads;
@@ -177,12 +162,7 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
     }
   }
 
-  if (!remotes.empty()) {
-    work.known_until = plan::Timestamp::max();
-  } else if (uploads.empty()) {
-    work.why_missing = why_missing(student, submitted, records);
-    work.known_until = work.why_missing.empty() ? last_collected(submitted) : plan::Timestamp();
-  }
+  if (!remotes.empty()) work.known_until = plan::Timestamp::max();
   if (!records.fetches.empty()) work.last_fetch = *records.fetches.rbegin();
   for (const std::string& remote : remotes)
     add_repository(remote, assignment, records, scores, work);
@@ -193,7 +173,7 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
     work.warnings.emplace_back(
         "shares a submission with someone outside her team in the course file");
   for (const auto& [name, other] : submitted) {
-    if (work.team.contains(name) || !overlap(remotes, other.remotes)) continue;
+    if (!overlap(remotes, other.remotes) || work.team.contains(name)) continue;
     work.warnings.push_back(
         fmt::format("has the same repository as {}, who is not a declared partner", name));
   }
@@ -203,7 +183,31 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
     for (Version& version : work.versions)
       version.id += fmt::format(" {}={}", part.id, part.points);
   }
+  work.absence = absence_in(work);
   return work;
+}
+
+plan::Timestamp last_collection(const std::string& assignment, const Records& records) {
+  plan::Timestamp latest;
+  for (const auto& [name, record] : records.assignments.at(assignment)) {
+    latest = std::max(latest, record.collected);
+    if (!record.remotes.empty()) latest = std::max(latest, *records.runs.at(assignment).rbegin());
+  }
+  return latest;
+}
+
+Publication publication_of(const std::string& student, const plan::Assignment& assignment,
+                           const Records& records) {
+  const auto all = records.publications.find(assignment.name);
+  if (all == records.publications.end() || !all->second.contains(student)) return {};
+  return all->second.at(student);
+}
+
+std::string first_seen(const Version& version, const TeamWork& work, const plan::TimeZone& zone) {
+  const auto delay = version.seen - std::min(version.seen, work.cutoffs.front());
+  const auto hours = static_cast<std::size_t>(delay / std::chrono::hours(1));
+  return fmt::format("first seen {}, {} after the deadline", zone.to_text(version.seen),
+                     hours < 48 ? count_of(hours, "hour") : count_of(hours / 24, "day"));
 }
 
 std::string why_stale(const plan::Assignment& assignment) {
@@ -212,23 +216,10 @@ std::string why_stale(const plan::Assignment& assignment) {
 }
 
 plan::Names students_of(const plan::Course& course, const Records& records) {
-  plan::Names students, partners;
-  for (const plan::Assignment& assignment : course.assignments) {
-    if (!records.assignments.contains(assignment.name)) continue;
-    for (const auto& [name, record] : records.assignments.at(assignment.name)) {
-      students.erase(name);  // use the latest spelling
-      students.insert(name);
-      partners.merge(assignment.team_of(name));
-    }
+  plan::Names students;
+  for (const auto& [label, student] : records.roster.students()) {
+    if (!course.dropped.contains(label)) students.insert(label);
   }
-
-  students.merge(partners);
-  for (const plan::Assignment& assignment : course.assignments) {
-    if (!records.marks.contains(assignment.name)) continue;
-    for (const auto& [name, mark] : records.marks.at(assignment.name)) students.insert(name);
-  }
-
-  for (const std::string& name : course.dropped) students.erase(name);
   return students;
 }
 

@@ -26,6 +26,7 @@ struct Version {
   std::string remote = {};  // empty for an upload
   std::string commit = {};
   int claimed_late_days = 0;  // by the commit's date, which a snapshot may have refuted
+  plan::Timestamp committed = {};
 
   std::string uploader = {};
   Upload upload = {};
@@ -47,8 +48,15 @@ struct TeamWork {
   std::string problem = {};                // why we could not read or grade all of it
   std::vector<std::string> warnings = {};  // for the staff
   plan::Timestamp last_fetch = {};         // when we last tried to fetch anyone's repository
-  std::string why_missing = {};            // why we suspect that we were never given her work
+  plan::Timestamp class_collected = {};    // when we last collected anyone's work for grading
+  std::string absence = {};                // what we lack, if there are no versions
+  Publication publication = {};            // of this student
 };
+
+/// Returns the transitive closure of partnerships from the course file and platform groups. Sharing
+/// a repository doesn't make a team, because anyone can hand in a classmate's URL.
+plan::Team whole_team(const std::string& student, const plan::Assignment& assignment,
+                      const Records& records);
 
 /// Collects every upload by `student`'s team for an assignment, which has to be in `records`, and
 /// every commit in `scores.histories` that isn't too late. Neither further work nor a later
@@ -56,11 +64,20 @@ struct TeamWork {
 TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
                  const Records& records, const RawScores& scores);
 
+/// Returns when we last collected anyone's work for an assignment that is in `records`.
+plan::Timestamp last_collection(const std::string& assignment, const Records& records);
+
+/// Returns what has been published about the student's grade, if anything.
+Publication publication_of(const std::string& student, const plan::Assignment& assignment,
+                           const Records& records);
+
+/// Returns a phrase such as "first seen 2027-02-15 02:05, 2 hours after the deadline".
+std::string first_seen(const Version& version, const TeamWork& work, const plan::TimeZone& zone);
+
 /// Explains that the assignment has to be graded again.
 std::string why_stale(const plan::Assignment& assignment);
 
-/// Returns the students who have submitted anything or have a mark, and their partners, except
-/// those who have dropped the course.
+/// Returns everyone on the roster who hasn't dropped the course.
 plan::Names students_of(const plan::Course& course, const Records& records);
 
 }  // namespace octet::classroom

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "tools/instructor/class/grading/attempt_results.h"
-#include "tools/instructor/class/submissions/handed_in.h"
+#include "tools/instructor/class/submissions/attempt.h"
 #include "tools/shared/submission/submission_compiler.h"
 
 namespace octet::classroom {

@@ -1,13 +1,10 @@
 #include "tools/instructor/class/grading/results_folder.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <fstream>
 
 #include "runtime/keys/digest.h"
 #include "runtime/read_file.h"
+#include "runtime/storage/replace_file.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/shared/system/errors.h"
 
@@ -26,31 +23,14 @@ bool has_results(const fs::path& folder) {
   return (has("grades") && has("students")) || has("reasons.csv");
 }
 
-void replace_file(const fs::path& file, const std::string& text) {
-  const std::string thread = fmt::format("{}-{}", getpid(), gettid());
-  const fs::path partial = fmt::format("{}.partial-{}", file.string(), thread);
-  errno = 0;
-  std::ofstream out(partial, std::ios::binary);
-  out << text;
-  out.close();
-
-  std::error_code problem;
-  if (out) {
-    fs::rename(partial, file, problem);
-  } else {
-    problem.assign(errno != 0 ? errno : EIO, std::generic_category());
-  }
-  if (!problem) return;
-
-  std::error_code ignored;
-  fs::remove(partial, ignored);
-  throw lab::Failure(fmt::format("cannot write {}: {}", file.string(), problem.message()));
+void write_private(const fs::path& file, const std::string& text) {
+  if (try_read_file(file) != text) replace_file(file, text, private_file);
 }
 
 void replace_json(const fs::path& file, const nlohmann::json& json) {
   const std::string text = json.dump(/*indent=*/1, ' ', /*ensure_ascii=*/false,
                                      nlohmann::json::error_handler_t::replace);
-  replace_file(file, text + '\n');
+  write_private(file, text + '\n');
 }
 
 std::string hex_digest(const std::string& text) {
@@ -59,6 +39,12 @@ std::string hex_digest(const std::string& text) {
     digits += fmt::format("{:02x}", static_cast<unsigned char>(byte));
   }
   return digits;
+}
+
+std::optional<AttemptResults> load_results(const fs::path& file, int safety_cap) {
+  std::optional<AttemptResults> grade = lab::read_grade<AttemptResults>(file);
+  if (grade) grade->safety_cap = safety_cap;
+  return grade;
 }
 
 ResultsFolder::ResultsFolder(fs::path folder, lab::StageFolder stage, bool is_sealed,
@@ -94,9 +80,7 @@ ResultsFolder::ResultsFolder(fs::path folder, lab::StageFolder stage, bool is_se
 std::optional<AttemptResults> ResultsFolder::find(const Attempt& attempt,
                                                   const GradingOptions& options) const {
   const auto load = [&](const fs::path& name) {
-    std::optional<AttemptResults> grade = lab::read_grade<AttemptResults>(folder_ / name);
-    if (grade) grade->safety_cap = options.safety_cap;
-    return grade;
+    return load_results(folder_ / name, options.safety_cap);
   };
   fs::path name = name_of(attempt, options);
 

@@ -12,15 +12,18 @@ namespace octet::classroom {
 /// submissions.
 bool has_results(const std::filesystem::path& folder);
 
-/// Atomically replaces the contents of `file`. Throws lab::Failure if the write fails, for example
-/// on a full disk.
-void replace_file(const std::filesystem::path& file, const std::string& text);
+/// Atomically replaces a file that only its owner may read, unless it already has these contents.
+/// Throws std::system_error if the write fails, for example on a full disk.
+void write_private(const std::filesystem::path& file, const std::string& text);
 
-/// Like replace_file() for JSON, substituting replacement characters for invalid UTF-8.
+/// Like write_private() for JSON, substituting replacement characters for invalid UTF-8.
 void replace_json(const std::filesystem::path& file, const nlohmann::json& json);
 
 /// Returns a hash of `text` as forty hexadecimal digits.
 std::string hex_digest(const std::string& text);
+
+/// Returns nullopt if the file is missing or unreadable, in which case we grade again.
+std::optional<AttemptResults> load_results(const std::filesystem::path& file, int safety_cap);
 
 /// Content-addressed store for a class's results. Because each grade is keyed by the files
 /// that can affect it and the grader version, an interrupted run can resume where it stopped and
@@ -45,7 +48,7 @@ class ResultsFolder {
             const AttemptResults& grade) const;
 
   void write(const std::filesystem::path& name, const std::string& text) const {
-    replace_file(folder_ / name, text);
+    write_private(folder_ / name, text);
   }
 
   /// Returns the contents of a file, or "" if it does not exist.

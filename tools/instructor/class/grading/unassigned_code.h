@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/instructor/class/submissions/handed_in.h"
+#include "tools/instructor/class/submissions/attempt.h"
 #include "tools/shared/project/project.h"
 #include "tools/shared/project/sources.h"
 

@@ -13,7 +13,7 @@
 #include "tools/instructor/class/grading/grader_version.h"
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/grading/tasks.h"
-#include "tools/instructor/class/marks/marks.h"
+#include "tools/instructor/class/intake.h"
 #include "tools/instructor/class/reports/reports.h"
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/exam/dealt.h"
@@ -48,6 +48,7 @@ Verdict verdict_of(const AttemptResults& grade) {
 /// What a student has handed in for one bug.
 struct Repair {
   std::string student;
+  std::string seat;      // the name of her folder
   std::string bug;       // "bug-1"
   std::string part;      // "2c"
   std::string dealt;     // digest of the folder that she was given, if the key has it
@@ -82,30 +83,34 @@ void claim_for_exam(const Job& job) {
 class ExamRun {
  public:
   /// Reads the key, and checks all names without changing any file.
-  ExamRun(const lab::Project& project, const Job& job)
+  ExamRun(const lab::Project& project, Job& job)
       : project_(project), job_(job), folder_(job.sources.front()) {
     if (job.sources.size() > 1)
       throw lab::UsageError("all exam submissions must be in a single folder");
     if (!fs::is_directory(folder_)) throw lab::Failure("there is no folder " + folder_.string());
 
     const std::vector<exam::Hand> key = exam::read_key(job.assignment.exam_key);
-    std::string problems;
+    Intake intake(project, job);
+    Enrollment& enrollment = intake.enrollment();
     for (const fs::path& entry : fs::directory_iterator(folder_)) {
       const std::string name = entry.filename();
-      if (contains(key, name, &exam::Hand::student) || lab::is_tool_artifact(name)) continue;
-      problems += fmt::format("\n{} is not in the roster", printable_line(entry.string()));
+      if (!contains(key, name, &exam::Hand::student) && !lab::is_tool_artifact(name))
+        enrollment.reject(printable_line(entry.string()), "the exam's key has no such student");
     }
 
-    std::optional<KnownStudents> known;
-    if (!job.course.file.empty()) known.emplace(job.course, job.root);
+    plan::Names students;
     for (const exam::Hand& hand : key) {
-      const std::string problem = known ? known->problem_with(hand.student) : "";
-      if (!problem.empty()) problems += fmt::format("\n{}: {}", hand.where, problem);
-      add_repairs(hand);
+      const std::string student = job.course.file.empty()
+                                      ? enrollment.admit_listed({hand.student}, hand.where)
+                                      : enrollment.find({hand.student}, hand.where);
+      if (!students.insert(student).second && !student.empty())
+        enrollment.reject(hand.where, student + " has two exams");
+      add_repairs(student, hand);
     }
-    if (!problems.empty())
-      throw lab::Failure("no grade was changed; correct these names in the key and the folders:" +
-                         problems);
+
+    intake.resolve_course();
+    intake.accept();
+    earlier_ = intake.saved_marks();
     options_.is_verdict_only = true;
   }
 
@@ -116,15 +121,15 @@ class ExamRun {
     }
 
     for (Repair& repair : repairs_) {
-      if (!is_real_folder(folder_ / repair.student)) {
-        repair.verdict.reason = "her folder is missing; collect it, or add a correction";
+      if (!is_real_folder(folder_ / repair.seat)) {
+        repair.verdict.reason = "her folder is missing";
       } else if (!is_real_folder(folder_of(repair))) {
         repair.verdict.reason = "its folder is missing; collect it, or add a correction";
       } else if (is_of_another_bug(repair)) {
         repair.verdict.reason =
             "its incident.yaml describes another bug; check the folder and the key";
       } else if (!collected_.contains(repair.student) && !repair.dealt.empty()) {
-        repair.verdict.reason = "her folders are unchanged; collect them, or add a correction";
+        repair.verdict.reason = "her folders are unchanged";
       } else {
         read(folder_of(repair), repair);
       }
@@ -147,8 +152,8 @@ class ExamRun {
     }
 
     const auto publish = [&] {
-      save_marks(project_, job_, marks());
-      write_mark_pages(refresh_gradebook(project_, job_), job_);
+      save_marks();
+      write_early_reports(project_, job_, {});
     };
     Budgets budgets(job_.budget);
     const std::vector<Task> slow = run_tasks(tasks, budgets, budgets.turn(), publish);
@@ -174,12 +179,11 @@ class ExamRun {
         without_result.insert(repair.student);
     }
     fs::create_directories(job_.out());
-    replace_file(job_.out() / "exam.csv", table);
+    write_private(job_.out() / "exam.csv", table);
 
-    save_marks(project_, job_, marks());
-    print_changed_marks(earlier_, marks());
-    write_mark_pages(write_gradebook(project_, job_), job_);
-    fmt::print("{0}/students/\n{0}/exam.csv\n", fs::proximate(job_.out()).string());
+    save_marks();
+    fmt::print("{}/exam.csv\n", fs::proximate(job_.out()).string());
+    write_all_reports(project_, job_);
 
     if (without_result.empty()) return;
     throw lab::NoResult(
@@ -188,7 +192,7 @@ class ExamRun {
   }
 
  private:
-  void add_repairs(const exam::Hand& hand) {
+  void add_repairs(const std::string& student, const exam::Hand& hand) {
     if (std::ssize(hand.bugs) != plan::exam_points) {
       throw lab::Failure(
           fmt::format("{}: each student needs {} bugs", hand.where, plan::exam_points));
@@ -196,7 +200,8 @@ class ExamRun {
 
     for (const exam::DealtBug& bug : hand.bugs) {
       check_part_ids(project_.stage(bug.part.substr(0, 1)), {bug.part});
-      repairs_.push_back({.student = hand.student,
+      repairs_.push_back({.student = student,
+                          .seat = hand.student,
                           .bug = bug.folder,
                           .part = bug.part,
                           .dealt = bug.dealt,
@@ -204,7 +209,7 @@ class ExamRun {
     }
   }
 
-  fs::path folder_of(const Repair& repair) const { return folder_ / repair.student / repair.bug; }
+  fs::path folder_of(const Repair& repair) const { return folder_ / repair.seat / repair.bug; }
 
   /// Folders can be mixed up when they are collected, or come from a makeup exam with another seed.
   bool is_of_another_bug(const Repair& repair) const {
@@ -215,8 +220,7 @@ class ExamRun {
 
   /// A folder that is exactly as we dealt it may never have been collected.
   bool is_edited(const Repair& repair) const {
-    if (!is_real_folder(folder_ / repair.student) || !is_real_folder(folder_of(repair)))
-      return false;
+    if (!is_real_folder(folder_ / repair.seat) || !is_real_folder(folder_of(repair))) return false;
     if (is_of_another_bug(repair) || repair.dealt.empty()) return false;
 
     std::string digest;
@@ -235,7 +239,7 @@ class ExamRun {
     if (repair.verdict.kind == Verdict::Kind::fail && !collected_.contains(repair.student)) {
       repair.verdict = {.reason =
                             "no bug is fixed, and this older key can't show whether her folders "
-                            "were collected; collect them, or add a correction"};
+                            "were collected"};
     }
     return repair;
   }
@@ -254,7 +258,8 @@ class ExamRun {
   /// Settles the repair if it can't be graded or has a saved grade, and otherwise queues it.
   void read(const fs::path& folder, Repair& repair) {
     const ExamPart& part = part_named(repair.part);
-    repair.attempt = read_attempt(part.whole_stage, [&](const fs::path&) { return folder; });
+    repair.attempt = read_folder(part.whole_stage, folder);
+    std::erase(repair.attempt.ungraded, lab::incident_file);
     if (!repair.attempt.problem.empty()) {
       repair.verdict.reason = repair.attempt.problem;
       return;
@@ -299,26 +304,46 @@ class ExamRun {
   Marks marks() const {
     const std::lock_guard lock(mutex_);
     Marks marks;
+    plan::Names waiting;
     for (const Repair& graded : repairs_) {
       const Repair repair = as_reported(graded);
 
       // If we have graded her before, this folder is probably from another room or day.
-      if (!collected_.contains(repair.student) && earlier_.contains(repair.student)) continue;
+      const bool is_absent = !collected_.contains(repair.student);
+      const auto earlier = earlier_.find(repair.student);
+      if (is_absent && earlier != earlier_.end() && earlier->second.problem.empty()) continue;
 
       Mark& mark = marks[repair.student];
       mark.time = now_;
       mark.comment += (mark.comment.empty() ? "" : ", ") + describe(repair);
       if (repair.verdict.kind == Verdict::Kind::pass) ++mark.points;
       if (repair.verdict.kind == Verdict::Kind::no_result) mark.problem = describe(repair);
+      if (repair.verdict.kind == Verdict::Kind::fail) {
+        for (const std::string& file : repair.attempt.ungraded)
+          mark.ungraded.push_back(repair.bug + "/" + file);
+      }
+
+      // With an older key, a folder that is still being graded may yet show that she was there.
+      const bool is_waiting =
+          contains(ungraded_, &graded) && graded.verdict.kind == Verdict::Kind::no_result;
+      if (is_waiting) waiting.insert(repair.student);
+      mark.is_absent = is_absent && !waiting.contains(repair.student);
+      if (mark.is_absent) mark.problem = repair.verdict.reason;
     }
     return marks;
+  }
+
+  void save_marks() const {
+    const RecordsFolder records(job_.root);
+    const lab::FileLock lock(project_, records.lock_file().c_str(), "with the records");
+    records.add_marks(job_.assignment.name, marks());
   }
 
   const lab::Project& project_;
   const Job& job_;
   const fs::path folder_;
   const plan::Timestamp now_ = job_.clock();
-  const Marks earlier_ = saved_marks(job_);
+  Marks earlier_;
   plan::Names collected_;  // students who have edited at least one folder
   GradingOptions options_ = job_.grading;
   std::map<std::string, ExamPart> parts_;  // by id
@@ -329,11 +354,15 @@ class ExamRun {
 
 }  // namespace
 
-void grade_exam(const lab::Project& project, const Job& job) {
+void grade_exam(const lab::Project& project, Job job) {
   const lab::DelayedInterrupt interrupt("run the same command again to resume");
-  ExamRun run(project, job);
-  if (job.course.file.empty()) claim_for_exam(job);
+  if (job.course.file.empty()) {
+    claim_for_exam(job);
+  } else {
+    claim_for_term(job.root, job.course);
+  }
 
+  ExamRun run(project, job);
   run.read_folders();
   if (!interrupt.is_pending()) run.grade();
   if (!interrupt.is_pending()) run.report();

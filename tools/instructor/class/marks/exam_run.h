@@ -11,6 +11,6 @@ namespace octet::classroom {
 ///
 /// Throws lab::Failure before changing anything if a name is unknown, and lab::NoResult afterward
 /// if we could grade only some of a student's folders.
-void grade_exam(const lab::Project& project, const Job& job);
+void grade_exam(const lab::Project& project, Job job);
 
 }  // namespace octet::classroom

@@ -10,6 +10,7 @@
 
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
+#include "tools/instructor/class/reports/grades_overview.h"
 #include "tools/instructor/class/reports/html.h"
 #include "tools/student/compare/measures.h"
 
@@ -17,17 +18,6 @@ namespace octet::classroom {
 namespace {
 
 constexpr std::size_t shown_tests = 15;
-
-/// Returns a link to a student's report, where an empty name denotes the reference solution.
-std::string link_to(const std::string& name) {
-  if (name.empty()) return "<b>our solution</b>";
-  std::string address;
-  for (const char character : name) {
-    const auto byte = static_cast<unsigned char>(character);
-    address += std::isalnum(byte) != 0 ? std::string{character} : fmt::format("%{:02X}", byte);
-  }
-  return fmt::format("<a href='students/{}.html'>{}</a>", address, xml_escaped(name));
-}
 
 /// Draws twelve bars: one for zero, one for each 10% band, and one for full marks.
 std::string histogram(const std::vector<double>& scores, double full) {
@@ -86,11 +76,13 @@ std::string distribution(const Class& all, const std::string& title, double full
 }
 
 std::string distributions(const Class& all) {
-  std::string html = distribution(all, "<b>All core parts</b>", all.stage.points(),
-                                  [](const GradedStudent& student) { return student.score(); });
+  std::string html =
+      distribution(all, "<b>Grades</b>", all.stage.points(),
+                   [](const GradedStudent& student) { return *student.entry.points; });
   for (const lab::Part& part : all.stage.parts) {
-    const std::string title = fmt::format("<b>{}</b> {}{}", part.id, xml_escaped(part.title),
-                                          part.challenge ? " (bonus)" : "");
+    const std::string title =
+        fmt::format("<b>Tests of {}</b> {}{}", part.id, xml_escaped(part.title),
+                    part.challenge ? " (bonus)" : "");
     html += distribution(all, title, part.points,
                          [&](const GradedStudent& student) { return student.score_of(part); });
   }
@@ -131,7 +123,7 @@ std::string remarks_table(const Class& all, const std::string& title, const std:
     if (remark.empty()) continue;
     rows += fmt::format(
         "<tr><td>{}<td class='number'>{}<td class='lines'>{}\n", link_to(student.student.name),
-        student.is_pending() ? "" : fmt::to_string(student.score()), xml_escaped(remark));
+        student.is_pending() ? "" : fmt::to_string(*student.entry.points), xml_escaped(remark));
   }
 
   if (rows.empty()) return {};
@@ -169,15 +161,14 @@ std::string similar_groups(const SimilarCode& similar) {
 }
 
 std::string score_table(const Class& all) {
-  std::string html =
-      "<h2>All students</h2><table><tr><th>Student<th class='number'>Points<th "
-      "class='number'>Bonus";
-  for (const lab::Part& part : all.stage.parts) html += "<th class='number'>" + part.id;
+  std::string html = "<h2>All students</h2><table><tr>" + grade_titles();
+  for (const lab::Part& part : all.stage.parts) html += "<th class='number'>Tests of " + part.id;
+
   for (const GradedStudent& student : all.students) {
-    html += fmt::format("\n<tr><td>{}<td class='number'><b>{}</b><td class='number'>{}",
-                        link_to(student.student.name), student.score(), student.bonus());
+    html += "\n<tr>" + grade_cells(student.student.name, student.entry);
     for (const lab::Part& part : all.stage.parts) {
-      html += fmt::format("<td class='number'>{}", student.score_of(part));
+      html += "<td class='number'>";
+      if (!student.is_pending()) html += fmt::to_string(student.score_of(part));
     }
   }
   return html + "</table>\n";
@@ -215,23 +206,11 @@ std::string leaderboard(const Class& all) {
 std::string class_page(const Class& all, const SimilarCode& similar) {
   Class scored = all;
   std::erase_if(scored.students, std::mem_fn(&GradedStudent::is_pending));
-  double mean = 0;
-  for (const GradedStudent& student : scored.students)
-    mean += student.score() / static_cast<double>(scored.students.size());
+  plan::ByStudent<GradebookEntry> entries;
+  for (const GradedStudent& student : all.students) entries[student.student.name] = student.entry;
 
-  std::string html = fmt::format("<h1>Stage {}: {}</h1>", all.stage.number, all.stage.name);
-  if (!scored.students.empty()) {
-    html += fmt::format("<p class='total'>{}, with {:.0f} of {} points on average.\n{}",
-                        count_of(scored.students.size(), "student"), mean, all.stage.points(),
-                        distributions(scored));
-  }
-
-  html += remarks_table(
-      all, "No score yet", "These students are excluded from the scores on this page.",
-      [](const GradedStudent& each) {
-        return each.is_pending() ? each.entry.waits_for + '\n' + each.grade().problem : "";
-      });
-
+  std::string html = grades_overview(all.assignment, all.stage.points(), entries);
+  if (!scored.students.empty()) html += distributions(scored);
   html += hard_tests_of(all);
   html += remarks_table(scored, "Who needs help",
                         "Students whose code could not be graded, or who appear to be stuck.",
@@ -242,7 +221,7 @@ std::string class_page(const Class& all, const SimilarCode& similar) {
 
   html += similar_groups(similar);
   html += remarks_table(
-      all, "Not compared", "This code was not checked for similarity, so review it by hand.",
+      all, "Not compared", "This code was not checked for similarity, so review it yourself.",
       [&](const GradedStudent& each) { return similar.not_compared.at(each.student.name); });
   html += remarks_table(
       all, "Scores that depend on the seed",
@@ -254,7 +233,15 @@ std::string class_page(const Class& all, const SimilarCode& similar) {
                         signs_of_attack);
 
   if (all.has_leaderboard) html += leaderboard(all);
-  return page(fmt::format("Stage {} class report", all.stage.number), html + score_table(scored));
+  return page(all.assignment + ", class report", html + score_table(all));
+}
+
+std::string class_page_of_marks(const plan::Assignment& assignment,
+                                const plan::ByStudent<GradebookEntry>& entries) {
+  std::string html = grades_overview(assignment.name, assignment.full_points(), entries);
+  html += "<h2>All students</h2><table><tr>" + grade_titles();
+  for (const auto& [student, entry] : entries) html += "\n<tr>" + grade_cells(student, entry);
+  return page(assignment.name + ", class report", html + "</table>\n");
 }
 
 }  // namespace octet::classroom

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 
 #include "runtime/text/untrusted_text.h"
 
@@ -23,6 +24,7 @@ table { border-collapse: collapse; width: 100%; } td.lines { white-space: pre-li
 th { text-align: left; font-weight: 600; color: var(--quiet); }
 th, td { padding: 5px 14px 5px 0; border-bottom: 1px solid var(--line); vertical-align: top; }
 td.number, th.number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap; }
+h3 { font-size: 16px; margin: 18px 0 2px; } .waiting td:first-child { width: 38%; }
 a { color: var(--blue); }
 .bar { display: inline-block; width: 130px; height: 10px; background: var(--line); border-radius: 5px;
   overflow: hidden; } .bar i { display: block; height: 100%; background: var(--blue); }
@@ -56,6 +58,16 @@ std::string page(std::string_view title, std::string_view body) {
       "<!doctype html>\n<html lang='en'><meta charset='utf-8'>\n<meta name='viewport' "
       "content='width=device-width'>\n<title>{}</title>\n<style>{}</style>\n{}\n</html>\n",
       xml_escaped(title), style, body);
+}
+
+std::string link_to(const std::string& name) {
+  if (name.empty()) return "<b>our solution</b>";
+  std::string address;
+  for (const char character : name) {
+    const auto byte = static_cast<unsigned char>(character);
+    address += std::isalnum(byte) != 0 ? std::string{character} : fmt::format("%{:02X}", byte);
+  }
+  return fmt::format("<a href='students/{}.html'>{}</a>", address, xml_escaped(name));
 }
 
 std::string share_bar(double share) {

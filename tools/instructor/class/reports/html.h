@@ -11,6 +11,9 @@ namespace octet::classroom {
 /// Wraps `body` in a complete HTML document with our style sheet.
 std::string page(std::string_view title, std::string_view body);
 
+/// Returns a link to a student's report, where an empty name denotes the reference solution.
+std::string link_to(const std::string& name);
+
 /// Renders a progress bar for a `share` between 0 and 1.
 std::string share_bar(double share);
 

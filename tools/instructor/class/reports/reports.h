@@ -2,25 +2,20 @@
 
 #include "tools/instructor/class/class_run.h"
 #include "tools/instructor/class/grading/results_folder.h"
-#include "tools/instructor/class/reports/roster.h"
+#include "tools/instructor/class/reports/class_results.h"
+#include "tools/instructor/class/reports/similarity.h"
 
+/// Writes a term's tables and pages, which are a function of its records and saved scores.
 namespace octet::classroom {
 
-/// Writes the report of each student in `some`, and returns a line for each one that failed.
-std::string write_student_pages(const Class& some, const ResultsFolder& results);
+/// Ends a run: writes the tables, the pages of the job's assignment and those of any other whose
+/// grades have changed, and prints the list of what waits for the staff.
+void write_all_reports(const lab::Project& project, const Job& job);
 
-/// Writes results.csv and the HTML reports for a class.
-void write_pages(const Class& all, const ResultsFolder& results);
+/// Writes the tables and these students' reports, while the others are still being graded.
+void write_early_reports(const lab::Project& project, const Job& job, const plan::Names& students);
 
-/// Writes each student's report for an exam, or for an assignment that is graded by hand.
-void write_mark_pages(const Gradebook& book, const Job& job);
-
-/// Recomputes the gradebook from the records and the saved scores, and writes its tables. Prints
-/// this assignment's warnings and every entry that isn't final. Throws lab::Failure if a correction
-/// refers to an unknown student.
-Gradebook write_gradebook(const lab::Project& project, const Job& job);
-
-/// Like write_gradebook(), but prints nothing.
-Gradebook refresh_gradebook(const lab::Project& project, const Job& job);
+/// Writes results.csv and the HTML reports for a lab.
+void write_pages(const Class& all, const SimilarCode& similar, const ResultsFolder& results);
 
 }  // namespace octet::classroom

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/instructor/class/reports/roster.h"
+#include "tools/instructor/class/reports/class_results.h"
 
 namespace octet::classroom {
 

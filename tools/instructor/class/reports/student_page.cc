@@ -28,10 +28,26 @@ std::string scorecard(const Class& all, const GradedStudent& student) {
   }
 
   return fmt::format(
-      ": <b>{} of {} points</b>{}<p>Your grade is {} at {} points: {}\n<table>{}</table>\n",
-      student.score(), all.stage.points(),
-      student.bonus() > 0 ? fmt::format(", and {} bonus points", student.bonus()) : "",
-      to_text(student.entry.status), *student.entry.points, xml_escaped(student.entry.rule), rows);
+      "<p>The tests award {} of {} points{}.\n<table>{}</table>\n", student.score(),
+      all.stage.points(),
+      student.bonus() > 0 ? fmt::format(" and {} bonus points", student.bonus()) : "", rows);
+}
+
+/// Opens a report with the grade that counts, and with any that she had before.
+std::string heading(const std::string& assignment, const std::string& student,
+                    const GradebookEntry& entry, int full_points) {
+  std::string html =
+      fmt::format("<h1>{}</h1><p class='total'>{}", xml_escaped(assignment), xml_escaped(student));
+  if (entry.points) {
+    html += fmt::format(": <b>{0} of {1} points</b><p>Your grade is {2} at {0} points: {3}\n",
+                        *entry.points, full_points, to_text(entry.status), xml_escaped(entry.rule));
+  } else {
+    html += "<p>Your grade is pending.\n";
+  }
+
+  for (const std::string& change : entry.changes)
+    html += "<p class='quiet'>Earlier, " + xml_escaped(change) + ".\n";
+  return html;
 }
 
 std::string failed_test(const Class& all, const AttemptResults& results,
@@ -85,9 +101,9 @@ std::string failures(const Class& all, const AttemptResults& shown) {
 }  // namespace
 
 std::string student_page(const Class& all, const GradedStudent& student) {
-  std::string html = fmt::format("<h1>Stage {}: {}</h1><p class='total'>{}", all.stage.number,
-                                 all.stage.name, xml_escaped(student.student.name));
-  html += student.is_pending() ? "<p>Your grade is pending.\n" : scorecard(all, student);
+  std::string html =
+      heading(all.assignment, student.student.name, student.entry, all.stage.points());
+  if (!student.is_pending()) html += scorecard(all, student);
   html += student.free_days;
 
   const AttemptResults shown =
@@ -108,24 +124,20 @@ std::string student_page(const Class& all, const GradedStudent& student) {
                         xml_escaped(shown.problem));
   }
 
-  const std::string remarks = student.student.attempts.back().remarks + shown.fallback;
+  const Attempt& attempt = student.student.attempts.back();
+  std::string remarks = attempt.remarks + shown.fallback;
+  if (!attempt.ungraded.empty() && !all.withholds_tests)
+    remarks += fmt::format("{}not graded: {}", shown.fallback.empty() ? "" : "\n",
+                           fmt::join(attempt.ungraded, ", "));
   if (!remarks.empty()) html += "<h2>Your files</h2><pre>" + xml_escaped(remarks) + "</pre>\n";
   html += failures(all, shown);
-  return page(fmt::format("{}, stage {}", student.student.name, all.stage.number), html);
+  return page(student.student.name + ", " + all.assignment, html);
 }
 
 std::string mark_page(const Gradebook& book, const plan::Assignment& assignment,
                       const std::string& student) {
-  const GradebookEntry& entry = book.entry(student, assignment.name);
-  std::string html = fmt::format("<h1>{}</h1><p class='total'>{}", xml_escaped(assignment.name),
-                                 xml_escaped(student));
-  if (entry.points) {
-    html +=
-        fmt::format("<p>Your grade is {} at <b>{} of {} points</b>: {}\n", to_text(entry.status),
-                    *entry.points, assignment.full_points(), xml_escaped(entry.rule));
-  } else {
-    html += "<p>Your grade is pending.\n";
-  }
+  const std::string html = heading(assignment.name, student, book.entry(student, assignment.name),
+                                   assignment.full_points());
   return page(student + ", " + assignment.name, html + free_days_section(book, student));
 }
 

@@ -2,14 +2,14 @@
 
 #include <string>
 
-#include "tools/instructor/class/reports/roster.h"
+#include "tools/instructor/class/reports/class_results.h"
 
 namespace octet::classroom {
 
 /// Renders a student's report as a self-contained HTML page:
 ///
-///     Stage 4: raft                                      ann
-///     85 of 100 points, and 5 bonus points
+///     election
+///     ann: 18 of 20 points, with the status, the rule and any earlier grade
 ///     4a Leader election    ##########  20 of 20
 ///     ...
 ///     Failed tests: the claim, how it failed, the diagram, the counterexample, the command

@@ -3,9 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
-#include <regex>
-
 #include "runtime/version.h"
 #include "tools/shared/system/csv_cell.h"
 #include "tools/shared/system/files.h"
@@ -17,29 +14,6 @@ using lab::csv_cell;
 
 std::string one_line(const std::string& text) {
   return fmt::format("{}", fmt::join(lab::lines_of(text), "; "));
-}
-
-/// Student name split into the fields that platforms use, such as the ID in "leeann (12345)" or the
-/// email address in "Ann Lee (ann@example.org)".
-struct Identity {
-  std::string name;
-  std::string number = {};
-  std::string mail = {};
-};
-
-Identity identity_of(const std::string& name) {
-  static const std::regex known(R"((.+) \((?:(\d+)|(\S+@\S+))\))");
-  std::smatch found;
-  if (std::regex_match(name, found, known))
-    return {csv_cell(found.str(1)), found.str(2), csv_cell(found.str(3))};
-  return {csv_cell(name), "", name.find('@') == std::string::npos ? "" : csv_cell(name)};
-}
-
-/// Returns the column titles, each preceded by a comma.
-std::string titles_of(const Sheet& sheet) {
-  std::string text;
-  for (const auto& [title, full] : sheet.columns) text += "," + csv_cell(title);
-  return text;
 }
 
 std::string cell_of(std::optional<double> points) {
@@ -61,31 +35,18 @@ std::string results_table(const Class& all) {
     for (const lab::Part& part : all.stage.parts) text += cell(student.score_of(part));
     text += fmt::format(
         ",{},{},{},{:.0f},{},{},{},{}\n", octet_version, student.grades.size(), grade.first_seed,
-        grade.seconds, csv_cell(student.is_pending() ? student.entry.waits_for : grade.problem),
+        grade.seconds, csv_cell(student.is_pending() ? student.entry.explanation() : grade.problem),
         csv_cell(one_line(student.student.attempts.back().remarks)),
         csv_cell(dependence_on_seed(student)), csv_cell(one_line(signs_of_attack(student))));
   }
   return text;
 }
 
-std::vector<std::string> changed_scores(const Class& all, const std::string& earlier) {
-  std::vector<std::string> changes;
-  for (const GradedStudent& student : all.students) {
-    const std::string name = "\n" + csv_cell(student.student.name) + ",";
-    const std::size_t row = earlier.find(name);
-    if (row == std::string::npos || student.is_pending()) continue;
-    const std::size_t total = row + name.size();
-    const std::string before = earlier.substr(total, earlier.find(',', total) - total);
-    const std::string now = fmt::format("{}", student.score());
-    if (before.empty() || before == now) continue;
-    changes.push_back(fmt::format("{}: {} points (was {})", student.student.name, now, before));
-  }
-  return changes;
-}
-
 std::string gradebook_table(const Gradebook& book) {
-  std::string text =
-      "student" + titles_of(sheet_of(book)) + ",weighted total,free late days left,status\n";
+  std::string text = "student";
+  for (const plan::Assignment* const assignment : book.assignments) text += "," + assignment->name;
+  text += ",weighted total,free late days left,status\n";
+
   for (const auto& [student, row] : book.rows) {
     text += csv_cell(student);
 
@@ -119,68 +80,6 @@ std::string reasons_table(const Gradebook& book) {
     }
   }
   return text;
-}
-
-Sheet sheet_of(const Gradebook& book) {
-  Sheet sheet;
-  for (const plan::Assignment* const assignment : book.assignments) {
-    sheet.columns.emplace_back(assignment->name, assignment->full_points());
-  }
-
-  for (const auto& [student, row] : book.rows) {
-    const auto has_points = [](const GradebookEntry& entry) { return entry.points.has_value(); };
-    if (std::ranges::none_of(row.entries, has_points)) continue;
-    for (const GradebookEntry& entry : row.entries)
-      sheet.rows[student].push_back(cell_of(entry.points));
-  }
-  return sheet;
-}
-
-std::string canvas_table(const Sheet& sheet) {
-  std::string text = "Student,ID,SIS User ID,SIS Login ID,Section" + titles_of(sheet);
-  text += "\nPoints Possible,,,,";
-  for (const auto& [title, full] : sheet.columns) text += fmt::format(",{}", full);
-  text += "\n";
-
-  for (const auto& [student, points] : sheet.rows) {
-    const auto [name, number, mail] = identity_of(student);
-    const std::string login = mail.empty() ? name : mail;
-    text += fmt::format("{},{},,{},,{}\n", name, number, number.empty() ? login : "",
-                        fmt::join(points, ","));
-  }
-  return text;
-}
-
-std::string gradescope_table(const Sheet& sheet) {
-  std::string text = "First Name,Last Name,SID,Email";
-  for (const auto& [title, full] : sheet.columns) {
-    text += fmt::format(",{},{}", csv_cell(title), csv_cell(title + " - Max Points"));
-  }
-  for (const auto& [student, points] : sheet.rows) {
-    const auto [name, number, mail] = identity_of(student);
-    text += fmt::format("\n{},,{},{}", name, mail.empty() ? name : "", mail);
-    for (std::size_t i = 0; i < points.size(); ++i)
-      text += fmt::format(",{},{}", points[i], sheet.columns[i].second);
-  }
-  return text + "\n";
-}
-
-std::string moodle_table(const Sheet& sheet) {
-  std::string text =
-      fmt::format("Identifier,Full name,Email address{}\n",
-                  sheet.is_worksheet ? ",Grade,Last modified (grade)" : titles_of(sheet));
-  for (const auto& [student, points] : sheet.rows) {
-    const auto [name, number, mail] = identity_of(student);
-    text += fmt::format("{},{},{},{}{}\n", number.empty() ? "" : "Participant " + number, name,
-                        mail, fmt::join(points, ","), sheet.is_worksheet ? "," : "");
-  }
-  return text;
-}
-
-const std::map<std::string, std::string (*)(const Sheet&)>& tables_for_platforms() {
-  static const std::map<std::string, std::string (*)(const Sheet&)> all = {
-      {"canvas", canvas_table}, {"gradescope", gradescope_table}, {"moodle", moodle_table}};
-  return all;
 }
 
 }  // namespace octet::classroom

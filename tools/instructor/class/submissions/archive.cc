@@ -46,6 +46,12 @@ bool is_generated(const fs::path& file) {
   return std::ranges::any_of(file, lab::is_tool_artifact) || contains(objects, ending);
 }
 
+/// Truncates `name` to fit in a file name without splitting a UTF-8 character.
+std::string truncated_name(const std::string& name) {
+  constexpr std::size_t max = 200;  // leaves room for an extension within the 255-byte limit
+  return name.substr(0, character_boundary(name, max));
+}
+
 /// Returns the relative path to extract to, or an empty path if the entry is generated, isn't a
 /// regular file, would escape the folder, or has a path that might not fit in it.
 fs::path destination_of(archive_entry* entry) {
@@ -113,11 +119,6 @@ bool is_archive(const fs::path& file) {
 std::string name_of_archive(const fs::path& file) {
   const fs::path stem = file.stem();
   return stem.extension() == ".tar" ? stem.stem() : stem;
-}
-
-std::string truncated_name(const std::string& name) {
-  constexpr std::size_t max = 200;  // leaves room for an extension within the 255-byte limit
-  return name.substr(0, character_boundary(name, max));
 }
 
 bool is_path_error(const std::error_code& error) {

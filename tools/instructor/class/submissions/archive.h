@@ -15,9 +15,6 @@ bool is_archive(const std::filesystem::path& file);
 /// Strips the archive extension, returning "ann" for both ann.zip and ann.tar.gz.
 std::string name_of_archive(const std::filesystem::path& file);
 
-/// Truncates `name` to fit in a file name without splitting a UTF-8 character.
-std::string truncated_name(const std::string& name);
-
 /// True for errors that the file names in an archive can cause, as opposed to machine faults.
 bool is_path_error(const std::error_code& error);
 

@@ -1,6 +1,5 @@
 #include "tools/instructor/class/submissions/gradescope_export.h"
 
-#include "runtime/text/untrusted_text.h"
 #include "tools/shared/system/yaml_value.h"
 
 namespace octet::classroom {
@@ -14,10 +13,8 @@ std::map<std::string, ExportedSubmission> read_gradescope_export(
   constexpr std::size_t max_bytes = 200'000'000;  // it has the results of every upload
   for (const auto& [name, entry] : lab::YamlValue::load(file, max_bytes).entries()) {
     for (const lab::YamlValue& student : entry.or_empty(":submitters").list()) {
-      // Limit the student-chosen name so that later truncation can't remove the email address.
-      const std::string chosen = printable_line(student.at(":name").text()).substr(0, 100);
-      submissions[name].students.insert(
-          fmt::format("{} ({})", chosen, student.at(":email").text()));
+      submissions[name].students.push_back(
+          {.name = student.at(":name").text(), .email = student.at(":email").text()});
       if (const auto time = entry.find(":created_at")) {
         submissions[name].time = plan::TimeZone::named("UTC")->read(time->text());
         if (!submissions[name].time) time->must_be("a date and a time");

@@ -4,14 +4,16 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "tools/student/plan/course.h"
+#include "tools/instructor/class/roster/identity.h"
+#include "tools/student/plan/timestamp.h"
 
 namespace octet::classroom {
 
 /// Gradescope's metadata for one submission.
 struct ExportedSubmission {
-  plan::Team students;  // "Ann Lee (ann@example.org)"
+  std::vector<Identity> students;
   std::optional<plan::Timestamp> time;
 };
 

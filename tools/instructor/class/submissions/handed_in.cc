@@ -5,23 +5,17 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <system_error>
 #include <tuple>
 
 #include "runtime/contains.h"
-#include "runtime/support/open_without_links.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/grading/results_folder.h"
+#include "tools/instructor/class/roster/people.h"
 #include "tools/instructor/class/submissions/archive.h"
-#include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/class/submissions/gradescope_export.h"
 #include "tools/instructor/class/submissions/layout.h"
-#include "tools/instructor/class/submissions/missing_work.h"
-#include "tools/instructor/class/submissions/repositories.h"
 #include "tools/instructor/class/submissions/upload_name.h"
-#include "tools/shared/submission/suspicious_code.h"
-#include "tools/shared/system/errors.h"
 #include "tools/shared/system/interrupt.h"
 #include "tools/shared/system/parallel.h"
 
@@ -30,117 +24,28 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int max_nested_archives = 3;
 constexpr Quota class_quota{
     .bytes = 200'000'000'000, .files = 20'000'000, .read = 2'000'000'000'000};
 
-/// Location of a submission that we haven't read yet.
-struct Source {
-  std::string student;
-  std::string from;          // a file path or a git URL
-  std::string problem = {};  // why it cannot be read
-  plan::Team team = {};
-  std::optional<plan::Timestamp> time = {};  // upload time
-  std::optional<UploadName> upload = {};     // if it is from Canvas or Moodle
+/// An entry in the folder of a class.
+struct Entry {
+  fs::path path;
+  std::string name;                                 // without the extension
+  bool can_be_read = false;                         // false for a report or a link, for example
+  std::optional<UploadName> upload = {};            // if it is from Canvas or Moodle
+  std::optional<ExportedSubmission> exported = {};  // if it is from Gradescope
+  plan::Team students = {};
+
+  std::string account() const { return upload ? upload->account : ""; }
 };
 
-bool is_code(const fs::path& file) {
-  return file.extension() == ".cc" || file.extension() == ".h";
-}
-
-/// Returns the relative paths of the archives in `folder`, or none if it contains source files.
-std::vector<fs::path> archives_in(const fs::path& folder) {
-  std::vector<fs::path> archives;
-  for (fs::recursive_directory_iterator at(folder), end; at != end; ++at) {
-    lab::check_depth(at.depth());
-    const fs::path& path = at->path();
-    if (lab::is_tool_artifact(path.filename())) {
-      at.disable_recursion_pending();
-      continue;
-    }
-
-    if (is_code(path)) return {};  // already unpacked
-    // Skip symlinks, which could point to another student's archive.
-    if (at->is_regular_file() && !at->is_symlink() && is_archive(path)) {
-      archives.push_back(path.lexically_relative(folder));
-    }
-  }
-
-  std::ranges::sort(archives);
-  return archives;
-}
-
-/// Extracts archives recursively, since some platforms wrap a student's archive in another.
-fs::path unpack_nested(const fs::path& source, const fs::path& scratch) {
-  Quota quota;
-  const bool is_folder = fs::is_directory(source);
-  fs::path folder = is_folder ? source : source.parent_path();
-  std::vector<fs::path> archives =
-      is_folder ? archives_in(source) : std::vector<fs::path>{source.filename()};
-
-  for (int depth = 0; depth < max_nested_archives && !archives.empty(); ++depth) {
-    const fs::path inner = scratch / std::to_string(depth);
-    fs::create_directories(inner);
-    for (const fs::path& archive : archives) {
-      unpack_archive(open_without_links(folder, archive, O_RDONLY),
-                     inner / archive.parent_path() / name_of_archive(archive), quota);
-    }
-    folder = inner;
-    archives = archives_in(folder);
-  }
-  return folder;
-}
-
-Attempt read_upload(const lab::StageFolder& stage, const Source& source) {
-  if (!source.problem.empty()) return {.problem = source.problem, .is_readable = false};
-  Attempt attempt;
-  const auto read = [&] {
-    attempt = read_attempt(stage, std::bind_front(unpack_nested, source.from));
-  };
-  if (const auto error = run_contained(read)) return {.problem = *error, .is_readable = false};
-
-  // Unlike a repository, an upload is meant for this assignment, so it should have some code.
-  if (std::ranges::none_of(attempt.own, is_code))
-    doubt_untouched_parts(attempt.problem, stage, attempt);
-
-  attempt.time = source.time;
-  attempt.is_marked_late = source.upload && source.upload->is_marked_late;
-  return attempt;
-}
-
-/// Sanitizes a student's name so that we can also use it as a file name.
-std::string student_name(std::string name) {
-  std::ranges::replace(name, '/', '-');
-  return truncated_name(printable_line(name));
-}
-
-/// False for a report or a text entry, for example.
-bool may_be_work(const Source& source) {
-  return !source.upload->is_text && (source.problem.empty() || is_code(source.from));
-}
-
-/// Adds all of one student's uploads that may be work, oldest first. If there is none, we add one
-/// of the others, which keeps her from counting as absent.
-void add_work(std::vector<Source> uploads, std::vector<Source>& sources) {
-  std::ranges::sort(uploads, {},
-                    [](const Source& each) { return std::tie(each.upload->file_id, each.from); });
-  std::ranges::copy_if(uploads, std::back_inserter(sources), may_be_work);
-  if (std::ranges::none_of(uploads, may_be_work)) sources.push_back(uploads.back());
-}
-
-/// Adds a source for each member of the Gradescope group that made this submission.
-void add_exported(Source source, const ExportedSubmission& exported, std::vector<Source>& sources) {
-  source.time = exported.time;
-  for (const std::string& student : exported.students) source.team.insert(student_name(student));
-  for (const std::string& student : source.team) sources.emplace_back(source).student = student;
-}
-
-std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course) {
+/// Returns the entries in the order of their names, except that a student's uploads to Canvas are
+/// in chronological order.
+std::vector<Entry> entries_in(const fs::path& folder) {
   const auto exported = read_gradescope_export(folder);
-  std::vector<Source> sources;
-  std::map<std::string, std::vector<Source>> uploads;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
-    const fs::path& path = entry.path();
+  std::vector<Entry> entries;
+  for (const fs::directory_entry& file : fs::directory_iterator(folder)) {
+    const fs::path& path = file.path();
     const std::string name = path.filename();
     if (lab::is_tool_artifact(name) || name == "submission_metadata.yml") continue;
     if (has_results(path)) {
@@ -148,36 +53,20 @@ std::vector<Source> sources_in_folder(const fs::path& folder, bool is_of_course)
       continue;
     }
 
-    const bool is_link = entry.is_symlink();  // could point to another student's folder
-    const bool is_folder = !is_link && entry.is_directory();
-    const bool is_packed = !is_link && entry.is_regular_file() && is_archive(path);
-    Source source{student_name(is_packed ? name_of_archive(path) : name), path};
-    source.upload = parse_upload_name(source.student, is_folder);
-    if (!is_folder && !is_packed) {
-      source.problem = printable(name) + " is not a submission: expected a folder or a zip file";
-      fmt::print(stderr, "{}\n", source.problem);
-      if (!source.upload) continue;
-    }
-
-    if (exported.contains(name)) {
-      add_exported(source, exported.at(name), sources);
-    } else if (source.upload) {
-      source.student = is_of_course ? source.upload->lasting_name : source.upload->student;
-      uploads[source.upload->student].push_back(source);
-    } else {
-      sources.push_back(source);
-    }
+    const bool is_link = file.is_symlink();  // could point to another student's folder
+    const bool is_folder = !is_link && file.is_directory();
+    const bool is_packed = !is_link && file.is_regular_file() && is_archive(path);
+    Entry entry{path, is_folder ? name : name_of_archive(path)};
+    entry.upload = parse_upload_name(is_packed ? entry.name : name, is_folder);
+    entry.can_be_read = (is_folder || is_packed) && !(entry.upload && entry.upload->is_text);
+    if (exported.contains(name)) entry.exported = exported.at(name);
+    entries.push_back(std::move(entry));
   }
 
-  for (const auto& [student, all] : uploads) add_work(all, sources);
-  return sources;
-}
-
-std::vector<Source> sources_in_list(const fs::path& list) {
-  std::vector<Source> sources;
-  for (const auto& [student, remote] : read_repositories(list))
-    sources.push_back({student_name(student), remote});
-  return sources;
+  std::ranges::sort(entries, {}, [](const Entry& each) {
+    return std::tuple(each.account(), each.upload ? each.upload->file_id : FileId(), each.path);
+  });
+  return entries;
 }
 
 /// Returns an upper bound on when `source` was downloaded, based on the modification time of the
@@ -191,145 +80,212 @@ plan::Timestamp download_time(const fs::path& source) {
 
 /// Throws if the entries of the folder `of` are pieces of one submission rather than students. A
 /// login such as "kv" can also be the name of a part, so we accept such names in a minority.
-void check_is_class(const std::vector<Source>& sources, const fs::path& of,
+void check_is_class(const std::vector<Entry>& entries, const fs::path& of,
                     const lab::StageFolder& stage) {
-  const auto has_name_of_part = [&](const Source& source) {
-    return contains(stage.parts, source.student, &lab::Part::folder);
+  const auto has_name_of_part = [&](const Entry& entry) {
+    return contains(stage.parts, entry.name, &lab::Part::folder);
   };
   const bool are_minority =
-      2 * std::ranges::count_if(sources, has_name_of_part) < std::ssize(sources);
+      2 * std::ranges::count_if(entries, has_name_of_part) < std::ssize(entries);
 
-  for (const Source& source : sources) {
-    if (!is_inside_submission(source.student, stage)) continue;
-    if (are_minority && has_name_of_part(source)) continue;
+  for (const Entry& entry : entries) {
+    if (!is_inside_submission(entry.name, stage)) continue;
+    if (are_minority && has_name_of_part(entry)) continue;
     throw lab::Failure(
         fmt::format("{} is a submission itself; pass the folder that contains it. If \"{}\" is a "
                     "student, rename that entry",
-                    of.string(), source.student));
+                    of.string(), entry.name));
   }
 }
 
-/// Sorts `sources` by student. Throws if there are none, or if two students share a name.
-void check_names(std::vector<Source>& sources, const fs::path& of) {
-  if (sources.empty()) {
-    throw lab::Failure(
-        fmt::format("{} contains no submissions; it needs a folder or a zip file for each student",
-                    of.string()));
+/// A report or a loose file beside an archive is no version of the work, but part of that upload.
+void add_other_files(const std::vector<Attempt>& others, std::vector<Attempt>& attempts) {
+  if (attempts.empty()) {
+    attempts = others;
+    return;
   }
-
-  std::ranges::stable_sort(sources, {}, &Source::student);
-  plan::ByStudent<Source> origins;
-  for (const Source& source : sources) {
-    const auto [origin, is_new] = origins.emplace(source.student, source);
-    const Source& first = origin->second;
-    const bool is_same_account =
-        first.upload && source.upload && first.upload->student == source.upload->student;
-    if (is_new || is_same_account) continue;
-
-    throw lab::Failure(fmt::format("two submissions are named {}: {} and {}; rename one of them",
-                                   source.student, first.from, source.from));
-  }
+  for (const Attempt& other : others) attempts.back().ungraded.push_back(other.ungraded.front());
 }
 
-using Students = std::map<std::string, Student>;
+class ClassReader {
+ public:
+  ClassReader(const lab::StageFolder& stage, Enrollment& enrollment, bool is_of_course)
+      : stage_(stage), enrollment_(enrollment), is_of_course_(is_of_course) {}
 
-void add_repositories(const fs::path& list, Students& students) {
-  std::vector<Source> found = sources_in_list(list);
-  check_names(found, list);
-  for (const Source& each : found) students[each.student].remotes.insert(each.from);
-}
+  void add_repositories(const fs::path& list) {
+    std::map<std::string, std::string> lines;  // by student
+    for (const auto& [who, remote, where] : read_students(list)) {
+      if (remote.empty()) {
+        throw lab::Failure(
+            fmt::format("{}: \"{:.60}\" has no git URL; expected one line per student: NAME URL",
+                        where, who.label()));
+      }
+      const std::string name = enrollment_.admit_listed(who, where);
+      if (name.empty()) continue;
 
-/// Adds an attempt for each upload in `source`, which is a folder or an archive of the whole class.
-void add_uploads(const fs::path& source, const lab::StageFolder& stage, bool is_of_course,
-                 Students& students) {
-  const TemporaryFolder scratch;
-  const bool is_folder = fs::is_directory(source);
-  if (!is_folder) {
-    Quota quota = class_quota;
-    unpack_archive(Descriptor(open(source.c_str(), O_RDONLY | O_CLOEXEC)), scratch.path(), quota);
+      Student& student = students_[name];
+      const bool has_other = !student.remotes.empty() && !student.remotes.contains(remote);
+      if (const auto [first, is_first] = lines.emplace(name, where); !is_first || has_other)
+        enrollment_.reject(where, namesakes_problem(name, is_first ? student.list : first->second));
+      student.remotes = {remote};
+      student.list = fs::weakly_canonical(list);
+    }
   }
 
-  const fs::path folder = folder_of_students(is_folder ? source : scratch.path(), stage);
-  std::vector<Source> found = sources_in_folder(folder, is_of_course);
-  check_is_class(found, source, stage);
-  check_names(found, source);
+  /// Adds an attempt for each upload in `source`, a folder or an archive of the whole class.
+  void add_uploads(const fs::path& source) {
+    const TemporaryFolder scratch;
+    const bool is_folder = fs::is_directory(source);
+    if (!is_folder) {
+      Quota quota = class_quota;
+      unpack_archive(Descriptor(open(source.c_str(), O_RDONLY | O_CLOEXEC)), scratch.path(), quota);
+    }
 
-  std::vector<Attempt> attempts(found.size());
-  lab::parallel_for(found.size(), [&](std::size_t i) {
-    if (!lab::DelayedInterrupt::is_pending()) attempts[i] = read_upload(stage, found[i]);
-  });
-
-  for (std::size_t i = 0; i < found.size(); ++i) {
-    Student& student = students[found[i].student];
-    student.team.merge(found[i].team);
-    student.attempts.push_back(std::move(attempts[i]));
-    student.collected = std::max(student.collected, download_time(source));
+    std::vector<Entry> entries =
+        entries_in(folder_of_students(is_folder ? source : scratch.path(), stage_));
+    if (entries.empty()) {
+      throw lab::Failure(fmt::format(
+          "{} contains no submissions; it needs a folder or a zip file for each student",
+          source.string()));
+    }
+    check_is_class(entries, source, stage_);
+    identify(entries, fs::proximate(source));
+    enrollment_.check();
+    add_attempts(entries, download_time(source));
   }
-}
+
+  std::vector<Student> students() {
+    enrollment_.check();
+    std::vector<Student> all;
+    for (auto& [name, student] : students_) {
+      student.name = name;
+      student.team.insert(name);
+      all.push_back(std::move(student));
+    }
+    return all;
+  }
+
+ private:
+  void identify(std::vector<Entry>& entries, const fs::path& source) {
+    const auto where = [&](const Entry& entry) {
+      return printable_line((source / entry.path.filename()).string());
+    };
+
+    std::map<std::string, const Entry*> firsts;  // by student
+    for (Entry& entry : entries) {
+      if (!entry.can_be_read && !entry.upload) continue;
+      entry.students = owners_of(entry, where(entry));
+
+      for (const std::string& name : entry.students) {
+        const Entry& first = *firsts.emplace(name, &entry).first->second;
+        if (&first != &entry && (!entry.upload || first.account() != entry.account())) {
+          enrollment_.reject(where(entry), namesakes_problem(name, where(first)));
+        } else if (entry.upload) {
+          note_account(name, entry.account(), where(entry));
+        }
+      }
+    }
+
+    // A stray file isn't evidence of a new student.
+    for (Entry& entry : entries) {
+      if (entry.can_be_read || entry.upload) continue;
+      entry.students = {
+          enrollment_.find({entry.name}, where(entry) + " (neither a folder nor a zip file)")};
+    }
+  }
+
+  plan::Team owners_of(const Entry& entry, const std::string& where) {
+    plan::Team owners;
+    if (entry.exported) {
+      for (const Identity& who : entry.exported->students)
+        owners.insert(enrollment_.admit_uploader(who, where));
+    } else if (!entry.upload) {
+      owners.insert(enrollment_.admit_uploader({entry.name}, where));
+    } else if (entry.upload->account.empty()) {
+      enrollment_.reject(where, "this download is anonymous; turn off anonymous grading in Canvas");
+    } else {
+      const Identity& who = is_of_course_ ? entry.upload->in_course : entry.upload->in_assignment;
+      owners.insert(enrollment_.admit_uploader(who, where));
+    }
+    owners.erase("");
+    return owners;
+  }
+
+  void note_account(const std::string& name, const std::string& account, const std::string& where) {
+    std::string& known = students_[name].account;
+    if (!known.empty() && known != account)
+      enrollment_.reject(where, namesakes_problem(name, known));
+    known = account;
+  }
+
+  void add_attempts(const std::vector<Entry>& entries, plan::Timestamp downloaded) {
+    std::vector<Attempt> attempts(entries.size());
+    lab::parallel_for(entries.size(), [&](std::size_t i) {
+      if (!lab::DelayedInterrupt::is_pending()) attempts[i] = attempt_in(entries[i]);
+    });
+    if (lab::DelayedInterrupt::is_pending()) return;
+
+    plan::ByStudent<std::vector<Attempt>> readable;
+    plan::ByStudent<std::vector<Attempt>> others;
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+      for (const std::string& name : entries[i].students) {
+        Student& student = students_[name];
+        student.team.insert(entries[i].students.begin(), entries[i].students.end());
+        student.collected = std::max(student.collected, downloaded);
+        (entries[i].can_be_read ? readable : others)[name].push_back(attempts[i]);
+      }
+    }
+
+    for (const auto& [name, files] : others) add_other_files(files, readable[name]);
+    for (auto& [name, all] : readable)
+      std::ranges::move(all, std::back_inserter(students_[name].attempts));
+  }
+
+  Attempt attempt_in(const Entry& entry) const {
+    const std::string name = printable_line(entry.path.filename().string());
+    Attempt attempt =
+        entry.can_be_read
+            ? read_upload(stage_, entry.path)
+            : Attempt{.problem = name + " is neither a folder nor a zip file", .ungraded = {name}};
+    if (entry.exported) attempt.time = entry.exported->time;
+    attempt.is_marked_late = entry.upload && entry.upload->is_marked_late;
+    return attempt;
+  }
+
+  const lab::StageFolder& stage_;
+  Enrollment& enrollment_;
+  const bool is_of_course_;
+  plan::ByStudent<Student> students_;
+};
 
 }  // namespace
 
-Attempt read_attempt(const lab::StageFolder& stage,
-                     const std::function<fs::path(const fs::path&)>& unpack) {
-  const TemporaryFolder scratch;
-  Attempt attempt;
-  try {
-    const fs::path folder = unpack(scratch.path());
-    const lab::Submission submission = lab::read_submission(folder, stage);
-    if (!submission.ambiguity.empty()) {
-      attempt.is_ambiguous = true;
-      throw ReadError(submission.ambiguity +
-                      "; keep one, or give each student a folder in the class's folder");
-    }
-
-    attempt.remarks = lab::remarks(submission);
-    attempt.signs = lab::find_suspicious_code(submission, stage.files);
-    attempt.problem = lab::why_no_work(submission, stage);
-
-    attempt.files = lab::with_starter_files(submission, stage);
-    for (const auto& file : submission.taken) {
-      if (attempt.files.contains(file.to)) attempt.own.insert(file.to);
-    }
-    attempt.replaced = lab::perhaps_replaced(submission);
-    look_for_misplaced_work(folder, stage, attempt);
-  } catch (const ReadError& problem) {
-    attempt.problem = problem.what();
-    attempt.is_readable = false;
-  } catch (const std::system_error& problem) {
-    if (problem.code() == std::errc::no_space_on_device) throw;
-    attempt.problem = printable_line(problem.what());
-    attempt.is_readable = is_path_error(problem.code());
-  } catch (const std::exception& problem) {
-    attempt.problem = printable_line(problem.what());
-  }
-
-  if (attempt.files.empty()) doubt_untouched_parts(attempt.problem, stage, attempt);
-  return attempt;
-}
-
 std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector<fs::path>& sources,
-                                bool is_of_course) {
-  Students students;
+                                Enrollment& enrollment, bool is_of_course) {
   for (const fs::path& source : sources) {
     if (!fs::exists(source)) throw lab::Failure(fmt::format("there is no {}", source.string()));
-    if (has_results(source)) {
+    if (has_results(source))
       throw lab::Failure(fmt::format("{} contains results, not submissions", source.string()));
-    }
-
-    if (fs::is_directory(source) || is_archive(source)) {
-      add_uploads(source, stage, is_of_course, students);
-    } else {
-      add_repositories(source, students);
-    }
   }
+  const auto has_uploads = [](const fs::path& source) {
+    return fs::is_directory(source) || is_archive(source);
+  };
 
-  std::vector<Student> all;
-  for (auto& [name, student] : students) {
-    student.name = name;
-    student.team.insert(name);
-    all.push_back(std::move(student));
+  // The lists come first, because they can add the students whom an upload names.
+  ClassReader reader(stage, enrollment, is_of_course);
+  for (const fs::path& source : sources) {
+    if (!has_uploads(source)) reader.add_repositories(fs::proximate(source));
   }
-  return all;
+  for (const fs::path& source : sources) {
+    if (has_uploads(source)) reader.add_uploads(source);
+  }
+  return reader.students();
+}
+
+std::string namesakes_problem(const std::string& student, const std::string& other_submission) {
+  return fmt::format(
+      "{} already has a submission, from {}; if these are two students, name each by an ID",
+      student, other_submission);
 }
 
 }  // namespace octet::classroom

@@ -1,7 +1,6 @@
 #include "tools/instructor/class/submissions/repositories.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <csignal>
@@ -12,8 +11,6 @@
 #include "runtime/process/child_process.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/archive.h"
-#include "tools/instructor/class/submissions/missing_work.h"
-#include "tools/instructor/class/submissions/text_files.h"
 #include "tools/shared/submission/submission.h"
 #include "tools/shared/system/files.h"
 #include "tools/shared/system/subprocess.h"
@@ -53,6 +50,20 @@ std::vector<std::string> irrelevant_folders(const lab::StageFolder& stage) {
   for (const char* given : {"api", "apps", "lessons", "my-tests", "reference"})
     patterns.push_back(stage.folder.filename() / given);
   return patterns;
+}
+
+/// Returns the files that students edit in the other stages, relative to the tree.
+std::vector<fs::path> starters_of_other_stages(const lab::StageFolder& stage) {
+  const fs::path root = stage.folder.parent_path();
+  std::vector<fs::path> files;
+  for (const fs::path& other : fs::directory_iterator(root)) {
+    const bool is_stage = other.filename().string().starts_with("stage");
+    if (other == stage.folder || !is_stage || !fs::is_directory(other / "starter")) continue;
+    for (const fs::directory_entry& file : fs::recursive_directory_iterator(other / "starter")) {
+      if (file.is_regular_file()) files.push_back(file.path().lexically_relative(root));
+    }
+  }
+  return files;
 }
 
 /// Returns the lines of `git rev-list` for all snapshots, with the newest commit first.
@@ -109,11 +120,6 @@ std::vector<Branch> branches_of(const fs::path& clone, const std::string& prefix
   return branches;
 }
 
-std::string repository_name(const std::string& remote) {
-  const std::string name = remote.substr(remote.find_last_of("/:") + 1);
-  return name.ends_with(".git") ? name.substr(0, name.size() - 4) : name;
-}
-
 fs::path unpack_commit(const fs::path& clone, const std::string& hash,
                        const lab::StageFolder& stage, const fs::path& scratch) {
   const fs::path attributes = scratch / "attributes";
@@ -151,41 +157,25 @@ fs::path unpack_commit(const fs::path& clone, const std::string& hash,
   return folder;
 }
 
-/// Returns a remark about a submodule or symlink where the solution could be, since we follow
-/// neither.
-std::string unfollowed_link(const fs::path& clone, const std::string& hash,
-                            const lab::StageFolder& stage) {
-  const fs::path folder = stage.folder.filename();
-  for (const std::string& line :
-       run_git({"-C", clone, "ls-tree", hash, "--", ".", folder / "", folder / "starter/"})) {
-    if (line.starts_with("100") || line.starts_with("040")) continue;  // a file or a folder
-    const fs::path name = line.substr(line.find('\t') + 1);
-    if (line.starts_with("120") && name.has_extension()) continue;  // a link to a single file
-    return name.string() + " is a submodule or a link, which we don't follow";
-  }
-  return {};
+/// Lists all files of a commit, including links and submodules.
+std::vector<SubmittedFile> files_in_commit(const fs::path& clone, const std::string& hash) {
+  constexpr std::size_t max_files = 100'000;
+  lab::Command command = {"sh", "-c", fmt::format(R"("$@" | head -n {})", max_files + 1), "sh"};
+  lab::add_words(command, git({"-C", clone, "-c", "core.quotePath=false", "ls-tree", "-r", hash}));
+
+  // Each line is "MODE TYPE HASH\tPATH".
+  std::vector<SubmittedFile> files;
+  lab::run_lines(command, [&](std::string_view line) {
+    const std::size_t tab = line.find('\t');
+    if (tab == line.npos) throw ReadError("git cannot list commit " + hash);
+    const std::size_t blob = line.rfind(' ', tab) + 1;
+    files.push_back({line.substr(tab + 1), std::string(line.substr(blob, tab - blob))});
+  });
+  if (files.size() > max_files) return {{"too many files to list"}};
+  return files;
 }
 
 }  // namespace
-
-std::vector<Repository> read_repositories(const fs::path& list) {
-  std::vector<Repository> repositories;
-  for (const std::string& line : lab::lines_of(read_as_utf8(list))) {
-    if (line.starts_with('#')) continue;
-    const std::vector<std::string> all = split_at_spaces(line);
-    if (all.empty()) continue;
-    const std::string& remote = all.back();
-    if (remote.find_first_of("/:") == std::string::npos) {
-      throw lab::Failure(fmt::format(
-          "{}: \"{}\" does not end with a git URL; expected one line per student: NAME URL",
-          list.string(), printable(line.substr(0, 60))));
-    }
-
-    const std::string name = fmt::format("{}", fmt::join(all.begin(), all.end() - 1, " "));
-    repositories.push_back({name.empty() ? repository_name(remote) : name, remote});
-  }
-  return repositories;
-}
 
 Snapshot take_snapshot(const std::string& remote, const fs::path& mirror,
                        const std::vector<Snapshot>& earlier, plan::Timestamp now) {
@@ -215,20 +205,21 @@ History read_history(const fs::path& mirror, const std::vector<Snapshot>& snapsh
   if (snapshots.empty()) return history;
   const std::map<std::string, std::size_t> first = first_snapshots(mirror, snapshots);
 
-  lab::Command options = {"--full-history", "--no-commit-header", "--format=%H %at", "--"};
-  for (const std::string& pattern : irrelevant_folders(stage))
-    options.push_back(fmt::format(":(exclude,glob){}/**", pattern));
+  lab::Command options = {"--full-history", "--no-commit-header", "--format=%H %at %ct", "--"};
+  for (const fs::path& file : starters_of_other_stages(stage))
+    options.push_back(":(exclude)" + file.string());
 
   // We use author dates because they survive a rebase. If one is unreadable, only the snapshots
   // date the commit.
   for (const std::string& line : list_commits(mirror, options)) {
     std::istringstream words(line);
     std::string hash;
-    std::int64_t seconds = 0;
-    words >> hash >> seconds;
+    std::int64_t authored = 0;
+    std::int64_t committed = 0;
+    words >> hash >> authored >> committed;
     if (!first.contains(hash)) continue;  // it is from an interrupted fetch
-    history.commits.push_back(
-        {hash, plan::Timestamp(std::chrono::seconds(seconds)), first.at(hash)});
+    history.commits.push_back({hash, plan::Timestamp(std::chrono::seconds(authored)),
+                               first.at(hash), plan::Timestamp(std::chrono::seconds(committed))});
   }
 
   std::ranges::reverse(history.commits);
@@ -237,14 +228,12 @@ History read_history(const fs::path& mirror, const std::vector<Snapshot>& snapsh
 
 Attempt read_commit(const fs::path& mirror, const std::string& hash,
                     const lab::StageFolder& stage) {
-  Attempt attempt = read_attempt(
-      stage, [&](const fs::path& scratch) { return unpack_commit(mirror, hash, stage, scratch); });
+  Attempt attempt = read_attempt(stage, [&](const fs::path& scratch) {
+    const fs::path folder = unpack_commit(mirror, hash, stage, scratch);
+    return Unpacked{folder, files_in_commit(mirror, hash)};
+  });
   attempt.commit = hash;
   attempt.remarks.insert(0, fmt::format("commit {:.10} was graded\n", hash));
-
-  if (attempt.files.empty()) return attempt;
-  if (const std::string link = unfollowed_link(mirror, hash, stage); !link.empty())
-    doubt_untouched_parts(printable_line(link), stage, attempt);
   return attempt;
 }
 

@@ -15,15 +15,21 @@ std::optional<UploadName> parse_upload_name(const std::string& name, bool is_fol
       R"((.+?)(_LATE|_late)?_(\d+)_(?:(\d+)_.+|(link|text)\.html|assignsubmission_(file)?.*))");
   enum Group { full_name = 1, late_mark, student_id, canvas_file_id, canvas_text, moodle_file };
   std::smatch found;
-  if (!std::regex_match(name, found, pattern)) return std::nullopt;
+  static const std::regex anonymous(R"(anon(_LATE)?_[A-Za-z0-9]{5}_\d+_.+)");
+  if (!std::regex_match(name, found, pattern))
+    return std::regex_match(name, anonymous) ? std::optional(UploadName()) : std::nullopt;
 
   const bool is_canvas = found[canvas_file_id].matched || found[canvas_text].matched;
   if (is_folder && is_canvas) return std::nullopt;  // Canvas exports only files
 
-  const std::string student = fmt::format("{} ({})", found.str(full_name), found.str(student_id));
+  const std::string id = found.str(student_id);
+  const Identity canvas_user{.name = found.str(full_name), .canvas_id = id};
+  const Identity participant{fmt::format("{} ({})", found.str(full_name), id)};
+
   const std::string file_id = found.str(canvas_file_id);
-  return UploadName{.student = student,
-                    .lasting_name = is_canvas ? student : found.str(full_name),
+  return UploadName{.account = (is_canvas ? "Canvas user " : "Moodle participant ") + id,
+                    .in_assignment = is_canvas ? canvas_user : participant,
+                    .in_course = is_canvas ? canvas_user : Identity{found.str(full_name)},
                     .file_id = {.length = file_id.size(), .digits = file_id},
                     .is_text = !found[canvas_file_id].matched && !found[moodle_file].matched,
                     .is_marked_late = found[late_mark].matched};

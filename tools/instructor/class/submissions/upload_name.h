@@ -3,6 +3,8 @@
 #include <optional>
 #include <string>
 
+#include "tools/instructor/class/roster/identity.h"
+
 namespace octet::classroom {
 
 /// Canvas's ID of a file, which is higher for later uploads. Students can make it arbitrarily long,
@@ -16,9 +18,9 @@ struct FileId {
 
 /// Fields parsed from the name that Canvas or Moodle gives to an upload.
 struct UploadName {
-  std::string student;  // name and ID, such as "leeann (12345)"
-  /// A name that is the same in every assignment. For Moodle it omits the ID, which changes.
-  std::string lasting_name;
+  std::string account = {};  // "Canvas user 12345", or "" if the download is anonymous
+  Identity in_assignment = {};
+  Identity in_course = {};  // without Moodle's number, which differs between assignments
   FileId file_id = {};
   bool is_text = false;  // she has typed a text or a link instead of uploading a file
   bool is_marked_late = false;

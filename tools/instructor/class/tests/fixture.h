@@ -6,7 +6,7 @@
 
 #include "runtime/temporary_folder.h"
 #include "runtime/tests/error_of.h"
-#include "tools/instructor/class/reports/roster.h"
+#include "tools/instructor/class/reports/class_results.h"
 #include "tools/instructor/class/submissions/handed_in.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
@@ -37,7 +37,10 @@ class Fixture {
   void hand_in(const fs::path& name, const std::string& text = "// mine\n") const {
     write_with_folders(path("class") / name, text);
   }
-  std::vector<Student> read() const { return read_class(stage(), {path("class")}); }
+  std::vector<Student> read(const fs::path& from = "class", bool is_of_course = false) const {
+    Enrollment enrollment({}, {});
+    return read_class(stage(), {path(from)}, enrollment, is_of_course);
+  }
 
   /// Runs a script in which $0 is the path of `name`.
   void run(const char* name, const std::string& script) const {

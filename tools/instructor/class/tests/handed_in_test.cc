@@ -27,7 +27,7 @@ TEST(ReadClass, ABareSourceFileDoesNotHideTheClassInAWrapperFolder) {
 TEST(ReadClass, ALoginInAListMayBeTheNameOfAPart) {
   const Fixture fixture;
   write_with_folders(fixture.path("list.txt"), "echo https://example.org/echo.git\n");
-  EXPECT_EQ(read_class(fixture.stage(), {fixture.path("list.txt")}).at(0).name, "echo");
+  EXPECT_EQ(fixture.read("list.txt").at(0).name, "echo");
 }
 
 TEST(ReadClass, AStudentsFolderMayHaveTheNameOfAPart) {
@@ -61,8 +61,7 @@ submission_101:
 TEST(ReadClass, MoodleNamesAreStableAcrossAssignments) {
   const Fixture fixture;
   fixture.hand_in("Ann Lee_17_assignsubmission_file_/codec.cc");
-  EXPECT_EQ(read_class(fixture.stage(), {fixture.path("class")}, /*is_of_course=*/true).at(0).name,
-            "Ann Lee");
+  EXPECT_EQ(fixture.read("class", /*is_of_course=*/true).at(0).name, "Ann Lee");
 }
 
 TEST(ReadClass, AFolderWithSeveralSolutionsHasNoScore) {
@@ -73,7 +72,7 @@ TEST(ReadClass, AFolderWithSeveralSolutionsHasNoScore) {
 
   EXPECT_EQ(fixture.read().at(0).attempts.at(0).problem, "");
   const Attempt section = fixture.read().at(1).attempts.at(0);
-  EXPECT_FALSE(section.is_readable);
+  EXPECT_HAS(section.ungraded.at(0), "everything");
   EXPECT_TRUE(section.problem.starts_with("contains several solutions (ann/, bob/)"));
 }
 
@@ -119,14 +118,14 @@ TEST(ReadClass, SkipsTheResultsFolder) {
   fixture.hand_in("ann/codec.cc");
   const ResultsFolder results(fixture.path("class/results"), fixture.stage(), /*is_sealed=*/true);
   EXPECT_EQ(fixture.read().size(), 1u);
-  EXPECT_THROW(read_class(fixture.stage(), {results.path()}), lab::Failure);
+  EXPECT_THROW(fixture.read("class/results"), lab::Failure);
 }
 
 TEST(ReadClass, RejectsDuplicateNames) {
   const Fixture fixture;
   fixture.hand_in("ANN/codec.cc");
   fixture.hand_in("ann.zip");
-  EXPECT_HAS(fixture.error_message(), "two submissions are named ann: ");
+  EXPECT_HAS(fixture.error_message(), "ANN already has a submission");
 }
 
 TEST(ReadClass, AnArchiveWritesNothingOutside) {
@@ -165,15 +164,14 @@ TEST(ReadClass, IgnoresMacOsMetadataAndLinkedArchives) {
   EXPECT_EQ(students[1].attempts[0].problem, "no source file of this stage was handed in");
 }
 
-TEST(ReadClass, IgnoresLinksToOtherStudents) {
+TEST(ReadClass, FollowsNoLinksToOtherStudents) {
   const Fixture fixture;
   fixture.hand_in("ann/codec.cc");
   fixture.hand_in("bob.zip");
   fs::create_symlink("ann", fixture.path("class/eve"));
   fs::create_symlink("bob.zip", fixture.path("class/fay.zip"));
-  const std::vector<Student> students = fixture.read();
-  ASSERT_EQ(students.size(), 2u);
-  EXPECT_EQ(students[1].name, "bob");
+  EXPECT_HAS(fixture.error_message(), "eve (neither a folder nor a zip file): no student matches");
+  EXPECT_HAS(fixture.error_message(), "fay.zip (neither");
 }
 
 TEST(ReadClass, ArchivesInAnArchiveShareItsLimit) {
@@ -236,7 +234,7 @@ TEST(ReadClass, ReadsEveryArchiveOfAStudentInTheOrderOfCanvas) {
 TEST(ReadClass, ReportsASourceFileBesideAnArchive) {
   const Fixture fixture;
   for (const char* file : {"ann_12_99_x.tar", "ann_12_100_codec.cc"}) fixture.hand_in(file);
-  EXPECT_HAS(fixture.read().at(0).attempts.at(1).problem, "codec.cc is not a submission");
+  EXPECT_EQ(fixture.read().at(0).attempts.at(0).ungraded.back(), "ann_12_100_codec.cc");
 }
 
 TEST(ReadClass, AStudentWhoUploadsNoCodeIsNotAbsent) {
@@ -245,16 +243,21 @@ TEST(ReadClass, AStudentWhoUploadsNoCodeIsNotAbsent) {
     fixture.hand_in(file);
     const Student ann = fixture.read().at(0);
     EXPECT_EQ(ann.name, "ann (12)");
-    EXPECT_FALSE(ann.attempts.at(0).is_readable) << file;
+    EXPECT_EQ(ann.attempts.at(0).ungraded, std::vector<std::string>{file});
   }
+}
+
+TEST(ReadClass, RefusesAnAnonymousDownload) {
+  const Fixture fixture;
+  fixture.hand_in("anon_LATE_aB3xz_901_work.zip");
+  EXPECT_HAS(fixture.error_message(), "turn off anonymous grading");
 }
 
 TEST(ReadClass, RejectsNamesakesOnMoodle) {
   const Fixture fixture;
   fixture.hand_in("Ann Lee_17_assignsubmission_file_/codec.cc");
   fixture.hand_in("Ann Lee_18_assignsubmission_file_/codec.cc");
-  EXPECT_THROW(read_class(fixture.stage(), {fixture.path("class")}, /*is_of_course=*/true),
-               lab::Failure);
+  EXPECT_THROW(fixture.read("class", /*is_of_course=*/true), lab::Failure);
 }
 
 TEST(ReadClass, AFileNameCannotNameAnotherStudent) {

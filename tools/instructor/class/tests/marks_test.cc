@@ -13,6 +13,7 @@ namespace {
 struct Entering {
   const char* assignment = "report";
   bool regrade = false;
+  bool closes = false;
 };
 
 /// A term in which Ann, Bob and Cem have full marks in the only lab.
@@ -31,7 +32,8 @@ assignments:
       solve(student, "1a", 40);
       commit(student, noon(6));
     }
-    grade(job(course(), "echo", {"ann", "cem"}, noon(20)));
+    close(job(course(), "echo", {"ann", "cem"}, noon(20)));
+    enrolls_unknown = false;
   }
 
   plan::Course course() const { return plan::read_course(path("course.yaml"), project().stages()); }
@@ -47,6 +49,7 @@ assignments:
     write_with_folders(path("scores.csv"), table);
     Job marking = job_with(how.assignment, "scores.csv");
     marking.regrade = how.regrade;
+    marking.closes = how.closes;
     return error_of<lab::Failure>([&] { grade_by_hand(project(), marking); });
   }
 
@@ -115,7 +118,7 @@ TEST_F(MarkedTerm, AWrongLineChangesNothing) {
   const std::string before = read("reasons.csv") + read("_records/marks/report.json");
 
   const std::pair<std::string, std::string> cases[] = {
-      {"cen,5,", "scores.csv:3: gradebook.csv has no student named \"cen\""},
+      {"cen,5,", "scores.csv:3: no student matches \"cen\""},
       {"cem,12.5,", "from 0 to 12"},
       {"cem,-1,", "from 0 to 12"},
       {"cem,nan,", "from 0 to 12"},
@@ -124,13 +127,63 @@ TEST_F(MarkedTerm, AWrongLineChangesNothing) {
       {"cem,5,0,x", "4 cells for 3 columns"},
       {"cem,5", "2 cells for 3 columns"},
       {"cem,\"5", "never closed"},
-      {"Ann,3,", "Ann already has a score"}};
+      {"Ann,3,", "ann already has a score"}};
   for (const auto& [line, message] : cases) {
     EXPECT_HAS(enter("student,points,late_days\nann,10,\n" + line), message);
     EXPECT_EQ(read("reasons.csv") + read("_records/marks/report.json"), before) << line;
   }
   EXPECT_HAS(enter("student,points,comment\ncem,10,5\n"), "rather than 9,5");
-  EXPECT_HAS(enter("student;points\nann;2\n"), "the first line must name the columns");
+  EXPECT_HAS(enter("student,score\nann,2\n"), "no line names the columns");
+}
+
+TEST_F(MarkedTerm, ScoresAreReadAsSpreadsheetsSaveThem) {
+  for (const char* const table :
+       {"student;points;comment\r\nann;7,5;Très bien\r\n",
+        "student\tpoints\tcomment\nann\t7.5\tTrès bien\n",
+        "student,points,comment\rann,\"7,5\",Tr\xe8s bien\r",
+        "sep=;\nOral check;;\n;;\nStudent;Points;Comment;\nann;7.50;Très bien;"}) {
+    fs::remove(path("results/_records/marks/oral.json"));
+    EXPECT_EQ(enter(table, {.assignment = "oral"}), "");
+    EXPECT_HAS(read("reasons.csv"), "\nann,oral,7.5,12,1,7.5,,,on time; Très bien,final\n");
+  }
+}
+
+TEST_F(MarkedTerm, ThePlatformsExportsAreTablesOfScores) {
+  const char* const canvas =
+      "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7001),oral (7002),Current Score\n"
+      ",,,,,Manual Posting,Manual Posting,\n"
+      "    Points Possible,,,,,5.00,12.00,(read only)\n"
+      "\"Lee, Ann\",501,S1,ann,A,4.00,7.50,80\n"
+      "\"Ray, Bob\",502,S2,bob,A,5.00,,90\n"
+      "\"Student, Test\",599,,8c2f,A,1.00,1.00,9\n";
+  const char* const moodle =
+      "First name,Last name,Username,Email address,Assignment: oral (Real),Course total (Real)\n"
+      "Ann,Lee,ann,a@x,7.50,80\nBob,Ray,bob,b@x,-,-\n";
+  const char* const gradescope =
+      "First Name,Last Name,SID,Email,Total Score,Max Points,Status,Lateness (H:M:S)\n"
+      "Ann,Lee,ann,a@x,7.5,12.0,Graded,00:00:00\nBob,Ray,bob,b@x,,12.0,Missing,\n";
+
+  for (const char* const table : {canvas, moodle, gradescope}) {
+    fs::remove(path("results/_records/marks/oral.json"));
+    EXPECT_EQ(enter(table, {.assignment = "oral"}), "");
+    EXPECT_HAS(read("gradebook.csv"), "\nann,40,7.5,81.25,1,final\nbob,40,,,1,oral is pending\n");
+  }
+}
+
+TEST_F(MarkedTerm, AnExportsMaximumAndLatenessCount) {
+  const std::string titles = "Name,oral,oral - Max Points,oral - Lateness (H:M:S)\n";
+  EXPECT_HAS(enter(titles + "cem,10,100,00:00:00\n", {.assignment = "oral"}), "out of 100");
+
+  enter(titles + "cem,10,12,24:00:01\n", {.assignment = "oral"});
+  EXPECT_HAS(read("reasons.csv"), "2 days late (1 free)");
+}
+
+TEST_F(MarkedTerm, AMissingScoreBecomesZeroOnlyByClosing) {
+  enter("student,points\nann,11\n", {.assignment = "oral"});
+  EXPECT_HAS(read("oral/class.html"), "no score has been recorded");
+
+  enter("student,points\nann,11\ncem,6\n", {.assignment = "oral", .closes = true});
+  EXPECT_HAS(read("gradebook.csv"), "\nbob,40,0,50,1,final\ncem,40,6,75,1,final\n");
 }
 
 TEST_F(MarkedTerm, EachFixedBugEarnsAPointForItsStudentAlone) {
@@ -201,7 +254,7 @@ TEST_F(MarkedTerm, AnExamResumesAfterAMachineFault) {
 
 TEST_F(MarkedTerm, AnUnknownNameInAnExamChangesNothing) {
   take_exam("anne", {"fixed"});
-  EXPECT_HAS(error_of<lab::Failure>([&] { grade_midterm(); }), "no student named \"anne\"");
+  EXPECT_HAS(error_of<lab::Failure>([&] { grade_midterm(); }), "no student matches \"anne\"");
   EXPECT_FALSE(fs::exists(path("results/midterm")));
 }
 

@@ -12,7 +12,7 @@ namespace {
 constexpr auto untouched = "// starter\n";
 
 Attempt read_anns_folder(const Fixture& fixture) {
-  return read_attempt(fixture.stage(), [&](const fs::path&) { return fixture.path("class/ann"); });
+  return read_folder(fixture.stage(), fixture.path("class/ann"));
 }
 
 TEST(Places, ABackupAddsNoFilesToTheSolution) {
@@ -63,7 +63,7 @@ void try_random_layout(Random& random) {
     EXPECT_EQ(attempt.files.at(source), *other_work.begin());
   }
   const bool asks_the_staff = !has_work && other_work.size() > 1;
-  EXPECT_EQ(attempt.is_readable, !asks_the_staff) << attempt.problem;
+  EXPECT_EQ(attempt.files.empty(), asks_the_staff) << attempt.problem;
 }
 
 TEST(Places, RandomLayoutsAgreeWithTheGuide) {

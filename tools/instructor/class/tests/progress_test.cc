@@ -24,7 +24,7 @@ class Progress : public testing::Test, public Term {
  protected:
   void push(const std::string& student, int day, const char* part, int points) {
     solve(student, part, points);
-    commit(student, noon(day));
+    hashes.push_back(commit(student, noon(day)));
     students_.insert(student);
   }
 
@@ -37,6 +37,7 @@ class Progress : public testing::Test, public Term {
     Job echo = job(plan::read_course(path("course.yaml"), project().stages()), "echo", students_,
                    noon(20));
     echo.delegate = nullptr;
+    echo.course.assignments.front().accepted = {hashes.begin(), hashes.end()};
 
     std::mutex mutex;
     std::vector<int> runs;
@@ -53,6 +54,7 @@ class Progress : public testing::Test, public Term {
   }
 
   std::string due = "2027-02-07";
+  std::vector<std::string> hashes;  // of all commits, whose dates the staff accepts
 
  private:
   plan::Team students_;
@@ -146,6 +148,21 @@ TEST(Budgets, StopACommandAndItsDescendantsAndThenStaySpent) {
   EXPECT_FALSE(budgets.spend({"eve"}, std::chrono::hours(1), sleep));
   EXPECT_FALSE(budgets.spend({"eve"}, std::chrono::hours(1), lab::TimeLimit::check));
   EXPECT_EQ(lab::capture({"true"}).status, 0);
+}
+
+TEST_F(Progress, ARerunUnpacksNoCommitAgain) {
+  push("ann", 5, "1a", 10);
+  push("ann", 6, "1a", 30);
+  run();
+  const std::string page = read("echo/class.html");
+
+  // Without our copies of the commits, any attempt to unpack one would fail.
+  fs::remove_all(path("results/_records/repositories"));
+  Job again = job(plan::read_course(path("course.yaml"), project().stages()), "echo", {}, noon(21));
+  again.course.assignments.front().accepted = {hashes.begin(), hashes.end()};
+  again.no_fetch = true;
+  grade(again);
+  EXPECT_EQ(read("echo/class.html"), page);
 }
 
 TEST_F(Progress, WorkOnTheNextAssignmentIsNotGraded) {

@@ -3,6 +3,7 @@
 #include "runtime/contains.h"
 #include "runtime/random.h"
 #include "tools/instructor/class/gradebook/gradebook.h"
+#include "tools/instructor/class/gradebook/publication.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/tests/term.h"
 #include "tools/instructor/class/tests/term_model.h"
@@ -10,13 +11,15 @@
 namespace octet::classroom {
 namespace {
 
-enum class Run { complete, interrupted, machine_fault, from_scratch };
+enum class Run { complete, interrupted, machine_fault, from_scratch, closing };
 enum class Decision { deadline, extension, team, late_policy, mail, accept };
 
 /// Backend that stores the records in memory and fakes git and the grader.
 class StubbedTerm {
  public:
-  explicit StubbedTerm(const Term& /*term*/) {}
+  explicit StubbedTerm(const Term& /*term*/) {
+    for (const std::string& student : everybody) records_.roster.add({student});
+  }
 
   std::string push(const std::string& student, const ModelHistory& history, bool /*amends*/) {
     histories_[tips_[student] = std::to_string(history.back().id)] = history;
@@ -31,10 +34,16 @@ class StubbedTerm {
 
   void run(const plan::Course& course, const std::string& name, const plan::Team& listed,
            const std::set<std::string>& unreachable, plan::Timestamp now, Run how) {
+    if (how == Run::closing) {
+      note_shown(gradebook(course), name, records_.publications);
+      confirm_shown(name, records_.publications, now);
+    }
+
     for (const std::string& student : listed) {
       records_.assignments[name][student].remotes = {student};
       records_.runs[name].insert(now);
       records_.fetches.insert(now);
+      records_.repositories[student].problem = unreachable.contains(student) ? "not fetched" : "";
       if (unreachable.contains(student)) continue;
       std::vector<Snapshot>& all = records_.repositories[student].snapshots;
       const int old = std::stoi(all.empty() ? tips_[student] : all.back().branches[0].commit);
@@ -44,6 +53,7 @@ class StubbedTerm {
 
     if (how == Run::interrupted) return;
     if (how == Run::from_scratch) scores_.erase(name);
+    scores_[name].collected = now;
     for (const std::string& student : everybody)
       scores_[name].histories[student] = history_of(student);
     if (how == Run::machine_fault) return;
@@ -84,7 +94,8 @@ class StubbedTerm {
       const double to_beat = rival ? standings.score_of(*rival)->points : -1;
       const bool is_beaten = !next.remote.empty() && points <= to_beat;
       scores.versions[next.id] = {.points = is_beaten ? to_beat : points,
-                                  .is_upper_bound = is_beaten};
+                                  .is_upper_bound = is_beaten,
+                                  .has_work = points > 0};
     }
   }
 
@@ -101,7 +112,7 @@ class RealTerm {
 
   std::string push(const std::string& student, const ModelHistory& history, bool amends) {
     for (const char* part : {"1a", "1b"}) term_.solve(student, part, history.back().points);
-    write_with_folders(term_.path(student) / "notes.txt", std::to_string(history.back().id));
+    write_with_folders(term_.path(student) / ".notes", std::to_string(history.back().id));
     return term_.commit(student, time_of(history.back().claimed_hour), amends);
   }
 
@@ -113,6 +124,7 @@ class RealTerm {
            const std::set<std::string>& unreachable, plan::Timestamp now, Run how) {
     Job job = term_.job(course, name, listed, now);
     job.snapshot_only = how == Run::interrupted;
+    job.closes = how == Run::closing;
     if (how == Run::from_scratch) fs::remove_all(job.out());
 
     for (const std::string& each : unreachable)
@@ -169,6 +181,7 @@ class RandomTerm {
     }
     grade_everything(Run::complete);
     grade_everything(Run::from_scratch);
+    close_everything();
   }
 
  private:
@@ -179,11 +192,13 @@ class RandomTerm {
     if (below(2) == 0) model_.hour += 24 - model_.hour % 24;  // cron runs at midnight
     if (!model_.unreachable.erase(student) && below(3) == 0) model_.unreachable.insert(student);
 
-    const int event = below(13);
+    const int event = below(14);
     if (event < 6) {
       run(name, {student, everybody[below(3)]}, static_cast<Run>(event % 3));
     } else if (event == 6) {
       grade_everything(Run::complete);
+    } else if (event == 13) {
+      close_everything();
     } else {
       promised_.clear();  // a decision by the staff can change final grades
       decide(static_cast<Decision>(event - 7), student, name);
@@ -258,7 +273,29 @@ class RandomTerm {
   void grade_everything(Run how) {
     for (const char* name : {"a", "b"})
       run(name, {std::begin(everybody), std::end(everybody)}, how);
+
+    // Work that turns up after a closing puts its student back on the list.
+    if (model_.unreachable.empty() || how == Run::closing)
+      may_reopen_ = !model_.unreachable.empty();
     compare(/*is_up_to_date=*/true);
+  }
+
+  void close_everything() {
+    grade_everything(Run::complete);
+    has_closed_ = model_.is_closed = true;
+    grade_everything(Run::closing);
+    model_.is_closed = false;
+  }
+
+  /// Returns the model's entry. After a closing, later events may or may not have raised
+  /// new questions, so a final grade then has to be one that closing would give.
+  Model::Result expectation(const std::string& student, std::size_t column,
+                            const GradebookEntry& entry) {
+    const bool may_be_confirmed = has_closed_ && entry.status == Status::final;
+    const bool is_closed = std::exchange(model_.is_closed, model_.is_closed || may_be_confirmed);
+    Model::Result result = model_.row(student).at(column);
+    model_.is_closed = is_closed;
+    return result;
   }
 
   /// Between complete runs, a grade is allowed to lag behind the model as long as it isn't final.
@@ -271,26 +308,25 @@ class RandomTerm {
         highest_totals_[student] = *total;
       }
 
-      const std::vector<Model::Result> expected = model_.row(student);
-      for (std::size_t i = 0; i < expected.size(); ++i) {
+      for (std::size_t i = 0; i < course.assignments.size(); ++i) {
         const GradebookEntry& entry = book.rows.at(student).entries.at(i);
+        const Model::Result expected = expectation(student, i, entry);
         const std::string cell = student + " in " + course.assignments[i].name;
-        if (entry.status == Status::final) promised_.emplace(cell, *entry.points);
+        if (entry.status == Status::final && !may_reopen_) promised_.emplace(cell, *entry.points);
 
         if (!is_up_to_date && !promised_.contains(cell)) continue;
-        ASSERT_TRUE(entry.status == expected[i].status && entry.points == expected[i].points)
+        ASSERT_TRUE(entry.status == expected.status && entry.points == expected.points)
             << fmt::format(
                    "at hour {}, {} is {} with {} points ({}), but the model says {} with {}",
                    model_.hour, cell, to_text(entry.status), entry.points.value_or(0),
-                   entry.explanation(), to_text(expected[i].status),
-                   expected[i].points.value_or(0));
+                   entry.explanation(), to_text(expected.status), expected.points.value_or(0));
 
         ASSERT_TRUE(!promised_.contains(cell) || entry.points == promised_[cell])
             << "the final grade of " << cell << " changed at hour " << model_.hour;
 
         if (!is_up_to_date) continue;
         const std::string reason = entry.rule.substr(0, entry.rule.find(';'));
-        ASSERT_EQ(reason.find("late") == reason.npos ? "" : reason, expected[i].lateness) << cell;
+        ASSERT_EQ(reason.find("late") == reason.npos ? "" : reason, expected.lateness) << cell;
       }
     }
   }
@@ -300,6 +336,8 @@ class RandomTerm {
   Random random_;
   Model model_;
   int commits_ = 0;
+  bool has_closed_ = false;
+  bool may_reopen_ = false;  // a repository was unreachable then, and hasn't been graded since
   std::map<std::string, double> promised_;  // final grades, which only the staff may change
 
   /// Neither another commit, nor a force push, nor a later deadline may lower these.
@@ -322,6 +360,7 @@ TEST(RandomTerms, DoingMoreNeverLowersATotal) {
     const auto below = [&](int bound) { return static_cast<int>(random.below(bound)); };
     plan::Course course{.free_late_days = below(7), .late_penalty = 5.0 * below(12)};
     Records records;
+    for (const char* const student : {"ann", "bob"}) records.roster.add({student});
     std::map<std::string, RawScores> scores;
 
     const auto hand_in = [&](const plan::Assignment& assignment, const plan::Names& students) {

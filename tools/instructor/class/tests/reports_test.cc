@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tools/instructor/class/reports/class_page.h"
+#include "tools/instructor/class/reports/platform_tables.h"
 #include "tools/instructor/class/reports/student_page.h"
 #include "tools/instructor/class/reports/tables.h"
 #include "tools/instructor/class/tests/fixture.h"
@@ -65,7 +66,7 @@ TEST(Reports, OnlyTheStaffsSheetHasTheAnswers) {
   const ResultsFolder results(fixture.path("results"), fixture.stage(), /*is_sealed=*/true);
   Class all{.stage = fixture.stage(), .students = {graded("ann", ""), graded("bob", "")}};
   all.students[0].grades[0].questions = {{"1a", "Why?", "Because.", ""}};
-  write_pages(all, results);
+  write_pages(all, find_similar_code(all), results);
   EXPECT_HAS(results.read("oral/ann.html"), "Why?");
   EXPECT_LACKS(results.read("oral/ann.html"), "Because.");
   EXPECT_HAS(results.read("oral/ann.staff.html"), "Because.");
@@ -106,38 +107,35 @@ TEST(Tables, EscapesFormulasInNames) {
   EXPECT_HAS(results_table(semicolon), "\nann;'=1+1,0,0,");
 }
 
-TEST(Tables, ReportsChangedScores) {
-  const Fixture fixture;
-  const Class all{.stage = fixture.stage(), .students = {graded("ann, b", ""), graded("bob", "")}};
-  EXPECT_EQ(changed_scores(all, "student,total\n\"ann, b\",7,0\nbob,0,0\n"),
-            std::vector<std::string>{"ann, b: 0 points (was 7)"});
+Sheet sample_sheet() {
+  return {.columns = {{"hw", 20}, {"quiz", 5}},
+          .rows = {{{"bob"}, {1, 2}},
+                   {{.name = "Ann Lee", .email = "a@x", .canvas_id = "12"}, {3, 4.5}},
+                   {{"cem@x"}, {5, std::nullopt}}}};
 }
 
-TEST(Tables, CanvasFindsStudentsByNumberOrLogin) {
-  const Fixture fixture;
-  fixture.hand_in("leeann_12345_678910_stage1.zip");
-  fixture.hand_in("odan_LATE_12346_678911_stage1-2.zip");
-  fixture.hand_in("bob/codec.cc");
-  Sheet sheet{.columns = {{"Stage 1: x", 100}}};
-  for (const Student& student : fixture.read()) sheet.rows[student.name] = {"0"};
-  EXPECT_EQ(canvas_table(sheet),
-            "Student,ID,SIS User ID,SIS Login ID,Section,Stage 1: x\n"
-            "Points Possible,,,,,100\n"
-            "bob,,,bob,,0\n"
-            "leeann,12345,,,,0\n"
-            "odan,12346,,,,0\n");
+TEST(Tables, CanvasFindsStudentsByNumberOrLoginAndGetsNoBlankGrade) {
+  EXPECT_EQ(canvas_table(sample_sheet()),
+            "Student,ID,SIS User ID,SIS Login ID,Section,hw,quiz\n"
+            "Points Possible,,,,,20,5\n"
+            "bob,,,bob,,1,2\n"
+            "Ann Lee,12,,a@x,,3,4.5\n");
 }
 
-TEST(Tables, MoodleFindsStudentsByNumber) {
-  const Sheet sheet{.rows = {{"Ann Lee (17)", {"0"}}, {"bob@example.org", {"0"}}},
-                    .is_worksheet = true};
-  EXPECT_EQ(moodle_table(sheet),
-            "Identifier,Full name,Email address,Grade,Last modified (grade)\n"
-            "Participant 17,Ann Lee,,0,\n"
-            ",bob@example.org,bob@example.org,0,\n");
+TEST(Tables, MoodleFindsStudentsByAddressOrLoginAndGetsNoBlankGrade) {
+  EXPECT_EQ(moodle_table(sample_sheet()),
+            "Full name,Email address,Username,ID number,hw,quiz\n"
+            "bob,,bob,,1,2\n"
+            "Ann Lee,a@x,,,3,4.5\n");
 }
 
-TEST(Roster, ReportsSeedDependentScores) {
+TEST(Tables, GradescopeHasFourColumnsForEachAssignment) {
+  const std::string table = gradescope_table(sample_sheet());
+  EXPECT_HAS(table, "Email,hw,hw - Max Points,hw - Submission Time,hw - Lateness (H:M:S),quiz,");
+  EXPECT_HAS(table, "\ncem@x,,,cem@x,5,20,,00:00:00,,5,,00:00:00,00:00:00\n");
+}
+
+TEST(ClassResults, ReportsSeedDependentScores) {
   GradedStudent student{.student = {}, .grades = {scoring(60)}};
   student.grades[0].tests.push_back({.name = "A.Never"});
   student.grades[0].fresh.assign(2, {.score = 40, .failed = {"A.One", "A.Never"}});

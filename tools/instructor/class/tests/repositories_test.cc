@@ -7,20 +7,6 @@
 namespace octet::classroom {
 namespace {
 
-TEST(ReadRepositories, AListMayComeFromWindows) {
-  const Fixture fixture;
-  const std::string list = "# the class\r\nj\xc3\xb6rg x /srv/1.git \r\n\r\n";
-  write_with_folders(fixture.path("utf8"), list);
-  write_with_folders(fixture.path("marked"), "\xef\xbb\xbf" + list);
-  fixture.run("", R"(cd "$0" && iconv -f UTF-8 -t UTF-16 utf8 >utf16)");
-  for (const char* file : {"utf8", "marked", "utf16"}) {
-    const std::vector<Repository> all = read_repositories(fixture.path(file));
-    ASSERT_EQ(all.size(), 1u) << file;
-    EXPECT_EQ(all[0].student, "j\xc3\xb6rg x");
-    EXPECT_EQ(all[0].remote, "/srv/1.git");
-  }
-}
-
 /// Reads every commit that can count, starting with the oldest.
 std::vector<Attempt> fetch(const Fixture& fixture, const char* remote) {
   const fs::path mirror = fixture.path("mirror");
@@ -63,8 +49,9 @@ TEST(History, CopesWithACommitThatDeletesEverything) {
       solutions_after("save one $code; git rm -q -r .; git commit -q -m x").contains("one"));
 }
 
-TEST(History, OmitsCommitsThatChangeOnlyOtherStagesOrGivenCode) {
+TEST(History, OmitsOnlyCommitsToTheStartersOfOtherStages) {
   const Fixture fixture;
+  write_with_folders(fixture.path("stage2-y/starter") / source, "");
   fixture.run("ann", R"(
     set -e; git init -q -b main "$0"; cd "$0"; git config user.name ann; git config user.email a@b
     for folder in stage2-y/starter/echo runtime/echo stage1-x/api/echo echo; do
@@ -72,8 +59,8 @@ TEST(History, OmitsCommitsThatChangeOnlyOtherStagesOrGivenCode) {
     done)");
 
   const std::vector<Attempt> attempts = fetch(fixture, "ann");
-  ASSERT_EQ(attempts.size(), 1U);
-  EXPECT_EQ(attempts[0].files.at(source), "int echo;\n");
+  ASSERT_EQ(attempts.size(), 3U);
+  EXPECT_EQ(attempts[2].files.at(source), "int echo;\n");
 }
 
 TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {

@@ -62,7 +62,7 @@ class Term {
         cd "$0"
         git init -q -b main --template=
         git add .
-        git -c user.name=x -c user.email=x@y commit -q --allow-empty -m $$ --date "$1" $2)";
+        GIT_COMMITTER_DATE="$1" git -c user.name=x -c user.email=x@y commit -q --allow-empty -m $$ --date "$1" $2)";
     lab::must_run({"sh", "-c", script, path(student),
                    fmt::format("@{} +0000", date.time_since_epoch().count()),
                    amends ? "--amend" : ""});
@@ -86,6 +86,7 @@ class Term {
             .sources = sources,
             .root = path("results"),
             .formats = {"canvas", "moodle"},
+            .enrolls_unknown = enrolls_unknown,
             .delegate = [] {},
             .clock = [now] { return now; }};
   }
@@ -101,6 +102,15 @@ class Term {
     };
     grade_class(project(), job);
   }
+
+  /// Runs the job, and then again to close its assignment.
+  void close(Job job) const {
+    grade(job);
+    job.closes = true;
+    grade(job);
+  }
+
+  bool enrolls_unknown = true;  // for tests that aren't about the roster
 
  private:
   static std::string file_of(const std::string& id) {

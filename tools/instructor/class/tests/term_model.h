@@ -49,25 +49,36 @@ struct Model {
   std::map<std::string, std::vector<std::pair<int, ModelHistory>>> fetches;  // (hour, history)
   std::set<int> runs;
   std::set<std::string> unreachable, accepted;
+  bool is_closed = false;  // whether the staff has confirmed everything that is open now
 
-  /// Returns the student's best verified score at the end of `day`, and her best unverified one.
-  std::pair<int, int> points_on(int day, const std::string& student, int due_day) const {
+  struct BestScores {
+    int verified = 0;  // seen in time, or accepted
+    int counting = 0;  // or seen in the first run after the deadline
+    int claimed = 0;   // of all other commits
+  };
+
+  /// Returns the student's best scores at the end of `day`.
+  BestScores points_on(int day, const std::string& student, int due_day) const {
     const auto first_run = runs.lower_bound(24 * (due_day + 1));
     std::set<int> known;
-    int proven = 0, claimed = 0, previous = 0;
+    BestScores best;
+    int previous = 0;
 
     for (const auto& [fetched, history] : fetches.at(student)) {
-      const bool is_trusted = fetched <= 24 * (day + 1) ||
-                              time_of(fetched) <= time_of(*first_run) + std::chrono::hours(1);
+      const bool is_first_run = first_run != runs.end() &&
+                                time_of(fetched) <= time_of(*first_run) + std::chrono::hours(1);
       for (const ModelCommit& commit : history) {
         const int hour_of_commit = std::clamp(commit.claimed_hour, previous, fetched);
         if (!known.insert(commit.id).second || hour_of_commit / 24 > day) continue;
-        int& best = is_trusted || accepted.contains(commit.hash) ? proven : claimed;
-        best = std::max(best, commit.points);
+
+        const bool is_verified = fetched <= 24 * (day + 1) || accepted.contains(commit.hash);
+        if (is_verified) best.verified = std::max(best.verified, commit.points);
+        int& score = is_verified || is_first_run ? best.counting : best.claimed;
+        score = std::max(score, commit.points);
       }
       previous = fetched;
     }
-    return {proven, claimed};
+    return best;
   }
 
   Result entry(const std::string& student, const Homework& work, int free) const {
@@ -78,15 +89,18 @@ struct Model {
     }
 
     bool is_perfect = false;
-    std::optional<int> days_late;        // of the version that counts, unless all score 0
-    std::map<int, int> proven, claimed;  // best score by number of late days
+    std::optional<int> days_late;                  // of the version that counts, unless all score 0
+    std::map<int, int> verified, proven, claimed;  // best score by number of late days
     const bool has_mail = team.contains(work.mailed_by);
 
     for (int day = 0; day <= max_days; ++day) {
       const int late = has_mail ? std::min(day, work.mailed_days) : day;
       int points = has_mail && day == work.mailed_days ? work.mailed_points : 0;
+      verified[late] = std::max({verified[late - 1], verified[late], points});
       for (const std::string& name : team) {
-        const auto [sure, claim] = points_on(due + day, name, due);
+        const auto [seen, sure, claim] = points_on(due + day, name, due);
+        const bool is_corrected = has_mail && day >= work.mailed_days;
+        verified[late] = std::max(verified[late], is_corrected ? sure : seen);
         points = std::max(points, sure);
         claimed[late] = std::max(claimed[late], claim);
         fetched = std::min(fetched, fetches.at(name).back().first / 24);
@@ -99,10 +113,15 @@ struct Model {
       best = std::max(best, hundredths);
     }
 
-    const auto is_open = [&](const auto& claim) { return claim.second > proven[claim.first]; };
-    const bool is_final =
-        is_perfect || (fetched > due + max_days && std::ranges::none_of(claimed, is_open));
+    const auto has_doubtful_date = [&](const auto& day) {
+      return std::max(day.second, proven[day.first]) > verified[day.first];
+    };
+    const bool has_work = days_late || has_mail;
+    const bool has_evidence = std::ranges::none_of(claimed, has_doubtful_date) &&
+                              (is_perfect || (has_work && fetched > due + max_days));
+
     const int today = *runs.rbegin() / 24;
+    const bool is_final = (is_perfect || today > due + max_days) && (has_evidence || is_closed);
     if ((is_perfect ? today : fetched) <= work.due_day || (!is_final && best == 0))
       return {Status::pending, {}};
 

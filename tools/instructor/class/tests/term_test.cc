@@ -26,7 +26,7 @@ assignments:
       eva: {points: 95, reason: One semicolon was missing.}
 )";
 
-TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
+TEST_F(TermTest, TheTotalsAreThoseInTheComments) {
   write_with_folders(path("course.yaml"), course_file);
   push("ann", 6, "1a", 40);
   push("ann", 9, "1b", 45);  // after echo's deadline, but uses no late days
@@ -46,9 +46,9 @@ TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
   push("eva", 14, "1b", 30);
   push("eva", 21, "2a", 5);  // corrected to 95
 
-  grade_on(28);
+  close_on(28);
   EXPECT_HAS(read("gradebook.csv"), "\ncem,30,75,1,echo is provisional\n");
-  for (const char* name : {"clocks", "store", "clocks"}) grade_on(28, name);
+  for (const char* name : {"clocks", "store", "clocks"}) close_on(28, name);
 
   // The total is 20 * echo / 40 + 30 * store / 60 + 50 * clocks / 100.
   EXPECT_EQ(read("gradebook.csv"),
@@ -61,15 +61,19 @@ TEST_F(TermTest, TheTotalsAreThoseComputedByHand) {
   const std::pair<const char*, std::string> expected[] = {
       {"canvas.csv",
        "Section,echo,store,clocks\nPoints Possible,,,,,40,60,100\nann,,,ann,,40,45,80\n"},
-      {"moodle.csv", "address,echo,store,clocks\n,ann,,40,45,80\n"},
+      {"moodle.csv", "number,echo,store,clocks\nann,,ann,,40,45,80\n"},
       {"reasons.csv", "\ncem,store,54,60,30,60," + late + ",store/grades/stage1-seed1-"},
       {"reasons.csv", "3 days late (2 free): 10% penalty"},
       {"clocks/students/cem.html", "<td>store<td>2 free days<td class='number'>54 of 60 points"},
-      {"reasons.csv", "course.yaml:16): One semicolon was missing."},
+      {"reasons.csv", "One semicolon was missing.; see "},
+      {"reasons.csv", "course.yaml:16"},
       {"clocks/students/cem.html",
        "70 of 100 points</b><p>Your grade is final at 70 points: on time"}};
   for (const auto& [file, text] : expected) EXPECT_HAS(read(file), text);
 
+  EXPECT_LACKS(read("clocks/students/eva.html"), "course.yaml");
+
+  enrolls_unknown = false;
   std::string misspelled = course_file;
   write_with_folders(path("course.yaml"), misspelled.replace(misspelled.find("eva"), 3, "eve"));
   EXPECT_THROW(grade(job_on(28, "clocks")), lab::Failure);
@@ -94,7 +98,7 @@ TEST_F(TermTest, AMovedDeadlineMakesGradesStale) {
   grade_on(20);
   set_course("due: 2027-02-13");
   EXPECT_HAS(grade_on(20, "store"), "grade echo again): ann");
-  EXPECT_HAS(read("canvas.csv"), "\nann,,,ann,,,0\n");
+  EXPECT_HAS(read("gradebook.csv"), "\nann,,");
   grade_on(20);
   EXPECT_HAS(read("gradebook.csv"), "\nann,30,");
 }
@@ -131,23 +135,23 @@ TEST_F(TermTest, NoResultIsPending) {
 
 TEST_F(TermTest, StudentsJoinAndLeave) {
   for (const char* name : {"ann", "bob"}) push(name, 6, "1a", 20);
-  grade_on(20);
+  close_on(20);
 
   listed = {};
   push("007", 6, "1b", 30);
   set_course("due: 2027-02-07", "dropped: [ann]");
-  grade_on(20, "store");
-  EXPECT_HAS(read("gradebook.csv"), "\n007,,30,,0,echo is pending\nbob,20,,,0,store is pending\n");
+  close_on(20, "store");
+  EXPECT_HAS(read("gradebook.csv"), "\n007,,30,,0,echo is pending\nbob,20,0,25,0,final\n");
 }
 
 TEST_F(TermTest, ALateUploadDoesNotPenalizeOnTimeWork) {
   push("ann", 6, "1a", 30);
   solve("mail/bob", "1a", 30);
-  grade_on(20);
+  close_on(20);
 
   for (const char* folder : {"mail/ann", "mail/bob", "mail/cem"}) solve(folder, "1a", 35);
   set_course("due: 2027-02-07, corrections: {ann: &x {late_days: 2, reason: x}, bob: *x, cem: *x}");
-  grade_on(20);
+  close_on(20);
   EXPECT_HAS(read("gradebook.csv"), "\nann,30,75,0,final\nbob,30,75,0,final\ncem,28,70,0,final\n");
 }
 
@@ -156,10 +160,10 @@ TEST_F(TermTest, WorkThatCanvasMarksAsLateNeedsACorrection) {
   fs::create_directories(path("mail"));
   for (const char* file : {"mail/ann_LATE_11_901_x.tar", "mail/ann_12_902_x.tar"})
     lab::must_run({"tar", "-C", path("work"), "-cf", path(file), "."});
-  EXPECT_HAS(grade_on(20), "add a correction with late_days): ann (11)\n");
+  EXPECT_HAS(close_on(20), "  ann (11)\n    Canvas marks it as late; add a correction");
 
   set_course("due: 2027-02-07, corrections: {ann (11): {late_days: 1, reason: x}}");
-  grade_on(20);
+  close_on(20);
   EXPECT_HAS(read("canvas.csv"), "\nann,11,,,,36\nann,12,,,,40\n");
 }
 
@@ -196,14 +200,13 @@ TEST_F(TermTest, ASecondLateFolderIsReported) {
 TEST_F(TermTest, WorkThatMissedTheClassRunCountsOnlyIfAccepted) {
   push("ann", 6, "1a", 40);
   push("cem", 6, "1a", 10);
-  EXPECT_HAS(grade_on(12), "--snapshot wasn't run in time: ann, cem\n");
+  EXPECT_HAS(close_on(12), "  ann (40), cem (10)\n    the commit counts as of its own date");
 
   const std::string hash = push("bob", 6, "1a", 40);
   solve("mail/cem", "1a", 40);
   const std::string warnings = grade_on(20);
-  EXPECT_HAS(warnings, "echo is pending (" + hash.substr(0, 10) + " claims 40 points");
-  EXPECT_HAS(warnings,
-             "12 days after the deadline\n    accepted: [" + hash + "]\n  cem, first seen");
+  EXPECT_HAS(warnings, "  bob (0)\n    " + hash.substr(0, 10) + " claims 40 points");
+  EXPECT_HAS(warnings, "12 days after the deadline; it counts only if you add accepted: [" + hash);
 
   set_course("due: 2027-02-07, corrections: {cem: {late_days: 0, reason: x}}, accepted: [" + hash +
              "]");
@@ -216,19 +219,10 @@ TEST_F(TermTest, AllSpellingsOfANameShareARow) {
   for (const char* name : {"mail/GÜL", "mail/gül", "mail/Lee (a@x)", "mail/Li (A@x)"}) {
     fs::remove_all(path("mail"));
     solve(name, "1a", 20);
-    grade_on(20);
+    close_on(20);
   }
   EXPECT_TRUE(
-      read("gradebook.csv").ends_with("status\nLi (A@x),20,50,0,final\ngül,20,50,0,final\n"));
-}
-
-TEST_F(TermTest, AZeroHasItsLikelyCause) {
-  push("ann/inner", 6, "1a", 40);
-  write_with_folders(path("bob/1a.cpp"), "40");
-  listed = {"ann", "bob"};
-  for (const std::string& name : listed) commit(name, noon(6));
-  EXPECT_HAS(grade_on(20), "inner is a submodule");
-  EXPECT_HAS(read("reasons.csv"), "1a.cpp may be work with the wrong name");
+      read("gradebook.csv").ends_with("status\nGÜL,20,50,0,final\nLee (a@x),20,50,0,final\n"));
 }
 
 TEST_F(TermTest, ReportsWithholdHiddenTestsUntilTheLastLateDay) {
@@ -249,8 +243,7 @@ TEST_F(TermTest, AReportThatLosesItsFeedbackIsKept) {
   hiding.tests.hidden = {"A.Hidden"};
 
   const ResultsFolder results(hiding.out(), hiding.assignment.stage, /*is_sealed=*/false);
-  const Attempt attempt =
-      read_attempt(project().stage("1"), [&](const fs::path&) { return path("ann"); });
+  const Attempt attempt = read_folder(project().stage("1"), path("ann"));
   const GradingOptions visible{.tests = hiding.tests.visible};
   results.save(attempt, visible, scoring(30, "1a"));
 
@@ -270,7 +263,7 @@ TEST_F(TermTest, HandingInAClassmatesRepositoryMakesNoTeam) {
   const Job both = job_on(20);
   write_with_folders(path("list"), fmt::format("ann {0}\neve {0}\n", path("ann").string()));
 
-  grade(both);
+  close(both);
   EXPECT_HAS(read("gradebook.csv"), "\nann,40,100,0,final\neve,0,0,0,final\n");
   EXPECT_HAS(read("reasons.csv"), "has the same repository as ann");
   EXPECT_LACKS(read("echo/students/ann.html"), "Misconduct");
@@ -285,12 +278,13 @@ TEST_F(TermTest, ACompileErrorInAnUnassignedPartIsNoFinalZero) {
   for (const std::string name : {"ann", "bob"}) {
     const std::string part = name == "ann" ? "1a" : "1b";
     push(name.c_str(), 6, part.c_str(), 1);
-    results.save(read_attempt(project().stage("1"), [&](const fs::path&) { return path(name); }),
-                 {}, {{}, {.problem = "x", .has_compile_error = true, .broken_folder = part}});
+    results.save(read_folder(project().stage("1"), path(name)), {},
+                 {{}, {.problem = "x", .has_compile_error = true, .broken_folder = part}});
   }
 
   grade_class(project(), echo);
   EXPECT_HAS(read("gradebook.csv"), "\nann,0,0,0,final\nbob,,,0,echo is pending\n");
+  EXPECT_HAS(read("reasons.csv"), "may belong to another assignment");
 }
 
 TEST_F(TermTest, ACorrectionAlwaysReachesItsStudent) {
@@ -301,14 +295,6 @@ TEST_F(TermTest, ACorrectionAlwaysReachesItsStudent) {
   listed.insert("dan");  // whose repository does not exist
   EXPECT_HAS(grade_on(20), "the correction gives 0 points, but the tests give 10: cem");
   EXPECT_HAS(read("gradebook.csv"), "\nann,30,75,0,final\ncem,0,0,0,final\ndan,20,50,0,final\n");
-}
-
-TEST_F(TermTest, MisspelledNamesAreReported) {
-  set_course("due: 2027-02-07, teams: [[ann, cen]], extensions: {Anne: 2027-02-09}");
-  push("ann", 6, "1a", 10);
-  const std::string warnings = grade_on(20);
-  EXPECT_HAS(warnings, "check their names: cen\n");
-  EXPECT_HAS(warnings, "no student named \"Anne\"");
 }
 
 TEST_F(TermTest, TheCodeThatCountsIsExamined) {

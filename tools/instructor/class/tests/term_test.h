@@ -38,6 +38,38 @@ class TermTest : public testing::Test, public Term {
     return testing::internal::GetCapturedStderr();
   }
 
+  /// Like grade_on(), but then closes the assignment.
+  std::string close_on(int day, const char* name = "echo") const {
+    std::string warnings = grade_on(day, name);
+    Job closing = job_on(day, name);
+    closing.closes = true;
+    EXPECT_NO_THROW(grade(closing));
+    return warnings;
+  }
+
+  /// Records the listed repositories at the deadline, which is noon in UTC.
+  void snapshot_on(int day) const {
+    Job snapshot = job_on(day);
+    snapshot.snapshot_only = true;
+    grade_class(project(), snapshot);
+  }
+
+  /// Returns the student's points and status for echo, as in "30 final".
+  std::string echo_of(const std::string& student) const {
+    for (const std::string& row : lab::lines_of(read("reasons.csv"))) {
+      const std::string key = student + ",echo,";
+      if (!row.starts_with(key)) continue;
+      const std::string points = row.substr(key.size(), row.find(',', key.size()) - key.size());
+      return (points.empty() ? "" : points + " ") + row.substr(row.rfind(',') + 1);
+    }
+    return "no row";
+  }
+
+  /// Returns the message with which a run on February 20 fails, or "".
+  std::string error_in(const char* name = "echo") const {
+    return error_of<lab::Failure>([&] { grade(job_on(20, name)); });
+  }
+
   void export_on(int day) const {
     fs::last_write_time(path("mail/submission_metadata.yml"),
                         std::chrono::file_clock::from_sys(noon(day)));

@@ -46,22 +46,5 @@ TEST_F(TermTest, AnUpdateThatChangesNoCodeKeepsTheGrades) {
   EXPECT_LACKS(grade_on(20, "store"), "have changed");
 }
 
-TEST_F(TermTest, ScoresFromAnEarlierVersionStillCount) {
-  const std::string hash = push("ann", 6, "1a", 30);
-  grade_on(20);
-
-  const Job echo = job_on(20);
-  nlohmann::json old = {{"grader", ""}, {"safety_cap", 70}};
-  for (const plan::Timestamp cutoff : echo.assignment.cutoffs_for({"ann"})) {
-    const std::string id = fmt::format("{} {} {} 1a=40", cutoff.time_since_epoch().count(),
-                                       path("ann").string(), hash);
-    old["versions"][id] = {{"points", 25}, {"has_result", true}, {"commit", hash}};
-  }
-  write_with_folders(path("results/_records/scores/echo.json"), old.dump());
-
-  grade_on(21, "store");
-  EXPECT_HAS(read("gradebook.csv"), "\nann,25,0,31.25,0,final\n");
-}
-
 }  // namespace
 }  // namespace octet::classroom

@@ -1,4 +1,4 @@
-#include "tools/instructor/class/reports/roster.h"
+#include "tools/instructor/class/reports/class_results.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -6,8 +6,9 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <utility>
 
+#include "tools/instructor/class/grading/results_folder.h"
+#include "tools/instructor/class/reports/student_page.h"
 #include "tools/shared/system/files.h"
 
 namespace octet::classroom {
@@ -45,31 +46,79 @@ void count_failure(const GradedStudent& student, const TestResult& test, HardTes
   hard.result = &test;
 }
 
+/// Returns the student's versions that have run all tests, up to the one that determines the grade.
+std::vector<Version> attempts_of(const TeamWork& work, const GradebookEntry& entry,
+                                 const VersionScores& scores) {
+  std::vector<Version> attempts;
+  for (const Version& version : work.versions) {
+    const auto found = scores.find(version.id);
+    if (found == scores.end() || found->second.is_upper_bound) continue;
+    const RawScore& score = found->second;
+
+    // Commits that differ only in irrelevant files are a single attempt.
+    if (!attempts.empty() && !score.commit.empty() && scores.at(attempts.back().id).file == score.file)
+      attempts.pop_back();
+    attempts.push_back(version);
+
+    const bool counts = entry.score && !score.file.empty() && entry.score->file == score.file &&
+                        entry.score->commit == score.commit;
+    if (counts) break;
+  }
+  return attempts;
+}
+
+void add_attempt(const RawScore& score, const RawScores& all, const std::filesystem::path& folder,
+                 GradedStudent& graded) {
+  const bool has_run = !score.file.empty();
+  graded.student.attempts.push_back({.remarks = score.remarks,
+                                     .signs = score.signs,
+                                     .problem = has_run ? "" : score.problem,
+                                     .ungraded = score.ungraded});
+  graded.grades.push_back(has_run ? load_results(folder / score.file, all.safety_cap)
+                                        .value_or(without_tests("its results have been deleted"))
+                                  : without_tests(score.problem));
+}
+
+/// Leaves out any tests that have since been hidden or removed.
+std::optional<AttemptResults> feedback_for(const RawScore& score, const RawScores& all,
+                                           const std::filesystem::path& folder) {
+  if (score.feedback_file.empty()) return std::nullopt;
+  std::optional<AttemptResults> feedback = load_results(folder / score.feedback_file, all.safety_cap);
+  if (!feedback) return std::nullopt;
+
+  std::erase_if(feedback->tests,
+                [&](const TestResult& test) { return !all.visible_tests.contains(test.name); });
+  return feedback;
+}
+
 }  // namespace
 
-void apply_entry(const GradebookEntry& entry, GradedStudent& graded) {
-  graded.entry = entry;
-  const std::vector<Attempt> attempts = std::exchange(graded.student.attempts, {});
-  const std::vector<AttemptResults> grades = std::exchange(graded.grades, {});
+Class load_class(const plan::Assignment& assignment, const plan::Names& students, const Books& books,
+                 const std::filesystem::path& folder) {
+  const RawScores& scores = books.scores.at(assignment.name);
+  Class all{.stage = assignment.stage,
+            .withholds_tests = scores.withholds_tests,
+            .assignment = assignment.name};
 
-  for (std::size_t i = 0; i < grades.size(); ++i) {
-    // Commits that differ only in irrelevant files are a single attempt.
-    if (i > 0 && !attempts[i].commit.empty() && grades[i].file == grades[i - 1].file) {
-      graded.student.attempts.pop_back();
-      graded.grades.pop_back();
+  for (const std::string& name : students) {
+    const TeamWork work = work_of(name, assignment, books.records, scores);
+    GradedStudent graded{.student = {.name = name, .team = work.team},
+                         .entry = books.gradebook.entry(name, assignment.name),
+                         .free_days = free_days_section(books.gradebook, name)};
+
+    for (const Version& version : attempts_of(work, graded.entry, scores.versions)) {
+      add_attempt(scores.versions.at(version.id), scores, folder, graded);
+      graded.version = version;
     }
-    graded.student.attempts.push_back(attempts[i]);
-    graded.grades.push_back(grades[i]);
-
-    const bool counts = entry.score && !entry.score->file.empty() &&
-                        entry.score->file == grades[i].file &&
-                        entry.score->commit == attempts[i].commit;
-    if (counts) return;
+    if (graded.grades.empty()) {
+      graded.student.attempts.emplace_back();
+      graded.grades.push_back(without_tests("we have no gradable submission"));
+    } else if (scores.withholds_tests) {
+      graded.feedback = feedback_for(scores.versions.at(graded.version.id), scores, folder);
+    }
+    all.students.push_back(std::move(graded));
   }
-
-  if (!grades.empty()) return;
-  graded.student.attempts.emplace_back();
-  graded.grades.push_back(without_tests("we have no gradable submission"));
+  return all;
 }
 
 std::vector<HardTest> hard_tests(const Class& all) {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/instructor/class/gradebook/gradebook.h"
+#include "tools/instructor/class/reports/books.h"
 #include "tools/instructor/class/grading/attempt_results.h"
 #include "tools/instructor/class/submissions/handed_in.h"
 
@@ -17,6 +17,7 @@ struct GradedStudent {
   GradebookEntry entry = {};
   std::optional<AttemptResults> feedback = {};  // results from before any hidden test ran
   std::string free_days = {};                   // see free_days_section()
+  Version version = {};                         // the one that the last attempt comes from
 
   const AttemptResults& grade() const { return grades.back(); }
   double score() const { return grade().score().value(); }
@@ -25,10 +26,6 @@ struct GradedStudent {
   bool is_pending() const { return !entry.points; }
 };
 
-/// Stores the gradebook entry in `graded` and drops any attempts after the one that determines the
-/// grade.
-void apply_entry(const GradebookEntry& entry, GradedStudent& graded);
-
 struct Class {
   lab::StageFolder stage;
   std::vector<GradedStudent> students = {};
@@ -36,7 +33,13 @@ struct Class {
   bool withholds_tests = false;  // if set, student reports show only points and `feedback`
   std::vector<std::string> released_code = {};  // ignored by the similarity check
   bool wants_oral_sheets = false;
+  std::string assignment = {};
 };
+
+/// Loads the test results behind these students' entries from the term's `folder`. Their attempts
+/// lack the files.
+Class load_class(const plan::Assignment& assignment, const plan::Names& students, const Books& books,
+                 const std::filesystem::path& folder);
 
 /// Failure statistics for a test that some students fail.
 struct HardTest {

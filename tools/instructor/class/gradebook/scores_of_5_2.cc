@@ -1,4 +1,4 @@
-#include "tools/instructor/class/gradebook/old_scores.h"
+#include "tools/instructor/class/gradebook/scores_of_5_2.h"
 
 #include <algorithm>
 

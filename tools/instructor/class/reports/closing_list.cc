@@ -1,0 +1,66 @@
+#include "tools/instructor/class/reports/closing_list.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace octet::classroom {
+namespace {
+
+void add(const std::string& text, const WaitingStudent& student, ClosingSection& section) {
+  auto item = std::ranges::find(section.items, text, &ClosingItem::text);
+  if (item == section.items.end()) item = section.items.insert(item, {text});
+  if (item->students.empty() || item->students.back().name != student.name)
+    item->students.push_back(student);
+}
+
+}  // namespace
+
+bool is_on_closing_list(const GradebookEntry& entry) {
+  return entry.is_blocked || !entry.questions.empty();
+}
+
+ClosingList closing_list(const plan::ByStudent<GradebookEntry>& entries) {
+  // The first three are in the order of Question::Kind.
+  ClosingList list = {{"Absent"},
+                      {"Dates that we couldn't verify"},
+                      {"Changes that we didn't grade"},
+                      {"No score yet, even after closing"}};
+
+  for (const auto& [name, entry] : entries) {
+    if (entry.is_blocked) add(entry.waits_for, {name, std::nullopt}, list.back());
+    for (const Question& question : entry.questions)
+      add(question.text, {name, entry.points_if_closed},
+          list.at(static_cast<std::size_t>(question.kind)));
+  }
+
+  std::erase_if(list, [](const ClosingSection& section) { return section.items.empty(); });
+  return list;
+}
+
+std::string closing_advice(const ClosingList& list) {
+  if (!list.front().items.front().students.front().points) return {};
+  return "Collect what is missing, and add a correction where you disagree.\n"
+         "To confirm the points in parentheses, repeat the command with --close.";
+}
+
+std::string as_text(const ClosingList& list, const std::string& assignment) {
+  if (list.empty()) return {};
+
+  std::string text = fmt::format("\nThese grades of {} wait for you:\n", assignment);
+  for (const ClosingSection& section : list) {
+    text += "\n" + section.title + "\n";
+    for (const ClosingItem& item : section.items) {
+      std::vector<std::string> names;
+      for (const auto& [name, points] : item.students)
+        names.push_back(points ? fmt::format("{} ({})", name, *points) : name);
+      text += fmt::format("  {}\n    {}\n", fmt::join(names, ", "), item.text);
+    }
+  }
+
+  const std::string advice = closing_advice(list);
+  return advice.empty() ? text : text + "\n" + advice + "\n";
+}
+
+}  // namespace octet::classroom
