@@ -23,7 +23,7 @@ class FreshTree {
   FreshTree() {
     copy("lab");
     for (const fs::path tool : {"repair-build", "install", "progress.sh", "build-jobs",
-                                "ssh-advice", "help", "released.txt"}) {
+                                "ssh-advice", "without-servers", "help", "released.txt"}) {
       copy("tools" / tool);
     }
     write("tools/packages/build.txt", "bash\n");
@@ -291,6 +291,20 @@ TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
   tree.needs_package("build");
   const std::string built = tree.lab({"view", "1"}).output;
   EXPECT_EQ(built.find("configuring failed"), std::string::npos) << built;
+}
+
+TEST(Launcher, InstallsOptionalPackagesWithoutTheirServices) {
+  const FreshTree tree;
+  tree.needs_package("book");
+  tree.fake_program("apt-cache", "echo octet-no-such-package");
+
+  // Like a package's script, this looks for the program that starts a service in APT's PATH.
+  tree.fake_program("apt-get", R"sh(readlink "$(PATH=${2#DPkg::Path=} command -v invoke-rc.d)")sh");
+  const std::string output = tree.lab({"book"}).output;
+
+  // Without root, we only print the command.
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "tools/without-servers",
+                      output + tree.read(".lab/build.log"));
 }
 
 TEST(Launcher, BuildsWithoutClangAndLld) {

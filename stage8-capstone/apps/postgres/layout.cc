@@ -68,7 +68,8 @@ std::string random_password() {
 
 void Layout::prepare(const fs::path& data) {
   if (program("postgres").empty()) {
-    throw std::runtime_error("PostgreSQL is missing; install it: sudo apt-get install postgresql");
+    throw std::runtime_error(
+        "PostgreSQL is missing; install it: sudo tools/without-servers apt-get install postgresql");
   }
 
   const bool is_root = geteuid() == 0;

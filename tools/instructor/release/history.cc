@@ -101,7 +101,7 @@ std::set<std::string> uncommitted(const Git& git) {
 void begin_history(const lab::Project& project, const fs::path& tree, const Contents& contents) {
   const Git git(tree);
   git({"init", "--quiet", "--template=", "--initial-branch=main"});
-  git({"add", "--all"});
+  git({"add", "--all", "--force"});  // a listed handout may match our .gitignore
   git({"commit", "--quiet", "--message", message_of(itemized(project.stages(), contents))});
 }
 
@@ -132,7 +132,7 @@ Draft draft_release(const lab::Project& project, const fs::path& course, const f
   const std::string last = last_release(course);
   const TemporaryFolder folder;
   const Git git(course, tree, folder.path() / "index");
-  git({"add", "--all"});
+  git({"add", "--all", "--force"});
 
   Draft draft;
   if (!correct_starters) {

@@ -137,6 +137,22 @@ TEST(Release, IgnoresGitConfigExceptTheIdentity) {
   EXPECT_FALSE(fixture.has(".git/hooks"));
 }
 
+TEST(Release, AListedHandoutIsCommittedEvenIfGitIgnoresIt) {
+  const ReleaseFixture fixture;
+  const fs::path list = "tools/released.txt";
+  fixture.write(list, read_file(fixture.project().root() / list) + "1 ./ one.csv\n2 ./ two.csv\n");
+  fixture.write("one.csv", "");
+  fixture.write("two.csv", "");
+  fixture.commit();
+  fixture.write(".gitignore", "/build/\n/*.csv\n");
+  fixture.commit();
+
+  fixture.release({.through = 1});
+  EXPECT_EQ(Git(fixture.course())({"ls-files", "*.csv"}), "one.csv");
+  merge(fixture.course(), fixture.draft({.through = 2}));
+  EXPECT_EQ(Git(fixture.course())({"ls-files", "*.csv"}), "one.csv\ntwo.csv");
+}
+
 TEST(Release, HintsCanBeLeftOut) {
   const ReleaseFixture fixture;
   fixture.release({.through = 1, .has_hints = false});
