@@ -26,7 +26,8 @@ with tempfile.TemporaryDirectory() as folder:
     results = Path(folder, "results.json")
     options = [word for part in parts for word in ("--part", part)]
     timeout = ["timeout", "--signal=INT", "--kill-after=15", f"{MAX_MINUTES}m"]
-    status = subprocess.run([*timeout, "./lab", "grade", parts[0][0], *options, "--json", results]).returncode
+    command = [*timeout, "./lab", "grade", parts[0][0], *options, "--json", str(results)]
+    status = subprocess.run(command, check=False).returncode
     if status == TIMED_OUT:
         print(f"::warning::Grading stopped after {MAX_MINUTES} minutes, and unfinished tests earned no points.")
     report = json.loads(results.read_text() or "{}") if results.exists() else {}
