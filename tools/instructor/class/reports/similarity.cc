@@ -17,8 +17,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// We calibrated these thresholds on independent solutions, which shared up to 56% of a small part
-// (but under 300 tokens), up to 21% of a large one, and passages of about 100 tokens.
+// We calibrated these thresholds on 17 solutions that models wrote, which shared up to 56% of a
+// small part (but under 300 tokens), up to 21% of a large one, and passages of about 100 tokens.
 constexpr std::size_t min_tokens = 200;  // shorter code can be identical by chance
 constexpr std::size_t small_part = 900;  // in tokens
 constexpr std::size_t long_passage = 200;
