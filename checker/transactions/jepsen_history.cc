@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "checker/transactions/jepsen_steps.h"
@@ -90,6 +91,7 @@ class Pairing {
       throw ParseError("a :value must be a list of steps, such as [[:append :x 1] [:r :y nil]]");
     }
 
+    if (is_new && !entry.is("invoke")) check_has_no_call(entry);
     if (is_new) begin(client, entry);
     if (!entry.is("invoke")) end(client, std::move(entry));
   }
@@ -112,6 +114,16 @@ class Pairing {
     std::size_t last_return = 0;
   };
 
+  /// A history can omit calls, but a return with the steps of another process's open call suggests
+  /// a wrong :process. We would count that transaction twice and forget when it began.
+  void check_has_no_call(const StepsEntry& entry) const {
+    for (const std::size_t index : open_) {
+      const std::vector<Step>& steps = history_[index].steps;
+      if (steps.empty() || !std::ranges::equal(steps, entry.steps, is_same_request)) continue;
+      throw ParseError("this process has no open call, but another one has called these steps");
+    }
+  }
+
   void begin(Client& client, const StepsEntry& entry) {
     if (client.open.size() == max_open_calls) {
       throw ParseError(
@@ -120,6 +132,7 @@ class Pairing {
 
     const auto number = integer_of(entry.index.value_or(Form())).value_or(now_ - 1);
     client.open.push_back(history_.size());
+    open_.insert(history_.size());
     history_.push_back({.client = client.id,
                         .called = entry.is("invoke") ? now_ : client.last_return + 1,
                         .steps = entry.steps,
@@ -142,6 +155,7 @@ class Pairing {
       throw ParseError("a return must have the same steps as its call, except for the results");
     }
 
+    open_.erase(*call);
     client.open.erase(call);
     client.last_return = now_;
     transaction.returned = now_;
@@ -159,6 +173,7 @@ class Pairing {
   Chronology chronology_;
   Transactions history_;
   std::unordered_map<std::string_view, Client> clients_;
+  std::set<std::size_t> open_;  // of all clients
   std::size_t now_ = 0;
 };
 

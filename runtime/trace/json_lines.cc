@@ -10,6 +10,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/json_limits.h"
+#include "runtime/trace/whole_number.h"
 
 namespace octet::trace {
 namespace {
@@ -124,9 +125,9 @@ template <class Number>
 Number number_in(const json& fields, const char* name) {
   const auto value = fields.find(name);
   if (value == fields.end()) return 0;
-  if (value->is_number_unsigned() && std::in_range<Number>(value->get<std::uint64_t>())) {
-    return value->get<Number>();
-  }
+
+  const std::optional<std::uint64_t> number = whole_number(*value);
+  if (number && std::in_range<Number>(*number)) return static_cast<Number>(*number);
   throw std::invalid_argument(fmt::format("\"{}\" must be a whole number from 0 to {}", name,
                                           std::numeric_limits<Number>::max()));
 }
@@ -229,7 +230,9 @@ Trace read_json_lines(std::istream& in) {
       throw ParseError(fmt::format("line {} follows the end of the trace", number));
     }
   } catch (const json::exception& error) {
-    throw ParseError(fmt::format("line {} of the trace: {}", number, error.what()));
+    const std::string_view problem = error.what();  // begins with "[json.exception...] "
+    throw ParseError(
+        fmt::format("line {} of the trace:{}", number, problem.substr(problem.find(']') + 1)));
   } catch (const std::invalid_argument& error) {
     throw ParseError(fmt::format("line {} of the trace: {}", number, error.what()));
   }

@@ -173,6 +173,7 @@ TEST(Subcommands, NameTheLimitThatAFileExceeds) {
   terminal.write("aliases",
                  "a: &a [" + std::string(1'000, ',') + "]\n" +
                      fmt::format("b: [{}]", fmt::join(std::vector<std::string>(1'000, "*a"), ",")));
+  terminal.write("comma", ",\n");
   terminal.write("cycle", "a: &a [*a]");
   terminal.write("spaces", std::string(1'000'000, ' '));
   ASSERT_EQ(terminal.shell("truncate -s 3G huge"), "0 ");
@@ -189,6 +190,7 @@ TEST(Subcommands, NameTheLimitThatAFileExceeds) {
       {{"hint", "--results", "huge"}, "2 lab: huge is too large; the limit is 50 MB"},
       {{"plan", "--course", "aliases"}, "aliases:2: the file is too large with its aliases"},
       {{"plan", "--course", "cycle"}, "cycle:1: this alias refers to a value that contains it"},
+      {{"plan", "--course", "comma"}, "comma:1: this is not valid YAML"},
       {{"plan", "--course", "huge"}, "huge is larger than the limit of 2 MB"},
       {{"certificates", "huge"}, "huge is larger than the limit of 16 MB"}};
   for (const auto& [words, answer] : cases) EXPECT_TRUE(has(terminal.lab(words), answer));

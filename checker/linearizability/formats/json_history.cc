@@ -12,6 +12,7 @@
 #include "runtime/contains.h"
 #include "runtime/text/json_limits.h"
 #include "runtime/trace/history.h"
+#include "runtime/trace/whole_number.h"
 
 namespace octet::checker {
 namespace {
@@ -25,7 +26,7 @@ const json& field(const json& fields, const char* name) {
 }
 
 std::uint64_t number(const json& value, const char* name) {
-  if (value.is_number_unsigned()) return value.get<std::uint64_t>();
+  if (const auto whole = trace::whole_number(value)) return *whole;
   throw ParseError(fmt::format("\"{}\" must be a whole number", name));
 }
 

@@ -119,7 +119,7 @@ TEST(Evidence, OfAJepsenHistory) {
 TEST(Evidence, OfAJsonHistory) {
   const std::string get = R"("op":"Get","result":{"value":"a"},)";
   const std::pair<std::string, std::string> cases[] = {
-      {get + R"("return":4,"arguments":{"key":"x"},"node":"n1")", "yes"},
+      {get + R"("return":4.0,"arguments":{"key":"x"},"node":"n1")", "yes"},
       {get + R"("returned":4,"arguments":{"key":"x"})", "line 3: the outcome is \"ok\", but"},
       {get + R"("return":4,"args":{"key":"x"})", "line 3: the field \"args\" is unknown"},
       {get + R"("return":4,"arguments":{"Key":"x"})", "line 3: Get has the unknown argument"},
@@ -157,6 +157,8 @@ TEST(Evidence, OfTransactions) {
       {"\n{:type :ok, :value [[:r x]]}", "line 2: the :value of :ok must repeat the steps"},
       {"\n{:process :a, :type :ok, :value [[:get x 7]]}", "line 2: a :value must be a list"},
       {"\n{:process 2, :index 0, :type :ok, :value []}", "line 2: :index 0 comes after :index 5"},
+      {"{:process 1, :type :invoke, :value [[:w x 2]]}\n{:process 2, :type :ok, :value [[:w x 2]]}",
+       "line 2: this process has no open call"},
       {"\n{:process :clock, :type :info, :f :bump, :value 7}", "none"}};
   for (const auto& [rest, problem] : cases) {
     EXPECT_TRUE(begins(problem_with_transactions(first + rest), problem));

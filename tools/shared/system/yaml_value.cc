@@ -3,6 +3,7 @@
 #include <yaml-cpp/eventhandler.h>
 
 #include <sstream>
+#include <utility>
 
 #include "tools/shared/system/text_file.h"
 
@@ -21,7 +22,13 @@ class LimitChecker : public YAML::EventHandler {
   LimitChecker(std::string file, std::size_t max_bytes)
       : file_(std::move(file)), max_bytes_(max_bytes) {}
 
-  void OnDocumentStart(const YAML::Mark&) override { ++documents_; }
+  void OnDocumentStart(const YAML::Mark& mark) override {
+    // At a stray comma, yaml-cpp reports empty documents forever.
+    if (std::exchange(document_position_, mark.pos) == mark.pos) {
+      fail(mark, "this is not valid YAML: unexpected character");
+    }
+    ++documents_;
+  }
   void OnDocumentEnd() override {}
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -87,6 +94,7 @@ class LimitChecker : public YAML::EventHandler {
   std::string file_;
   std::size_t max_bytes_;
   std::size_t documents_ = 0;
+  int document_position_ = -1;
   std::size_t bytes_ = 0;
   std::vector<Collection> open_;
   std::map<YAML::anchor_t, std::size_t> sizes_;  // of the anchors whose values are complete
