@@ -15,6 +15,7 @@ set(readers
   checker/transactions/jepsen_history.cc
   checker/transactions/jepsen_steps.cc
   checker/transactions/trace_history.cc
+  runtime/codec/id_text.cc
   runtime/codec/json.cc
   runtime/text/description.cc
   runtime/text/untrusted_text.cc

@@ -6,7 +6,6 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "runtime/cluster/setup.h"
 #include "runtime/parse.h"
 
 namespace octet::cluster {

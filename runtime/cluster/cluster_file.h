@@ -10,6 +10,11 @@ namespace octet::cluster {
 
 constexpr int max_nodes = 9;
 
+/// Number of consecutive ports reserved for each node that has an explicit address. In order, they
+/// are the node's peer port, the peer port of a colocated gateway or controller, the control ports
+/// of those two processes, and the operator's port. Other machines need only the first two.
+constexpr int ports_per_node = 5;
+
 struct ClusterFile {
   std::map<int, net::Address> addresses;
   std::map<int, int> gateway_ids;  // node -> id of its gateway, if the file specifies one

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/cluster/cluster_file.h"
 #include "runtime/net/address.h"
 #include "runtime/process/fleet.h"
 
@@ -66,11 +67,6 @@ struct Setup {
   std::string serve_host = {};              // bind address for client ports; empty means loopback
   bool is_open = false;                     // allows a non-loopback `serve_host`
 };
-
-/// Number of consecutive ports reserved for each node that has an explicit address. In order, they
-/// are the node's peer port, the peer port of a colocated gateway or controller, the control ports
-/// of those two processes, and the operator's port. Other machines need only the first two.
-constexpr int ports_per_node = 5;
 
 /// Whether some nodes run on other machines. If so, each machine runs its own gateway to avoid a
 /// single point of failure. The exception is a gateway without a client port, which runs only on

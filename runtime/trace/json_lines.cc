@@ -114,22 +114,34 @@ json parse(const std::string& line, std::size_t number) {
   }
 }
 
-template <class Id>
-std::vector<Id> ids_of(const json& head, const char* field) {
-  const auto numbers = head.value(field, std::vector<std::uint32_t>());
-  return std::vector<Id>(numbers.begin(), numbers.end());
-}
-
-/// Returns 0 for a missing field. The library's conversion would round or wrap an invalid number.
+/// Converts a value of the field `name`. The library would round or wrap an invalid number.
 template <class Number>
-Number number_in(const json& fields, const char* name) {
-  const auto value = fields.find(name);
-  if (value == fields.end()) return 0;
-
-  const std::optional<std::uint64_t> number = whole_number(*value);
+Number to_number(const json& value, const char* name) {
+  const std::optional<std::uint64_t> number = whole_number(value);
   if (number && std::in_range<Number>(*number)) return static_cast<Number>(*number);
   throw std::invalid_argument(fmt::format("\"{}\" must be a whole number from 0 to {}", name,
                                           std::numeric_limits<Number>::max()));
+}
+
+/// Returns 0 for a missing field.
+template <class Number>
+Number number_in(const json& fields, const char* name) {
+  return fields.contains(name) ? to_number<Number>(fields[name], name) : 0;
+}
+
+template <class Number>
+std::vector<Number> numbers_in(const json& fields, const char* name) {
+  std::vector<Number> numbers;
+  for (const json& value : fields.value(name, json::array())) {
+    numbers.push_back(to_number<Number>(value, name));
+  }
+  return numbers;
+}
+
+template <class Id>
+std::vector<Id> ids_of(const json& head, const char* field) {
+  const auto numbers = numbers_in<std::uint32_t>(head, field);
+  return std::vector<Id>(numbers.begin(), numbers.end());
 }
 
 Event::Kind kind_in(const json& fields) {
@@ -161,7 +173,7 @@ Event read_event(const json& fields, std::uint64_t number) {
 
 /// There has been only one version so far. Any migration belongs here and in read_event().
 Trace read_head(const json& head) {
-  const int version = head.is_object() ? head.value("octet_trace", 0) : 0;
+  const int version = number_in<int>(head, "octet_trace");
   if (version == 0) throw ParseError("not a trace file: the first line lacks \"octet_trace\"");
   if (version != format_version) {
     throw ParseError(fmt::format("this trace has version {}; this program reads version {}",
@@ -170,17 +182,17 @@ Trace read_head(const json& head) {
 
   Trace trace{.title = head.value("title", ""),
               .world = head.value("world", ""),
-              .seed = head.value("seed", std::uint64_t{0}),
+              .seed = number_in<std::uint64_t>(head, "seed"),
               .violation = head.value("violation", ""),
               .rule = head.value("rule", ""),
               .kind = parse_failure_kind(head.value("kind", "")),
               .is_timeout = head.value("is_timeout", false),
-              .witnesses = head.value("witnesses", std::vector<std::uint64_t>()),
-              .failed_after = head.value("failed_after", std::uint64_t{0}),
+              .witnesses = numbers_in<std::uint64_t>(head, "witnesses"),
+              .failed_after = number_in<std::uint64_t>(head, "failed_after"),
               .setup = head.value("setup", ""),
               .plan = head.value("plan", std::vector<std::string>()),
               .replay = head.value("replay", ""),
-              .end = Duration(head.value("end", std::int64_t{0}))};
+              .end = Duration(number_in<std::int64_t>(head, "end"))};
 
   Mentions& about = trace.violation.mentions;
   about.values = head.value("violation_values", std::vector<std::string>());

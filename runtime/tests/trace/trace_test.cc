@@ -81,6 +81,8 @@ TEST(Trace, RejectsWhatItWouldMisread) {
             "line 2 of the trace: expected event 1, but found event 2");
   EXPECT_EQ(problem_with(R"({"at":0,"kind":"call","node":-1})"),
             "line 2 of the trace: \"node\" must be a whole number from 0 to 4294967295");
+  EXPECT_EQ(problem_of("{\"octet_trace\":4294967297}\n"),
+            "line 1 of the trace: \"octet_trace\" must be a whole number from 0 to 2147483647");
   EXPECT_EQ(problem_of(file_of(Trace()) + file_of(Trace())), "line 3 follows the end of the trace");
 }
 

@@ -41,7 +41,8 @@ DealtBug read_bug(const std::string& folder, const lab::YamlValue& bug) {
 }  // namespace
 
 std::vector<Hand> read_key(const std::filesystem::path& file) {
-  const lab::YamlValue key = lab::YamlValue::load(file);
+  constexpr std::size_t max_bytes = 20'000'000;  // a student takes about 350
+  const lab::YamlValue key = lab::YamlValue::load(file, max_bytes);
   check_version(key);
 
   std::vector<Hand> hands;

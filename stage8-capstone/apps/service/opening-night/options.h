@@ -4,10 +4,16 @@
 #include <filesystem>
 #include <optional>
 
+#include "runtime/support/exit_status.h"
+
 namespace octet::service::app::night {
 
 /// The values are the exit statuses of `./lab up 8 --night`.
-enum class Outcome : std::uint8_t { clean = 0, wrong = 1, no_result = 3 };
+enum class Outcome : std::uint8_t {
+  clean = exit_status::success,
+  wrong = exit_status::failure,
+  no_result = exit_status::no_result
+};
 
 struct NightOptions {
   bool is_from_terminal = false;      // run one night at once, print its verdict and exit
