@@ -99,6 +99,7 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
 
   const std::string_view path = split_target(request.target).first;
   if (path == "/") co_return html_response(dashboard_page);
+  if (path == "/state" && !fleet_.has_seen_all()) co_return http::Response{.status = 503};
   if (path == "/state") co_return json_response(state(viewer));
   if (path == "/books/timeline.svg") co_return svg_response(books_.timeline());
   if (path == "/night/receipt.html" && !night_.receipt().empty()) {

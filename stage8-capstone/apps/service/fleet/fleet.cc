@@ -33,13 +33,20 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config)
   ask_supervisor({});
   was_running_ = !processes_.empty();
 
-  for (const Server& server : initial_servers(config_)) add(server);
+  if (config_.is_night_only) choose_empty_night_hall();
+  for (const Server& server : plan_servers()) add(server);
   for (int i = 1; i <= max_frontends; ++i) {
     const Server server = frontend_server(config_, i);
     if (processes_.contains(server.name) && !find(server.name)) add(server);
   }
 
-  if (std::ranges::any_of(std::views::values(processes_), &ProcessState::is_for_night)) end_night();
+  const bool finds_night = was_running_ && std::ranges::any_of(std::views::values(processes_),
+                                                               &ProcessState::is_for_night);
+  if (finds_night) end_night();
+}
+
+bool Fleet::has_seen_all() const {
+  return config_.starts_servers || std::ranges::all_of(servers_, &Server::is_probed);
 }
 
 void Fleet::refresh() {
@@ -171,9 +178,7 @@ void Fleet::restart_without_data() {
 
 void Fleet::begin_night() {
   kill_all();
-  remove_all(config_.night());
-  create_directories(config_.night());
-  is_night_ = true;
+  choose_empty_night_hall();
   start_all();
 }
 
@@ -241,6 +246,19 @@ void Fleet::start(Server& server) {
                   .is_for_night = is_night_});
 }
 
+void Fleet::choose_empty_night_hall() {
+  remove_all(config_.night());
+  create_directories(config_.night());
+  is_night_ = true;
+}
+
+/// Returns the initial servers, with commands that point to the current hall.
+std::vector<Server> Fleet::plan_servers() const {
+  FleetConfig hall = config_;
+  if (is_night_) hall.data = config_.night();
+  return initial_servers(hall);
+}
+
 void Fleet::kill_all() {
   for (const auto& server : servers_) apply_action("kill", server->name);
   ++hall_id_;
@@ -248,9 +266,7 @@ void Fleet::kill_all() {
 
 void Fleet::start_all() {
   // Only frontends can have been added, and they keep no data.
-  FleetConfig hall = config_;
-  if (is_night_) hall.data = config_.night();
-  for (const Server& planned : initial_servers(hall)) {
+  for (const Server& planned : plan_servers()) {
     if (const std::shared_ptr<Server> server = find(planned.name))
       server->command = planned.command;
   }

@@ -26,6 +26,9 @@ class Fleet {
   /// Whether an earlier dashboard of the same supervisor has started the servers.
   bool was_running() const { return was_running_; }
 
+  /// Whether we know of each server if it is up, which takes a moment if someone else runs them.
+  bool has_seen_all() const;
+
   /// Tells the supervisor that the dashboard has started, so that it will be restarted if it ends.
   void announce() { ask_supervisor({.action = ProcessAction::announce}); }
 
@@ -94,6 +97,8 @@ class Fleet {
   std::shared_ptr<Server> find(const std::string& name) const;
   void add(Server server);
   void start(Server& server);
+  void choose_empty_night_hall();
+  std::vector<Server> plan_servers() const;
   void kill_all();
   void start_all();
   void ask_supervisor(const ProcessRequest& request);

@@ -42,6 +42,7 @@ asio::awaitable<void> probe(std::shared_ptr<Server> server) {
   const net::Address address = server->address();
   for (;;) {
     server->process.is_up = (co_await net::connect(address, connect_timeout)).has_value();
+    server->is_probed = true;
     co_await wait_for(probe_interval);
   }
 }

@@ -38,6 +38,7 @@ struct Server {
   bool is_idle = false;         // drained, with no requests in progress
 
   ProcessState process = {};
+  bool is_probed = false;           // at least once, by probe()
   std::string settings = {};        // the settings most recently accepted
   std::string settings_error = {};  // why the settings were rejected
 

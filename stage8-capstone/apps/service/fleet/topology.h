@@ -35,6 +35,7 @@ struct FleetConfig {
   std::string database = "store";  // or "shards" or "postgres" (ignores kv_node and kv_gateway)
 
   bool starts_servers = true;  // false if they are managed externally, as by Docker
+  bool is_night_only = false;  // the servers never open the usual hall
   bool has_netns = false;      // each server runs in a network namespace
   int port_offset = 0;         // added to every port in ports.h
 

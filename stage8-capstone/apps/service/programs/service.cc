@@ -214,6 +214,7 @@ int run(int argc, char** argv, Options& options) {
   }
 
   options.fleet.listen = options.listen;
+  options.fleet.is_night_only = options.night.is_from_terminal;
   options.fleet.certificates = options.fleet.data / "certificates";
   if (supervised->empty()) return run_supervisor(options, {argv + 1, argv + argc});
   return run_dashboard(options);
