@@ -42,6 +42,7 @@ constexpr std::string_view head = R"(<!doctype html>
   #seats .yours { background: #17693a; color: #fff; font-weight: bold; text-decoration: none; }
   #seats .unpaid { border-style: dashed; background: none; color: var(--quiet); }
   #seats .unfinished { border: 1px dashed var(--ink); background: #f3c968; color: #16191d; font-weight: bold; }
+  .note { margin-top: .6rem; }
   footer { padding-top: .6rem; border-top: 1px solid var(--shade); }
 </style>
 <header><h1>Box office</h1><p>The Octet, in concert for one night only</p></header>
@@ -126,7 +127,7 @@ std::string seat_buttons(const SeatPage& page) {
     if (state != SeatState::unpaid) continue;
 
     note =
-        R"(<p class="note">A gray seat with a dashed border is taken but unpaid. If you ordered it, )"
+        R"(<p class="note">A pale seat with a dashed border is taken but unpaid. If you ordered it, )"
         "choose it again to finish your purchase.</p>";
   }
 

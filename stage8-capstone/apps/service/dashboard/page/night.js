@@ -79,7 +79,10 @@ export function showNight({ night, books }) {
 
   announce(find('#night-status'), progress?.activity ?? result?.headline ?? '');
   const details = progress ? describeProgress(progress) : whyImpossible || describePlan(night);
-  announce(find('#night-details'), result ? '' : details);
+  announce(
+    find('#night-details'),
+    result ? 'The night had a hall of its own, and yours is back.' : details,
+  );
   showResult(result);
 
   // The night lives in the dashboard's process, and no one else would heal its faults.
