@@ -7,7 +7,7 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/.conda)  # made from environment.yml
   set(CMAKE_FIND_USE_CMAKE_SYSTEM_PATH OFF)
 endif()
 
-list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/tools/cmake)
+list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
 include(files)
 include(on_demand)
 include(toolchain)
@@ -42,7 +42,7 @@ include(grpc)
 enable_testing()
 include(tests)
 include(headers)
-add_folders(runtime checker graders)
+add_folders(runtime checker viewer graders)
 # Stages are discovered automatically so that an instructor can release one by copying the folder.
 find_files(stages RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/CMakeLists.txt)
 foreach(stage ${stages})

@@ -37,7 +37,7 @@ struct Stage {
   bool has_nodes = false;
 };
 
-/// Parses the JSON written by tools/cmake/describe.cmake, throwing if it is malformed.
+/// Parses the JSON written by cmake/describe.cmake, throwing if it is malformed.
 Stage parse_stage(const std::string& text);
 
 /// Returns the points attainable with this tree's tests, excluding challenges.

@@ -1,4 +1,4 @@
-# Folders and libraries that each part links, besides the files here (tools/cmake/grader.cmake).
+# Folders and libraries that each part links, besides the files here (cmake/grader.cmake).
 tests_use(rebalancing verdicts octet_history)
 tests_use(single-leader verdicts)
 tests_use(quorums octet_hosted_nodes)

@@ -1,4 +1,4 @@
-# Helpers that each folder's tests link, beyond their own and the top-level files (tools/cmake/grader.cmake).
+# Helpers that each folder's tests link, beyond their own and the top-level files (cmake/grader.cmake).
 tests_use(common any-log)
 tests_use(store octet_history octet_hosted_nodes)
 tests_use(reads store)

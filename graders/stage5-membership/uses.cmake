@@ -1,4 +1,4 @@
-# Helpers that tests link in addition to their own folder and this one (tools/cmake/grader.cmake).
+# Helpers that tests link in addition to their own folder and this one (cmake/grader.cmake).
 tests_use(snapshots grader4.common.helpers grader4.any-log.helpers)
 tests_use(members snapshots)
 tests_use(lifeguard swim)

@@ -1,4 +1,4 @@
-# What the tests of a folder link besides their own folder and the files beside this one (tools/cmake/grader.cmake).
+# What the tests of a folder link besides their own folder and the files beside this one (cmake/grader.cmake).
 tests_use(sets counters)
 tests_use(pbft byzantine)
 tests_use(hotstuff byzantine)

@@ -1,4 +1,4 @@
-# Extra link dependencies for each folder's tests, beyond the shared files in this folder (tools/cmake/grader.cmake).
+# Extra link dependencies for each folder's tests, beyond the shared files in this folder (cmake/grader.cmake).
 tests_use(proxy octet_http)
 tests_use(sessions octet_http)
 tests_use(observing proxy)

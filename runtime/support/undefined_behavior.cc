@@ -1,5 +1,5 @@
 // Handlers for the cheap UBSan checks that we compile into every solution
-// (tools/cmake/headers.cmake). Most are weak symbols so that a sanitizer runtime can override them.
+// (cmake/headers.cmake). Most are weak symbols so that a sanitizer runtime can override them.
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
@@ -45,7 +45,7 @@ extern "C" {
 }
 // NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)
 
-/// See tools/cmake/checked_iterators.cmake.
+/// See cmake/checked_iterators.cmake.
 extern "C" [[noreturn]] void octet_invalid_iterator() noexcept {
   std::fputs("undefined behavior: this iterator is end(), or its element was erased\n", stderr);
   std::abort();

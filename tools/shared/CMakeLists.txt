@@ -1,4 +1,4 @@
-add_folders(catalog jail replay source stubs view)
+add_folders(catalog jail replay source stubs)
 
 # What all subcommands share: the tree, its builds and grades, submissions, and the operating system.
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} project/*.cc submission/*.cc system/*.cc)

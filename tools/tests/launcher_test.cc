@@ -243,8 +243,8 @@ TEST(Connect, ACopyOfATemplateGetsAReleaseThatItHasMissed) {
 
 TEST(Launcher, ShowsATourWithoutABuild) {
   const FreshTree tree;
-  tree.copy("tools/shared/view");
-  tree.copy("tools/cmake");
+  tree.copy("viewer");
+  tree.copy("cmake");
   tree.write("stage1-sockets/lessons/1a-echo/README.md", "# 1a\n");
   EXPECT_TRUE(tree.lab({"view", "1a"}).output.starts_with("Part 1a has no tour"));
   EXPECT_EQ(tree.lab({"view", "1z"}).status, 2);
@@ -266,7 +266,7 @@ TEST(Launcher, ShowsATourWithoutABuild) {
 
 TEST(Launcher, IgnoresFilesThatAnotherBuildRemoves) {
   const FreshTree tree;
-  tree.copy("tools/shared/view");
+  tree.copy("viewer");
   tree.write("stage1-sockets/lessons/1a-echo/README.md", "# 1a\n");
 
   const std::jthread other_build([&](const std::stop_token& stop) {
@@ -327,7 +327,7 @@ TEST(FirstVerdict, WaitsForNoOtherSubcommandAndNoBench) {
   ASSERT_EQ(needed.status, 0) << needed.output;
   for (const char* const folder :
        {"bench/", "checker/", "graders/", "tools/student/chaos/", "tools/instructor/class/",
-        "tools/instructor/release/", "tools/maintainer/selftest/", "tools/shared/view/"}) {
+        "tools/instructor/release/", "tools/maintainer/selftest/", "viewer/"}) {
     EXPECT_EQ(needed.output.find(fmt::format(" -o {}", folder)), std::string::npos) << folder;
   }
 }

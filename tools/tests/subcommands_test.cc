@@ -17,7 +17,7 @@ namespace {
 /// Runs ./lab in a temporary folder containing a short trace, run.jsonl.
 class Terminal {
  public:
-  Terminal() { write("run.jsonl", read_file(OCTET_ROOT "/tools/shared/view/tests/stale.jsonl")); }
+  Terminal() { write("run.jsonl", read_file(OCTET_ROOT "/viewer/tests/stale.jsonl")); }
 
   /// Returns the exit status and the output, as in "1 lab: cannot read x". Notices about waiting
   /// for another build are removed.

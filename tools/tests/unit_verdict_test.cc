@@ -15,7 +15,7 @@ constexpr int unit_skipped = 77;
 /// Runs `program` as CTest runs a unit test, with the log in a temporary folder.
 Captured run_as_unit_test(const Command& program, const std::string& log = "test.log") {
   const TemporaryFolder folder;
-  Command command = {OCTET_ROOT "/tools/cmake/run-unit-test", folder.path() / log};
+  Command command = {OCTET_ROOT "/cmake/run-unit-test", folder.path() / log};
   command.insert(command.end(), program.begin(), program.end());
   return capture(command);
 }

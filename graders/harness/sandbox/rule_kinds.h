@@ -8,7 +8,7 @@
 namespace octet::grading {
 
 /// Tells which kind of failure it is to violate each rule in one test, as its part has declared
-/// (tools/cmake/part.cmake). Any rule that isn't listed demands progress.
+/// (cmake/part.cmake). Any rule that isn't listed demands progress.
 struct RuleKinds {
   std::vector<std::string> safety = {};
   std::vector<std::string> cost = {};

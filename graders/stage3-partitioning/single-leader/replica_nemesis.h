@@ -13,9 +13,4 @@ struct RandomRun {
 /// send failovers, writes and reads to arbitrary replicas.
 void replicate_at_random(World& world, RandomRun run);
 
-/// Wrapper for tests that students wrote for version 5.0.0.
-inline void replicate_with_faults(World& world, bool expects_prompt_reads) {
-  replicate_at_random(world, {.expects_prompt_reads = expects_prompt_reads});
-}
-
 }  // namespace octet::single_leader::grader

@@ -7,7 +7,4 @@ namespace octet::kv::grader {
 /// Checks for stale reads by alternately isolating the leader and a follower.
 void read_at_isolated_servers(World& world, raft::Reads reads);
 
-/// Alias for tests that students wrote for version 5.0.0.
-inline constexpr auto& read_at_all = read_at_isolated_servers;
-
 }  // namespace octet::kv::grader

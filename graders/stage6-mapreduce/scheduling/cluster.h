@@ -72,8 +72,6 @@ class Cluster {
     slowdown_.clear();
     for (const NodeId worker : workers) slow_down(worker, 1);
   }
-  /// Alias for tests that students wrote for version 5.0.0.
-  void count_out(const std::vector<NodeId>& workers) { exclude_from_time_limits(workers); }
   /// Makes the task's `attempt`-th attempt (counting from 1) hang, whichever worker runs it.
   void inject_hang(const Task& task, std::uint32_t attempt) {
     attempts_until_hang_[task] = attempt;

@@ -7,7 +7,7 @@
 
 #include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
-#include "runtime/count_of.h"
+#include "runtime/text/count_of.h"
 
 namespace octet::service::grader {
 namespace {

@@ -11,7 +11,7 @@
 #include "graders/harness/random.h"
 #include "graders/stage8-capstone/health/breaker_fixture.h"
 #include "graders/stage8-capstone/require.h"
-#include "runtime/count_of.h"
+#include "runtime/text/count_of.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::grader {

@@ -4,7 +4,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/require.h"
-#include "runtime/count_of.h"
+#include "runtime/text/count_of.h"
 
 namespace octet::service::grader {
 namespace {

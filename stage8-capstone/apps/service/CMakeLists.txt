@@ -4,7 +4,7 @@ if(NOT TARGET app_postgres OR NOT prometheus-cpp_FOUND)
   return()
 endif()
 find_package(ZLIB REQUIRED)
-embed_page(dashboard ${CMAKE_SOURCE_DIR}/tools/shared/view)
+embed_page(dashboard ${CMAKE_SOURCE_DIR}/viewer)
 
 # stages/CMakeLists.txt declares the files that call an earlier stage directly, since that stage might be missing.
 find_files(sources RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/*.cc)

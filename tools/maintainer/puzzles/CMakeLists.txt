@@ -1,4 +1,4 @@
-# tools/cmake/stage.cmake links puzzles_main with the models and mutants of each stage.
+# cmake/stage.cmake links puzzles_main with the models and mutants of each stage.
 add_library(octet_puzzles STATIC rows.cc search.cc verdicts.cc)
 target_link_libraries(octet_puzzles PUBLIC octet_lab octet_play PRIVATE octet_strict fmt::fmt)
 optimize(octet_puzzles)

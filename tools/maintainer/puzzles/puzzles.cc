@@ -9,7 +9,7 @@
 #include "tools/shared/project/build.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/subprocess.h"
-#include "tools/shared/view/page.h"
+#include "viewer/page.h"
 
 namespace octet::selftest {
 namespace {

@@ -1,4 +1,4 @@
-# The suites that are about the whole tree, or need a browser. tools/cmake/tests.cmake has those of each stage.
+# The suites that are about the whole tree, or need a browser. cmake/tests.cmake has those of each stage.
 # The label format installs the tools for JavaScript, which a plain ./lab test does without.
 add_suite(format format --only sources ENV OCTET_NO_INSTALL=1 SUITE quick
           READS *.cc *.h *CMakeLists.txt .clang-format)

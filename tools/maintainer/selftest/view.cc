@@ -42,10 +42,10 @@ class Browser {
     fs::create_directories(folder_);
 
     for (const std::string name : {"failing", "passing", "faulty", "long"}) {
-      lab::must_run({build_ / "tools/shared/view/view_example", name, file(name + ".jsonl")});
+      lab::must_run({build_ / "viewer/view_example", name, file(name + ".jsonl")});
     }
     for (const char* const name : {"hostile.jsonl", "stale.jsonl"}) {
-      fs::copy_file(root_ / "tools/shared/view/tests" / name, file(name));
+      fs::copy_file(root_ / "viewer/tests" / name, file(name));
     }
   }
 
@@ -136,7 +136,7 @@ class Browser {
   }
 
   std::string test_script(const std::string& name) const {
-    const fs::path script = root_ / "tools/shared/view/tests" / name;
+    const fs::path script = root_ / "viewer/tests" / name;
     return fmt::format("<script type=\"module\" src=\"{}\"></script>\n",
                        script.lexically_relative(folder_).string());
   }

@@ -13,9 +13,9 @@
 #include "tools/shared/replay/record.h"
 #include "tools/shared/system/errors.h"
 #include "tools/shared/system/files.h"
-#include "tools/shared/view/page.h"
-#include "tools/shared/view/picture/figure.h"
-#include "tools/shared/view/picture/glyphs.h"
+#include "viewer/page.h"
+#include "viewer/picture/figure.h"
+#include "viewer/picture/glyphs.h"
 
 namespace octet::selftest {
 namespace {
@@ -24,7 +24,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t max_recording_bytes = 30'000;
 
-/// Formats the captions as the script's leading comment, which tools/shared/view/tour prints.
+/// Formats the captions as the script's leading comment, which viewer/tour prints.
 std::string comments_of(const lab::MarkedRun& tour) {
   std::string text = tour.title + "\n\n";
   int number = 0;
@@ -133,7 +133,7 @@ Checks check_tours(const Request& request) {
   Checks checks = run_in_parallel(jobs);
   checks.push_back({"the page has the same glyphs as the pictures",
                     request.update(request.project.root() /
-                                       "tools/shared/view/page/diagram/paint/glyph_table.js",
+                                       "viewer/page/diagram/paint/glyph_table.js",
                                    view::glyphs_for_page(), "tours")});
   return checks;
 }

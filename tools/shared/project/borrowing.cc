@@ -109,7 +109,7 @@ std::vector<Part> borrowable_parts(const StageFolder& stage, const std::vector<P
   return borrowed;
 }
 
-/// Returns the build's name for the solution with these parts borrowed (tools/cmake/stage.cmake).
+/// Returns the build's name for the solution with these parts borrowed (cmake/stage.cmake).
 std::string borrowing_solution(const StageFolder& stage, const std::vector<Part>& borrowed) {
   if (borrowed.empty()) return stage.uses.empty() ? "starter" : "starter_on_reference";
   return fmt::format("starter_with_{}_on_reference", fmt::join(ids_of(borrowed), ""));

@@ -197,7 +197,7 @@ BuildRequest solution_request(const StageFolder& stage, SolutionKind kind) {
 
 void request_targets(const Project& project, const std::string& preset,
                      const std::vector<std::string>& targets) {
-  Command command = {project.root() / "tools/cmake/request", build_folder(project, preset)};
+  Command command = {project.root() / "cmake/request", build_folder(project, preset)};
   add_words(command, targets);
   must_run(command);
 }
@@ -245,7 +245,7 @@ std::vector<std::string> build_commands(const Project& project, const std::strin
 
   std::vector<std::string> commands = lines_of(printed.output);
   for (std::string& command : commands) {
-    const std::size_t launcher = command.find("/tools/cmake/cached");
+    const std::size_t launcher = command.find("/cmake/cached");
     if (launcher != command.npos) command.erase(0, command.find(' ', launcher) + 1);
   }
   return commands;

@@ -29,7 +29,7 @@ BuildRequest solution_request(const StageFolder& stage, SolutionKind kind);
 /// Builds by concurrent ./lab processes are serialized using a lock.
 void build(const Project& project, const BuildRequest& request);
 
-/// Ensures that the next build declares these targets (tools/cmake/on_demand.cmake). build() does
+/// Ensures that the next build declares these targets (cmake/on_demand.cmake). build() does
 /// this by itself, but requesting the targets of several builds up front saves reconfiguring.
 void request_targets(const Project& project, const std::string& preset,
                      const std::vector<std::string>& targets);

@@ -38,7 +38,7 @@ class CompilerErrors {
 
   BuildFault machine_fault() const { return machine_fault_; }
 
-  /// Returns the installation advice from tools/cmake/packages.cmake, if packages are missing.
+  /// Returns the installation advice from cmake/packages.cmake, if packages are missing.
   const std::string& missing_packages() const { return missing_packages_; }
 
  private:

@@ -48,7 +48,7 @@ std::vector<std::string> given_files(const Project& project, const StageFolder& 
   // CMake has no public way to ask for the location of a precompiled header, so we rely on its
   // convention of keeping a target's intermediate files in CMakeFiles/TARGET.dir.
   const fs::path precompiled_header = build / "CMakeFiles" / (header_target(stage) + ".dir");
-  std::vector<std::string> paths = {project.root() / "tools/cmake/headers", build / "checked",
+  std::vector<std::string> paths = {project.root() / "cmake/headers", build / "checked",
                                     precompiled_header};
 
   const ReleaseList list(project);

@@ -30,7 +30,7 @@ void announce_borrowing(const StageFolder& stage, const std::vector<Part>& parts
   }
 }
 
-/// Maps the file names that the runner expects for a part to targets (tools/cmake/stage.cmake).
+/// Maps the file names that the runner expects for a part to targets (cmake/stage.cmake).
 std::map<std::string, fs::path> programs_of(const StageFolder& stage, const GraderRequest& request,
                                             const Part& part) {
   const std::string id = "." + part.id;

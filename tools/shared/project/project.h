@@ -111,7 +111,7 @@ Project find_project();
 void check_has_parts(const StageFolder& stage);
 
 /// Whether this tree includes our solution to the part. If not, the build substitutes the student's
-/// (tools/cmake/solution.cmake).
+/// (cmake/solution.cmake).
 bool has_reference(const Project& project, const std::string& part);
 
 /// Throws Failure unless has_reference().

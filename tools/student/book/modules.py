@@ -27,4 +27,4 @@ def script_for(module):
             shutil.copy(file, copy)
 
         Path(folder, "page.html").write_text(f'<script type="module" src="{module.relative_to(ROOT)}"></script>\n')
-        return "\n" + subprocess.check_output(["bash", ROOT / "tools/cmake/inline-page", folder], encoding="utf-8")
+        return "\n" + subprocess.check_output(["bash", ROOT / "cmake/inline-page", folder], encoding="utf-8")

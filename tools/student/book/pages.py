@@ -290,7 +290,7 @@ class Book:
     def viewer(self, page, name):
         """Adds the page of a tour or puzzle, and returns its address."""
         copy = Path(next(ROOT.glob(f"stage{name[0]}-*")).name, f"{name}.html")
-        subprocess.run([ROOT / "tools/shared/view/tour", name], stdout=subprocess.DEVNULL, check=True)
+        subprocess.run([ROOT / "viewer/tour", name], stdout=subprocess.DEVNULL, check=True)
         return self.add_viewer(page, copy, (ROOT / f".lab/{name}.html").read_text())
 
     def add_viewer(self, page, copy, text):

@@ -29,8 +29,8 @@ def title_of(lesson):
 
 
 def page_of(lesson):
-    """Returns the viewer as a page that expects the stage's script beside it. Compare tools/shared/view/tour."""
-    viewer = subprocess.check_output(["bash", ROOT / "tools/cmake/inline-page", ROOT / "tools/shared/view/page"], encoding="utf-8")
+    """Returns the viewer as a page that expects the stage's script beside it. Compare viewer/tour."""
+    viewer = subprocess.check_output(["bash", ROOT / "cmake/inline-page", ROOT / "viewer/page"], encoding="utf-8")
     lessons = [page for name in ("README.md", "lab.md") for page in sorted(ROOT.glob(f"stage*/lessons/[0-9]*/{name}"))]
     part = {
         "id": lesson.name.partition("-")[0],

@@ -101,7 +101,7 @@ std::string electives_after(const Project& project, const StageFolder& stage, co
 }  // namespace
 
 std::optional<Demo> declared_demo(const Project& project, const Part& part) {
-  // Each line has the form "PART|COMMAND|SECTION|NEEDS" (tools/cmake/app.cmake).
+  // Each line has the form "PART|COMMAND|SECTION|NEEDS" (cmake/app.cmake).
   const std::string all = try_read_file(project.root() / "build/dev/demos.txt").value_or("");
   for (const std::string& line : lab::lines_of(all)) {
     std::istringstream fields(line);

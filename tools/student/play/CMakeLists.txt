@@ -1,4 +1,4 @@
-# A model as a game. tools/cmake/stage.cmake links play_main with the tests and the solution of each part.
+# A model as a game. cmake/stage.cmake links play_main with the tests and the solution of each part.
 add_library(octet_play STATIC child.cc game.cc input_queues.cc live.cc session.cc table.cc)
 target_link_libraries(octet_play
   PUBLIC octet_worlds nlohmann_json::nlohmann_json

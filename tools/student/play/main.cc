@@ -20,7 +20,7 @@
 #include "graders/harness/world/models.h"
 #include "runtime/descriptor.h"
 #include "runtime/http/server.h"
-#include "tools/shared/view/page.h"
+#include "viewer/page.h"
 #include "tools/student/play/child.h"
 #include "tools/student/play/session.h"
 

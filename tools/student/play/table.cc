@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "runtime/model_checker/counterexample.h"
-#include "tools/shared/view/roles.h"
+#include "viewer/roles.h"
 
 namespace octet::play {
 namespace {

@@ -17,7 +17,7 @@ namespace octet::play {
 using lab::Budget;
 
 /// Transition table that tells the browser what each move does to each host, including views,
-/// messages, records and outputs but no code. tools/shared/view/page/game/table.js describes every
+/// messages, records and outputs but no code. viewer/page/game/table.js describes every
 /// field, of which the main ones are:
 ///
 ///     nodes     their ids and classes

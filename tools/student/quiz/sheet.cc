@@ -8,8 +8,8 @@
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/text.h"
-#include "tools/shared/view/picture/figure.h"
-#include "tools/shared/view/picture/label.h"
+#include "viewer/picture/figure.h"
+#include "viewer/picture/label.h"
 #include "tools/student/hints/pages.h"
 
 namespace octet::quiz {

@@ -11,7 +11,7 @@
 #include "tools/shared/project/borrowing.h"
 #include "tools/shared/project/build.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/view/drawings.h"
+#include "viewer/drawings.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
 

@@ -29,7 +29,7 @@ bool is_cluster_program(const std::string& demo) {
 
 int list(const Project& project, const StageFolder& stage, const std::vector<std::string>& names) {
   fmt::print("the demos of stage {}:\n", stage.number);
-  // add_app() in tools/cmake/app.cmake writes a file here for each demo, listing the parts it uses.
+  // add_app() in cmake/app.cmake writes a file here for each demo, listing the parts it uses.
   const auto uses = build_folder(project, "dev") / stage.folder.filename() / "uses";
   for (const std::string& name : names) {
     if (const auto parts = try_read_file(uses / name)) {

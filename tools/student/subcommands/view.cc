@@ -9,9 +9,9 @@
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/text.h"
 #include "tools/shared/system/files.h"
-#include "tools/shared/view/formats.h"
-#include "tools/shared/view/page.h"
-#include "tools/shared/view/recording_file.h"
+#include "viewer/formats.h"
+#include "viewer/page.h"
+#include "viewer/recording_file.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
 

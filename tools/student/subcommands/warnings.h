@@ -25,7 +25,7 @@ struct Warning {
 };
 
 /// Returns the warnings about the code that `parts` link, sorted by rank. They include what the
-/// compiler said when it last compiled each file (tools/cmake/cached), as well as members without
+/// compiler said when it last compiled each file (cmake/cached), as well as members without
 /// an initial value and variables that a loop moves repeatedly, which compilers don't report.
 std::vector<Warning> find_warnings(const Project& project, const StageFolder& stage,
                                    const std::vector<Part>& parts);

@@ -1,4 +1,4 @@
-// Helpers for finding and creating elements. Each page has its own, because tools/cmake/inline-page
+// Helpers for finding and creating elements. Each page has its own, because cmake/inline-page
 // embeds only the modules in the page's folder.
 
 /**

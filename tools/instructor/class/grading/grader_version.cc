@@ -24,7 +24,7 @@ std::set<fs::path> grading_folders(const lab::Project& project, const lab::Stage
   const fs::path graders = project.root() / "graders";
   std::set<fs::path> folders = {project.root() / "runtime", project.root() / "checker",
                                 graders / "harness",        graders / stage.folder.filename(),
-                                stage.folder / "api",       project.root() / "tools/cmake"};
+                                stage.folder / "api",       project.root() / "cmake"};
 
   for (const lab::StageFolder& earlier : project.stages()) {
     if (earlier.number < stage.number)

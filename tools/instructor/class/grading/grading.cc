@@ -14,7 +14,7 @@
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/shared/project/grader_run.h"
 #include "tools/shared/system/errors.h"
-#include "tools/shared/view/picture/picture.h"
+#include "viewer/picture/picture.h"
 #include "tools/student/quiz/questions.h"
 
 namespace octet::classroom {

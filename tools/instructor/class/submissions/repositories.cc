@@ -45,7 +45,7 @@ std::vector<std::string> run_git(const lab::Command& arguments) {
 /// solution. Skipping them makes a commit hundreds of times smaller.
 std::vector<std::string> irrelevant_folders(const lab::StageFolder& stage) {
   std::vector<std::string> patterns = {fmt::format("**/stage[!{}]-*", stage.number)};
-  for (const char* given : {"bench", "checker", "docs", "graders", "runtime", "tools"})
+  for (const char* given : {"bench", "checker", "cmake", "docs", "graders", "runtime", "tools", "viewer"})
     patterns.emplace_back(given);
   for (const char* given : {"api", "apps", "lessons", "my-tests", "reference"})
     patterns.push_back(stage.folder.filename() / given);

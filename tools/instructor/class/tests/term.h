@@ -31,7 +31,7 @@ class Term {
     }
 
     for (const char* name : {"runtime", "checker", "graders/harness", "graders/stage1-x",
-                             "graders/stage2-x", "stage1-x/api", "stage2-x/api", "tools/cmake"}) {
+                             "graders/stage2-x", "stage1-x/api", "stage2-x/api", "cmake"}) {
       fs::create_directories(path("tree") / name);
     }
 

@@ -1,7 +1,7 @@
 // WebAssembly has 32-bit pointers and another standard library, either of which could change a run.
 // We therefore play the same random games in a sandbox and in ./lab play, and compare every table.
 
-/** @import {Engine} from '../../../shared/view/page/game/sandbox/engine.mjs' */
+/** @import {Engine} from '../../../../viewer/page/game/sandbox/engine.mjs' */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { RandomPlayer } from './random_player.mjs';

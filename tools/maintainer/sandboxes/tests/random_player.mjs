@@ -1,6 +1,6 @@
 // A player who makes random requests of every kind that a page can make.
 
-/** @import {LiveTable} from '../../../shared/view/page/game/table.js' */
+/** @import {LiveTable} from '../../../../viewer/page/game/table.js' */
 
 const maxUndoneMoves = 5;
 const maxRunMs = 400;

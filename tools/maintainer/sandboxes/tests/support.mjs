@@ -1,12 +1,12 @@
 // Finds the sandboxes, and starts their two kinds of engines. Run the tests in the tree's root.
 
-/** @import {Factory} from '../../../shared/view/page/game/sandbox/engine.mjs' */
+/** @import {Factory} from '../../../../viewer/page/game/sandbox/engine.mjs' */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import { Engine } from '../../../shared/view/page/game/sandbox/engine.mjs';
+import { Engine } from '../../../../viewer/page/game/sandbox/engine.mjs';
 
 /**
  * @typedef {object} Sandbox

@@ -182,7 +182,7 @@ std::vector<Task> list_tasks(const lab::Project& project) {
 
   const std::vector<lab::StageFolder> stages = project.stages();
   for (Task& task : tasks) {
-    task.reads.insert(task.reads.end(), {"CMake*", "tools/cmake/*", "tools/packages/build.txt",
+    task.reads.insert(task.reads.end(), {"CMake*", "cmake/*", "tools/packages/build.txt",
                                          "tools/packages/test.txt"});
     for (const std::string& label : task.labels)
       task.reads.push_back("tools/packages/test-" + label + ".*");

@@ -13,7 +13,7 @@ namespace octet::selftest {
 struct Task {
   std::string name;                      // "mutants.4a"
   lab::Command command = {};             // the exit status determines the verdict
-  std::set<std::string> labels = {};     // tools/cmake/tests.cmake lists them
+  std::set<std::string> labels = {};     // cmake/tests.cmake lists them
   std::vector<std::string> builds = {};  // targets to build first
   std::vector<std::string> reads = {};   // what can affect its verdict; see InputGraph::closure()
   double cost = 5;                       // in seconds, very roughly

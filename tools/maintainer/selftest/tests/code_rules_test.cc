@@ -64,7 +64,7 @@ TEST(Layers, TheHarnessIncludesOnlyDownward) {
 }
 
 TEST(Layers, AUnitTestBelongsToTheLayerOfItsFolder) {
-  EXPECT_TRUE(violates_layering("tools/shared/view/tests/a_test.cc", "tools/student/play/game.h"));
+  EXPECT_TRUE(violates_layering("viewer/tests/a_test.cc", "tools/student/play/game.h"));
 }
 
 TEST(Layers, NoOtherFolderIncludesATool) {

@@ -38,8 +38,8 @@ if [ ! -d tools/maintainer/selftest ]; then
 fi
 
 # Recorded runs and histories.
-cp tools/shared/view/tests/stale.jsonl run.jsonl
-cp tools/shared/view/tests/stale.jsonl other.jsonl
+cp viewer/tests/stale.jsonl run.jsonl
+cp viewer/tests/stale.jsonl other.jsonl
 gzip --stdout docs/histories/stale_read.jsonl >history.txt.gz
 
 # A term whose deadlines have passed, with one student.

@@ -1,19 +1,19 @@
 // Shows the role, term and log of each server of the store, on the cards that the viewer uses for
 // part 4d (docs/maintain/viewer.md).
 
-import { createDisplay } from '../../../../../tools/shared/view/page/display.js';
-import { drawFields } from '../../../../../tools/shared/view/page/drawings/fields.js';
-import { parseJson } from '../../../../../tools/shared/view/page/json/parse.js';
-import { Part } from '../../../../../tools/shared/view/page/part.js';
-import { Card } from '../../../../../tools/shared/view/page/scene/card.js';
-import { blankCard } from '../../../../../tools/shared/view/page/scene/card_content.js';
-import { colorByRole } from '../../../../../tools/shared/view/page/scene/scene.js';
-import { Names } from '../../../../../tools/shared/view/page/text/names.js';
-import { chip, drawRows, row } from '../../../../../tools/shared/view/page/topics/rows.js';
+import { createDisplay } from '../../../../../viewer/page/display.js';
+import { drawFields } from '../../../../../viewer/page/drawings/fields.js';
+import { parseJson } from '../../../../../viewer/page/json/parse.js';
+import { Part } from '../../../../../viewer/page/part.js';
+import { Card } from '../../../../../viewer/page/scene/card.js';
+import { blankCard } from '../../../../../viewer/page/scene/card_content.js';
+import { colorByRole } from '../../../../../viewer/page/scene/scene.js';
+import { Names } from '../../../../../viewer/page/text/names.js';
+import { chip, drawRows, row } from '../../../../../viewer/page/topics/rows.js';
 import { find } from './dom.js';
 import { hasMajority, isConfirmedLeader } from './quorum.js';
 
-/** @import {CardContent} from '../../../../../tools/shared/view/page/scene/card_content.js' */
+/** @import {CardContent} from '../../../../../viewer/page/scene/card_content.js' */
 /** @import {LogStatus, Server, State} from './state.js' */
 
 const maxListedTerms = 4;

@@ -1,4 +1,4 @@
-// Checks the tours and puzzles, which are pages of the viewer (tools/shared/view/).
+// Checks the tours and puzzles, which are pages of the viewer (viewer/).
 
 import { find } from '../../dom.js';
 import { audit } from './audit.js';

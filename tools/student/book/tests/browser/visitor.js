@@ -1,7 +1,7 @@
 // Plays a sandbox with the page's own controls. We advance the game's clock ourselves, so nothing
 // depends on the speed of the machine.
 
-/** @import {LivePage} from '../../../../shared/view/page/game/live/live_page.js' */
+/** @import {LivePage} from '../../../../../viewer/page/game/live/live_page.js' */
 /** @import {PageWindow} from './frame.js' */
 import { find, findAll } from '../../dom.js';
 

@@ -1,4 +1,0 @@
-#pragma once
-
-// Forwarding header for code that students wrote for version 5.0.0.
-#include "runtime/sim/probability.h"

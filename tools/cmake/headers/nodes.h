@@ -1,6 +1,0 @@
-#pragma once
-
-// Precompiled header for node-based solutions.
-#include "runtime/print.h"
-#include "runtime/type_erasure/erased_node.h"
-#include "tools/cmake/headers/standard.h"

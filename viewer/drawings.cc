@@ -1,0 +1,66 @@
+#include "viewer/drawings.h"
+
+#include <nlohmann/json.hpp>
+
+#include "tools/shared/system/yaml_value.h"
+
+namespace octet::view {
+namespace {
+
+/// We validate the JSON as YAML, because that parser reports line numbers.
+void check_declaration(const lab::YamlValue& file) {
+  static const std::map<std::string, std::vector<std::string>> keys = {
+      {"log", {"as", "title", "term", "text", "index", "first", "committed", "base"}},
+      {"members", {"as", "title", "status", "majority", "encoded_in", "in_puzzles"}},
+      {"ring", {"as", "title", "size"}},
+      {"queue", {"as", "title"}},
+      {"vector", {"as", "title"}}};
+
+  file.entries({"names", "fields", "topic"});
+  for (const auto& [name, field] : file.or_empty("fields").entries()) {
+    const auto kind = keys.find(field.at("as").text());
+    if (kind == keys.end()) field.fail("\"as\" must be log, members, ring, queue or vector");
+    field.entries(kind->second);
+  }
+}
+
+}  // namespace
+
+Drawings read_drawings(const std::filesystem::path& folder) {
+  const std::filesystem::path file = folder / "drawings.json";
+  if (!exists(file)) return {};
+  try {
+    auto json = nlohmann::ordered_json::parse(read_file(file));
+    check_declaration(lab::YamlValue::load(file));
+
+    Drawings drawings{.json = ""};
+    for (const char c : json.dump()) drawings.json += c == '<' ? "\\u003c" : std::string(1, c);
+    for (const auto& [name, field] : json["fields"].items()) {
+      if (drawings.log || field.at("as") != "log") continue;
+      drawings.log = {name, field.value("term", ""), field.value("first", ""),
+                      field.value("committed", "")};
+    }
+    return drawings;
+  } catch (const nlohmann::json::exception& error) {
+    const std::string what = error.what();  // "[exception id] message"
+    throw lab::Failure(file.string() + ":" + what.substr(what.find(']') + 1));
+  }
+}
+
+Drawings drawings_of(const lab::Project& project, const trace::Trace& run) {
+  if (run.replay.empty()) return {};
+  for (const lab::StageFolder& stage : project.stages()) {
+    const auto has_run = [&](const std::string& suite) {
+      return run.replay.starts_with(fmt::format("./lab replay {} {}.", stage.number, suite)) ||
+             run.replay.starts_with(fmt::format("./lab grade {} --test {}.", stage.number, suite));
+    };
+    if (has_run("My")) return read_drawings(stage.folder / lab::my_tests_folder);
+    for (const lab::Part& part : stage.parts) {
+      if (std::ranges::any_of(part.suites, has_run))
+        return read_drawings(stage.folder / part.lesson());
+    }
+  }
+  return {};
+}
+
+}  // namespace octet::view

@@ -1,0 +1,104 @@
+#include "viewer/run_data.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <span>
+#include <sstream>
+
+#include "runtime/trace/clues.h"
+#include "viewer/formats.h"
+#include "viewer/groups.h"
+#include "viewer/outages.h"
+#include "viewer/roles.h"
+
+namespace octet::view {
+namespace {
+
+using nlohmann::ordered_json;
+
+// Most events for which we offer a ShiViz export, since ShiViz renders them all up front.
+constexpr std::size_t max_for_shiviz = 20'000;
+
+// To limit a page's size, a long run has rings only for its last timers, which lead to the failure.
+constexpr std::size_t max_timers = 2'000;
+
+/// Since tours are checked in, we save space by including just the two formats that the page reads.
+ordered_json exports_of(const trace::Trace& trace, bool is_tour) {
+  ordered_json exports;
+  for (const Format& format : formats) {
+    if (format.name == "shiviz" && trace.events.size() > max_for_shiviz) continue;
+    if (is_tour && format.name != "jsonl" && format.name != "history") continue;
+    std::ostringstream text;
+    format.write(text, trace);
+    exports[std::string(format.name)] = {{"extension", format.extension}, {"text", text.str()}};
+  }
+  return exports;
+}
+
+ordered_json outages_of(const trace::Trace& trace) {
+  ordered_json all = ordered_json::array();
+  for (const Outage& each : outages(trace)) {
+    all.push_back({{"node", each.node.value},
+                   {"is_down", each.is_down},
+                   {"from", each.from},
+                   {"to", each.to}});
+  }
+  return all;
+}
+
+ordered_json roles_of(const trace::Trace& trace) {
+  ordered_json all = ordered_json::array();
+  for (const RoleSpan& each : role_spans(trace)) {
+    all.push_back({{"node", each.node.value},
+                   {"name", each.role},
+                   {"term", each.term},
+                   {"color", color_of_role(each.role)},
+                   {"from", each.from},
+                   {"to", each.to}});
+  }
+  return all;
+}
+
+ordered_json timers_of(const std::vector<TimerSpan>& spans) {
+  ordered_json all = ordered_json::array();
+  for (const auto& [node, name, set, end, due] :
+       std::span(spans).last(std::min(spans.size(), max_timers))) {
+    all.push_back({{"node", node.value},
+                   {"name", name},
+                   {"set", set.count()},
+                   {"lasts", (end - set).count()},
+                   {"delay", (due - set).count()}});
+  }
+  return all;
+}
+
+ordered_json marks_of(const Marks& marks) {
+  ordered_json effects = ordered_json::array();
+  for (const Effect& each : marks.effects) {
+    effects.push_back(
+        {{"call", each.call}, {"after", each.after}, {"state_after", each.state_after}});
+  }
+  return {{"effects", effects},
+          {"unexplained", marks.unexplained},
+          {"why", marks.why},
+          {"tour", marks.tour}};
+}
+
+}  // namespace
+
+std::string run_data(const trace::Trace& trace, const Marks& marks) {
+  const bool is_tour = !marks.tour.empty();
+  const std::uint64_t decisive = trace.violation.empty() ? 0 : trace::decisive_event(trace);
+  const ordered_json data = {{"exports", exports_of(trace, is_tour)},
+                             {"clocks", trace::vector_clocks(trace)},
+                             {"outages", outages_of(trace)},
+                             {"roles", roles_of(trace)},
+                             {"timers", timers_of(is_tour ? marks.timers : timer_spans(trace))},
+                             {"internal", internal_events(trace)},
+                             {"decisive", decisive},
+                             {"marks", marks_of(marks)}};
+  return data.dump(/*indent=*/-1, ' ', /*ensure_ascii=*/false,
+                   ordered_json::error_handler_t::replace);
+}
+
+}  // namespace octet::view
