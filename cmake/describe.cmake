@@ -53,14 +53,16 @@ function(describe_part variable id)
   set(${variable} "${json}" PARENT_SCOPE)
 endfunction()
 
-# describe_stage(VARIABLE NUMBER n NAME name NODES flag FILES flag SOCKETS flag PARTS ...): sets the variable to the stage as
-# JSON, and notes it for describe_stages().
+# describe_stage(VARIABLE ARGUMENTS...): takes the arguments of add_stage(). Sets the variable to the stage as JSON, and
+# notes it for stages_json().
 function(describe_stage variable)
-  cmake_parse_arguments(STAGE "" "NUMBER;NAME;NODES;FILES;SOCKETS" "PARTS" ${ARGN})
+  cmake_parse_arguments(STAGE "NODES;FILES;SOCKETS" "NUMBER;NAME" "LIBRARIES" ${ARGN})
+  get_directory_property(ids OCTET_PARTS)
+  read_withheld(${ids})
 
   set(parts)
-  used_parts(uses ${STAGE_PARTS})
-  foreach(id IN LISTS STAGE_PARTS)
+  used_parts(uses ${ids})
+  foreach(id IN LISTS ids)
     read_part(${id} RUNS)
     list(APPEND uses ${part_runs})
     describe_part(part ${id})
@@ -80,11 +82,16 @@ function(describe_stage variable)
   set(${variable} "${json}" PARENT_SCOPE)
 endfunction()
 
-# Called once, after all stages.
-function(describe_stages)
+function(stages_json variable)
   get_property(stages GLOBAL PROPERTY OCTET_STAGES)
   list(JOIN stages ",\n" text)
-  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/stages.json CONTENT "[${text}]\n" @ONLY)
+  set(${variable} "[${text}]" PARENT_SCOPE)
+endfunction()
+
+# Called once, after all stages.
+function(describe_stages)
+  stages_json(json)
+  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/stages.json CONTENT "${json}\n" @ONLY)
 
   # The graders embed their stage's description, so we keep the demos (app.cmake) apart from it.
   get_property(demos GLOBAL PROPERTY OCTET_DEMOS)

@@ -12,8 +12,13 @@ function(find_files variable)
     set(relative RELATIVE ${FIND_RELATIVE})
   endif()
 
+  set(watched CONFIGURE_DEPENDS)
+  if(CMAKE_SCRIPT_MODE_FILE)
+    set(watched)
+  endif()
+
   string(REPLACE "[" "[[]" patterns "${FIND_UNPARSED_ARGUMENTS}")
-  file(${glob} files ${relative} CONFIGURE_DEPENDS ${patterns})
+  file(${glob} files ${relative} ${watched} ${patterns})
   list(FILTER files EXCLUDE REGEX "(^|/)[.][^/]*$")  # such as Emacs lock files and macOS metadata
   set(${variable} ${files} PARENT_SCOPE)
 endfunction()

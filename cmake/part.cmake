@@ -27,8 +27,8 @@
 # EXTENDS 4b   code in the files of these parts can earn its points, so it is begun as soon as they are
 # NO_QUIZ      its runs contain code that the student did not write, or forged effects, so ./lab quiz skips it
 # HAS_FOLDERS  its folder holds folders, whose files include each other by names like "election/raft.h"
-# HIDDEN_WEIGHT 5: the total weight of its tests that this tree lacks; ./lab release writes this
-# LEFT_OUT     the course skips it, so it is compiled only for other parts; ./lab release writes this
+#
+# LEFT_OUT and HIDDEN_WEIGHT come from read_withheld(). Only a course's releases by Octet 5.3 or older have them here.
 function(add_part id folder title)
   set(flags MAIN_PATH HEADLINE RECOMMENDED CHALLENGE HAS_FOLDERS LEFT_OUT NO_QUIZ)
   set(numbers POINTS HIDDEN_WEIGHT HOURS)
@@ -54,6 +54,34 @@ function(add_part id folder title)
   set(PART_BUILDS_ON ${PART_NEEDS} ${PART_USES} ${PART_RUNS} ${PART_EXTENDS})
   foreach(field FOLDER TITLE STAGE BUILDS_ON ${flags} ${numbers} ${lists})
     set_property(GLOBAL PROPERTY OCTET_PART_${id}_${field} "${PART_${field}}")
+  endforeach()
+endfunction()
+
+# read_withheld(PARTS...): sets two fields from the stage's withheld.json, which only a released tree can have:
+#
+#   {"1a": {"hidden_weight": 5}, "1b": {"left_out": true}}
+#
+# HIDDEN_WEIGHT  the total weight of the part's tests that this tree lacks
+# LEFT_OUT       the course skips the part, so it is compiled only for other parts
+function(read_withheld)
+  find_files(file ${CMAKE_CURRENT_SOURCE_DIR}/withheld.json)
+  if(NOT file)
+    return()
+  endif()
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+  file(READ ${file} json)
+  string(JSON count LENGTH "${json}")  # fails on a damaged file, which the lookups below would take for an empty one
+
+  foreach(id IN LISTS ARGN)
+    string(JSON weight ERROR_VARIABLE is_missing GET "${json}" ${id} hidden_weight)
+    if(weight)
+      set_property(GLOBAL PROPERTY OCTET_PART_${id}_HIDDEN_WEIGHT ${weight})
+    endif()
+
+    string(JSON left_out ERROR_VARIABLE is_missing GET "${json}" ${id} left_out)
+    if(left_out)
+      set_property(GLOBAL PROPERTY OCTET_PART_${id}_LEFT_OUT TRUE)
+    endif()
   endforeach()
 endfunction()
 

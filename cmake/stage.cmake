@@ -53,8 +53,7 @@ function(add_stage)
     set(harness octet_trials)
   endif()
 
-  describe_stage(json NUMBER ${n} NAME ${STAGE_NAME} NODES ${STAGE_NODES} FILES ${STAGE_FILES} SOCKETS ${STAGE_SOCKETS}
-                 PARTS ${parts})
+  describe_stage(json ${ARGN})
   add_grader(${n} FOLDER ${grader_folder} STAGE "${json}"
              LIBRARIES ${harness} ${STAGE_LIBRARIES} OPTIMIZED ${STAGE_NODES})
   add_my_tests(${n} ${STAGE_NAME} ${harness} ${STAGE_LIBRARIES})
