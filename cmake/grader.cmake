@@ -105,7 +105,7 @@ function(add_my_tests number name)
   target_link_libraries(${target} PRIVATE ${ARGN} fmt::fmt octet_student octet_debuggable)
 endfunction()
 
-# write_stubs(HEADERS FOLDER): generates stubs from solution.h headers (tools/shared/stubs/). judge.cc is the proxy for
+# write_stubs(HEADERS FOLDER): generates stubs from solution.h headers (graders/harness/stubs/). judge.cc is the proxy for
 # a sealed solution, worker.cc is the dispatch table, and absent.cc has placeholders for unlinked parts.
 function(write_stubs headers folder)
   string(REPLACE "${CMAKE_SOURCE_DIR}/" "" interface "${headers}")

@@ -170,7 +170,7 @@ endfunction()
 # add_schemata_solution(NAME HEADER nodes CATALOGS ... PARTS ... LIBRARIES ...)
 #
 # An object library: the reference with the variants of these catalogs. The environment variable OCTET_VARIANT chooses
-# one (tools/maintainer/variants/).
+# one (graders/catalog/).
 function(add_schemata_solution name)
   cmake_parse_arguments(SCHEMATA "" "HEADER" "CATALOGS;PARTS;LIBRARIES" ${ARGN})
   set(here ${CMAKE_CURRENT_SOURCE_DIR})

@@ -18,11 +18,9 @@
 #   runnerN                 the same runner without any dependencies, so that ./lab can build just some of the parts
 #   grade_N_variants        one program with all tests, mutants and alternatives
 #   worker_N_variants       the same for sealed grading, with grade_N_judge_variants
-#   puzzles_N               the same as a program that records puzzles
 #
 # The remaining targets are declared on demand (on_demand.cmake):
 #
-#   grade_N_SOLUTION.4a.play  the program of a part that has a model, as a server for ./lab play
 #   grade_N_judge.4a        for sealed grading: the tests of a part, with stubs instead of a solution
 #   worker_N_SOLUTION.4a    the solution of a part as a program that its judge starts
 #   PROGRAM.4a.given        a starter's program without the student's files; ./lab adds those of a submission
@@ -157,13 +155,9 @@ function(add_graded_solution n solution)
       link_program(worker_${n}_${solution}.${id} ${code} worker${n} absent${n})
     endif()
 
-    read_part(${id} FOLDER)
-    grader_libraries(tests ${n} ${part_folder})
-    if(EXISTS ${grader_folder}/${part_folder}/model.cc AND requested_targets MATCHES ${n}_${solution}[.]..[.]play)
-      link_program(grade_${n}_${solution}.${id}.play ${code} ${tests} absent${n} MAIN play_main)
-    endif()
-
     if(requested_targets MATCHES ${n}_${solution}[.]..[.]given)
+      read_part(${id} FOLDER)
+      grader_libraries(tests ${n} ${part_folder})
       foreach(own IN LISTS GRADED_PARTS)
         read_part(${own} FOLDER)
         list(REMOVE_ITEM code ${library}.${part_folder})
@@ -241,7 +235,6 @@ function(add_variants n catalogs)
   list(APPEND tests ${earlier})
   link_program(grade_${n}_variants variants${n} ${tests})
   link_program(worker_${n}_variants variants${n} ${earlier} worker${n})
-  link_program(puzzles_${n} variants${n} ${tests} MAIN puzzles_main)
 
   if(requested_targets MATCHES grade_${n}_changes)
     add_schemata_solution(changes${n} CATALOGS ${CMAKE_CURRENT_BINARY_DIR}/changes.md ${ARGN})

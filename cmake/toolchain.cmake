@@ -32,7 +32,7 @@ if(HAVE_LLD)
   add_link_options(-fuse-ld=lld)  # takes a fifth of the time, and reports duplicate definitions even in unused code
 endif()
 # Given an object containing LTO code, the linker would run a compiler outside the submission jail
-# (tools/shared/submission/submission_compiler.h).
+# (tools/shared/grading/submission_compiler.h).
 add_link_options(-fno-lto)
 # CMake 3.27 and later have the linker write a dependency file into the build folder, which the jail forbids.
 set(CMAKE_LINK_DEPENDS_USE_LINKER OFF)

@@ -1,1 +1,1 @@
-add_folders(harness attacks)
+add_folders(harness catalog attacks)

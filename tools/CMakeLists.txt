@@ -1,6 +1,14 @@
 import_library(Magic::magic magic.h magic)
 import_library(Yaml::yaml yaml-cpp/yaml.h yaml-cpp)
 
+# link_like_grader(NAME GRADER MAIN): a program beside GRADER, with the same tests and solution but the main() of a tool.
+function(link_like_grader name grader main)
+  get_target_property(libraries ${grader} LINK_LIBRARIES)
+  get_target_property(folder ${grader} BINARY_DIR)
+  link_program(${name} ${libraries} MAIN ${main})
+  set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${folder})
+endfunction()
+
 # Each layer may include and link only the layers before it (README.md).
 add_folders(shared student instructor/class instructor/exam instructor/release maintainer/variants maintainer/puzzles
             maintainer/selftest maintainer/diagrams tests)

@@ -114,7 +114,7 @@ require_writable_folders() {
 }
 
 # failed MESSAGE: prints the errors in the log, and exits with no result. If there is evidence of a fault of the machine, we
-# name that instead of printing the message. tools/shared/project/failed_step.cc does the same for the lab program.
+# name that instead of printing the message. tools/shared/building/failed_step.cc does the same for the lab program.
 failed() {
   clear_line
   if ! grep -m 5 -E '(error|^E): |undefined reference' "$log" >&2; then

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tools/shared/system/yaml_value.h"
+#include "tools/shared/files/yaml_value.h"
 
 namespace octet::view {
 namespace {

@@ -10,8 +10,8 @@
 
 #include "runtime/check.h"
 #include "runtime/trace/json_lines.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::view {
 namespace {

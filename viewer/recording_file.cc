@@ -10,8 +10,8 @@
 #include <memory>
 #include <system_error>
 
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/text_file.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/text_file.h"
 
 namespace octet::view {
 namespace {

@@ -64,4 +64,4 @@ set_source_files_properties(sandbox/memory/allocation_watch.cc PROPERTIES COMPIL
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
 
-add_folders(nemesis net processes sealed world tests net/tests processes/tests world/tests)
+add_folders(nemesis net processes sealed source stubs world tests net/tests processes/tests world/tests)

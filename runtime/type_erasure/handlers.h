@@ -67,7 +67,7 @@ concept Handles = Takes<Node, const Content, From..., Context<typename Node::Pro
                   !IsSwallowed<Node, Content, Context<typename Node::Protocol>, From...>;
 
 /// Instantiating this produces a single compile error, in which ./lab fills in the names and the
-/// source line (tools/shared/project/compiler_errors.h).
+/// source line (tools/shared/building/compiler_errors.h).
 template <class Node, class Content, class... From>
 struct MissingHandler {
   static_assert(sizeof...(From) == 0,

@@ -1,7 +1,8 @@
-add_folders(catalog jail replay source stubs)
+add_folders(jail replay)
 
-# What all subcommands share: the tree, its builds and grades, submissions, and the operating system.
-find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} project/*.cc submission/*.cc system/*.cc)
+# What the subcommands share. ../README.md names the job of each folder.
+find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
+           building/*.cc console/*.cc files/*.cc grading/*.cc lessons/*.cc process/*.cc project/*.cc submission/*.cc)
 add_library(octet_lab STATIC ${sources})
 target_include_directories(octet_lab PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_lab

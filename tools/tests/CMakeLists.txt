@@ -4,3 +4,15 @@ add_unit_tests(tools_test ${tests}
   PROGRAMS OCTET_LAB=lab_staff)
 target_compile_definitions(tools_test PRIVATE OCTET_ROOT="${CMAKE_SOURCE_DIR}" OCTET_BUILD="${CMAKE_BINARY_DIR}"
   OCTET_COMPILER="${CMAKE_CXX_COMPILER}")
+
+# ./lab grade 4 --program.
+find_program(PYTHON python3)
+set(skip)
+if(NOT PYTHON)
+  set(skip SKIP "Python is missing: ./lab test program installs it")
+endif()
+foreach(cases Mistakes Commands Python Etcd)
+  add_lab_test(program.${cases} ${skip} LABELS program stage4 BUILDS lab grade_4_program probe_4_program
+               READS whole-lab */program_test.py stage4-*.py stage4-*.go stage4-raft/lessons/[a-z]*.md PROPERTIES COST 300
+               COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${CMAKE_BINARY_DIR} ${cases})
+endforeach()

@@ -1,10 +1,10 @@
-#include "tools/shared/project/borrowing.h"
+#include "tools/shared/building/borrowing.h"
 
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/files.h"
 
 namespace octet::lab {
 namespace {

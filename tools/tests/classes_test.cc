@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/project/compiler_errors.h"
+#include "tools/shared/building/compiler_errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
 
 namespace octet::lab {
 namespace {

@@ -5,8 +5,8 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/tests/error_of.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/plan/term.h"
 
 namespace octet::plan {

@@ -4,8 +4,8 @@
 
 #include <filesystem>
 
+#include "graders/harness/source/moves.h"
 #include "runtime/read_file.h"
-#include "tools/shared/source/moves.h"
 
 namespace octet::source {
 namespace {

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "tools/shared/project/grader_run.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/grading/grader_run.h"
 
 namespace octet::lab {
 namespace {

@@ -9,8 +9,8 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/version.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::lab {
 namespace {
@@ -326,7 +326,8 @@ TEST(FirstVerdict, WaitsForNoOtherSubcommandAndNoBench) {
   const Captured needed = capture({"ninja", "-C", OCTET_BUILD, "-t", "commands", "lab_grade"});
   ASSERT_EQ(needed.status, 0) << needed.output;
   for (const char* const folder :
-       {"bench/", "checker/", "graders/", "tools/student/chaos/", "tools/instructor/class/",
+       {"bench/", "checker/", "graders/catalog/", "graders/harness/CMakeFiles/",
+        "graders/harness/world/", "tools/student/chaos/", "tools/instructor/class/",
         "tools/instructor/release/", "tools/maintainer/selftest/", "viewer/"}) {
     EXPECT_EQ(needed.output.find(fmt::format(" -o {}", folder)), std::string::npos) << folder;
   }

@@ -1,11 +1,11 @@
-#include "tools/shared/project/lesson.h"
+#include "tools/shared/lessons/lesson.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::lab {
 namespace {

@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/project/steps.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/steps.h"
 
 namespace octet::lab {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/shared/project/page.h"
+#include "tools/shared/lessons/page.h"
 
 #include <gtest/gtest.h>
 

@@ -7,10 +7,10 @@
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
-#include "tools/shared/project/grades.h"
-#include "tools/shared/project/page.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/grading/grades.h"
+#include "tools/shared/lessons/page.h"
 #include "tools/student/plan/formats.h"
 #include "tools/student/plan/pace.h"
 

@@ -10,12 +10,12 @@
 #include <stdexcept>
 #include <string>
 
-#include "tools/shared/project/compiler_errors.h"
-#include "tools/shared/project/failed_step.h"
-#include "tools/shared/system/interrupt.h"
-#include "tools/shared/system/parallel.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/utf16.h"
+#include "tools/shared/building/compiler_errors.h"
+#include "tools/shared/building/failed_step.h"
+#include "tools/shared/files/utf16.h"
+#include "tools/shared/process/interrupt.h"
+#include "tools/shared/process/parallel.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::lab {
 namespace {

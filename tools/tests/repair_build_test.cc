@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::lab {
 namespace {
@@ -67,6 +67,16 @@ TEST(RepairBuild, EveryPresetForgetsWhereTheTreeUsedToBe) {
   EXPECT_EQ(output_after("mkdir build/release; echo CMAKE_HOME_DIRECTORY:INTERNAL=/old "
                          ">build/release/CMakeCache.txt; build; ls build/release"),
             "old\n");
+}
+
+TEST(RepairBuild, EveryPresetForgetsAToolchainFileThatIsGone) {
+  EXPECT_EQ(output_after("mkdir build/{debug,lint}; touch new.cmake; "
+                         "cache() { echo CMAKE_HOME_DIRECTORY:INTERNAL=$PWD; "
+                         "echo CMAKE_TOOLCHAIN_FILE:FILEPATH=$PWD/$1; }; "
+                         "cache old.cmake >build/debug/CMakeCache.txt; "
+                         "cache new.cmake >build/lint/CMakeCache.txt; "
+                         "build; echo build/*/CMakeCache.txt"),
+            "build/lint/CMakeCache.txt\nold\n");
 }
 
 }  // namespace

@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/steps.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/project/steps.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/plan/offers.h"
 #include "tools/student/plan/pace.h"
 

@@ -1,4 +1,4 @@
-#include "tools/shared/project/runs.h"
+#include "tools/shared/lessons/runs.h"
 
 #include <gtest/gtest.h>
 
@@ -6,8 +6,8 @@
 
 #include "runtime/temporary_folder.h"
 #include "runtime/tests/error_of.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::lab {
 namespace {

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "runtime/tests/error_of.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::replay {
 namespace {

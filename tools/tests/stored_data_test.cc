@@ -7,9 +7,9 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/trace/json_lines.h"
-#include "tools/shared/project/grades.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/stored_json.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/stored_json.h"
+#include "tools/shared/grading/grades.h"
 #include "tools/student/plan/pace.h"
 
 namespace octet::lab {

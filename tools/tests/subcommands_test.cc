@@ -8,8 +8,8 @@
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::lab {
 namespace {

@@ -5,9 +5,9 @@
 #include <map>
 
 #include "runtime/temporary_folder.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/submission/suspicious_code.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
 
 namespace octet::lab {
 namespace {

@@ -1,11 +1,11 @@
-#include "tools/shared/system/text_file.h"
+#include "tools/shared/files/text_file.h"
 
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
 #include "runtime/tests/error_of.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::lab {
 namespace {

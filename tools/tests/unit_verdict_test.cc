@@ -3,7 +3,7 @@
 #include <string>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::lab {
 namespace {

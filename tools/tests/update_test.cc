@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::lab {
 namespace {

@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/system/files.h"
 
 namespace octet::lab {
 namespace {

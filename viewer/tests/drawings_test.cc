@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 #include "viewer/picture/logs.h"
 
 namespace octet::view {

@@ -14,8 +14,8 @@
 #include "graders/harness/sealed/reply.h"
 #include "graders/harness/sealed/sendable.h"
 
-/// Judge side of calls into the solution. The stubs that tools/shared/stubs/ generates for a stage
-/// use these templates as follows:
+/// Judge side of calls into the solution. The stubs that graders/harness/stubs/ generates for a
+/// stage use these templates as follows:
 ///
 ///     std::unique_ptr<AnyLease> make_lease() { return sealed::call<&make_lease>(17); }
 ///     bool admits(const std::string& lock, std::uint64_t token) override {

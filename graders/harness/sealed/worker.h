@@ -22,7 +22,7 @@ class io_context;
 }
 
 /// Worker side of sealed grading. A worker links the solution, api/adapters/ and a dispatch table
-/// that tools/shared/stubs/ generates from api/solution.h.
+/// that graders/harness/stubs/ generates from api/solution.h.
 namespace octet::sealed {
 
 /// Interface through which code in the worker talks to the judge.

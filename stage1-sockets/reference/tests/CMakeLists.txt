@@ -17,8 +17,8 @@ endif()
 
 # The plain reference has its own copies of these files, so that it can be read and released by itself.
 unit_labels(labels reference)
-register_test(units.PlainEcho.HasCurrentCopies LABELS ${labels} quick READS stage1-*/reference/* */selftest/check-copies
-  COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/check-copies ${CMAKE_CURRENT_SOURCE_DIR}/..
+register_test(units.PlainEcho.HasCurrentCopies LABELS ${labels} quick READS stage1-*/reference/* cmake/check-copies
+  COMMAND ${CMAKE_SOURCE_DIR}/cmake/check-copies ${CMAKE_CURRENT_SOURCE_DIR}/..
           echo/echo_server.cc echo/echo_server.h)
 
 add_subdirectory(fuzz)

@@ -10,7 +10,6 @@ add_library(plots_main OBJECT EXCLUDE_FROM_ALL plots.cc)
 target_link_libraries(plots_main PRIVATE octet_trials octet_plot octet_strict nlohmann_json::nlohmann_json)
 link_program(plots_8 variants8 ${tests} grader8.overload ${store} MAIN plots_main)
 set_target_properties(plots_8 PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/../..)
-add_suite(plots.8 plots 8 BUILDS plots_8 READS lab_staff */lessons/8[jk]-*.svg LABELS stage8 PROPERTIES COST 100)
 
 # A second architecture for 8k. It must earn full marks, and fail the matching incident without any one of its defenses.
 add_library(pull_design OBJECT EXCLUDE_FROM_ALL ../../api/adapters/box-office.cc)

@@ -17,10 +17,10 @@
 #include "tools/instructor/class/intake.h"
 #include "tools/instructor/class/reports/reports.h"
 #include "tools/instructor/class/team_grading.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/file_lock.h"
-#include "tools/shared/system/interrupt.h"
-#include "tools/shared/system/parallel.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/process/interrupt.h"
+#include "tools/shared/process/parallel.h"
+#include "tools/shared/project/file_lock.h"
 
 namespace octet::classroom {
 namespace {

@@ -7,8 +7,8 @@
 #include "tools/instructor/class/marks/by_hand.h"
 #include "tools/instructor/class/marks/exam_run.h"
 #include "tools/instructor/class/reports/platform_tables.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {

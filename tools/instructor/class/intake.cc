@@ -8,7 +8,7 @@
 #include "runtime/text/count_of.h"
 #include "tools/instructor/class/gradebook/publication.h"
 #include "tools/instructor/class/grading/preconditions.h"
-#include "tools/shared/system/interrupt.h"
+#include "tools/shared/process/interrupt.h"
 
 namespace octet::classroom {
 

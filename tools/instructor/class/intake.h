@@ -5,7 +5,7 @@
 #include "tools/instructor/class/class_run.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/roster/enrollment.h"
-#include "tools/shared/system/file_lock.h"
+#include "tools/shared/project/file_lock.h"
 
 namespace octet::classroom {
 

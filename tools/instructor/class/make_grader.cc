@@ -1,7 +1,7 @@
 #include <memory>
 
 #include "tools/instructor/class/class_run.h"
-#include "tools/shared/submission/sealed.h"
+#include "tools/shared/grading/sealed.h"
 
 namespace octet::classroom {
 

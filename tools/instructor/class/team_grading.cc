@@ -10,7 +10,7 @@
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/class/submissions/repositories.h"
-#include "tools/shared/system/interrupt.h"
+#include "tools/shared/process/interrupt.h"
 
 namespace octet::classroom {
 namespace {

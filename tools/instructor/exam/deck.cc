@@ -5,7 +5,7 @@
 
 #include "graders/harness/random.h"
 #include "runtime/contains.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::exam {
 namespace {

@@ -13,9 +13,9 @@
 #include "tools/instructor/exam/key.h"
 #include "tools/instructor/exam/pool.h"
 #include "tools/instructor/release/students_tree.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/drill/working_folder.h"
 
 namespace octet::exam {

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "runtime/storage/replace_file.h"
-#include "tools/shared/system/yaml_value.h"
+#include "tools/shared/files/yaml_value.h"
 
 namespace octet::exam {
 namespace {

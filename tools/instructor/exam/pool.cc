@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::exam {
 namespace {

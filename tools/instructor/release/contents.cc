@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "runtime/version.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::release {
 

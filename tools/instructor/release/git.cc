@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::release {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::release {
 

@@ -9,15 +9,15 @@
 #include <map>
 #include <regex>
 
+#include "graders/harness/source/declarations.h"
 #include "runtime/read_file.h"
 #include "tools/instructor/release/git.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/lessons/lesson.h"
+#include "tools/shared/lessons/runs.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/project/lesson.h"
-#include "tools/shared/project/runs.h"
-#include "tools/shared/source/declarations.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::release {
 namespace {

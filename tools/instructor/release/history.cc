@@ -16,8 +16,8 @@
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/starters.h"
 #include "tools/instructor/release/syllabus.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::release {
 namespace {

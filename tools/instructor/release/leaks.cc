@@ -13,11 +13,11 @@
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/history.h"
 #include "tools/instructor/release/starters.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/project/release_list.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/compare/step_diffs.h"
 
 namespace octet::release {

@@ -8,8 +8,8 @@
 
 #include "runtime/read_file.h"
 #include "tools/instructor/release/hidden_tests.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
 
 namespace octet::release {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "runtime/contains.h"
 #include "tools/instructor/release/hidden_tests.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::release {
 namespace {

@@ -14,9 +14,9 @@
 #include "tools/instructor/release/next_release.h"
 #include "tools/instructor/release/students_tree.h"
 #include "tools/instructor/release/syllabus.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/interrupt.h"
 #include "tools/shared/project/release_list.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/interrupt.h"
 #include "tools/student/compare/released.h"
 #include "tools/student/subcommands/subcommand.h"
 

@@ -6,9 +6,9 @@
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
 
 namespace octet::release {
 namespace {

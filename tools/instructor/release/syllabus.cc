@@ -8,9 +8,9 @@
 
 #include "runtime/contains.h"
 #include "tools/instructor/release/hand_in_page.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/plain.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/subprocess.h"
 #include "tools/student/plan/term.h"
 
 namespace octet::release {

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "runtime/read_file.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::release {
 namespace {

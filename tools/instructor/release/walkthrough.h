@@ -3,7 +3,7 @@
 #include <set>
 #include <string>
 
-#include "tools/shared/project/page.h"
+#include "tools/shared/lessons/page.h"
 #include "tools/shared/project/project.h"
 
 namespace octet::release {

@@ -17,7 +17,7 @@
 #include "stage8-capstone/reference/balancing/round_robin.h"
 #include "stage8-capstone/reference/retries/retry_policy.h"
 #include "stage8-capstone/reference/scaling/autoscaler.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet {
 namespace {

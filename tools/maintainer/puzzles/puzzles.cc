@@ -6,9 +6,9 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/process/subprocess.h"
 #include "viewer/page.h"
 
 namespace octet::selftest {

@@ -5,7 +5,7 @@
 function(add_engine)
   set(patterns
     runtime/*.cc runtime/codec/*.cc runtime/model_checker/*.cc runtime/support/print_buffer.cc runtime/text/*.cc
-    runtime/trace/*.cc runtime/type_erasure/*.cc graders/harness/text.cc tools/shared/catalog/chosen.cc
+    runtime/trace/*.cc runtime/type_erasure/*.cc graders/harness/text.cc graders/catalog/chosen.cc
     viewer/roles.cc viewer/picture/label.cc tools/student/play/*.cc tools/maintainer/sandboxes/*.cc)
   list(TRANSFORM patterns PREPEND ${CMAKE_SOURCE_DIR}/)
   find_files(sources ${patterns})

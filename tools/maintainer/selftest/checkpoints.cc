@@ -1,16 +1,16 @@
 // Tests the steps of each lesson against our solution as it stands after them
 // (docs/maintain/checkpoints.md).
-#include "tools/shared/catalog/checkpoints.h"
+#include "graders/catalog/checkpoints.h"
 
 #include <fmt/ranges.h>
 
+#include "graders/catalog/mutant_schemata.h"
 #include "runtime/terminal/screen.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/catalog/mutant_schemata.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/project/grader_run.h"
-#include "tools/shared/project/steps.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/grading/grader_run.h"
+#include "tools/shared/lessons/steps.h"
 #include "tools/student/drill/working_folder.h"
 #include "tools/student/hints/hint.h"
 

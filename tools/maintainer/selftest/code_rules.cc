@@ -4,8 +4,8 @@
 #include <array>
 #include <regex>
 
+#include "graders/harness/source/tokens.h"
 #include "runtime/contains.h"
-#include "tools/shared/source/tokens.h"
 
 namespace octet::selftest {
 namespace {

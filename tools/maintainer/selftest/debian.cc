@@ -5,8 +5,8 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/terminal.h"
+#include "tools/shared/console/terminal.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::selftest {
 namespace {

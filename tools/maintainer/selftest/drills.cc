@@ -2,7 +2,7 @@
 
 #include "runtime/contains.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/drill/working_folder.h"
 
 namespace octet::selftest {

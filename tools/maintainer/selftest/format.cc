@@ -5,16 +5,16 @@
 #include <set>
 #include <string>
 
+#include "graders/harness/source/declarations.h"
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/code_rules.h"
 #include "tools/maintainer/selftest/incremental/shell_scripts.h"
 #include "tools/maintainer/selftest/suite.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/source/declarations.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::selftest {
 namespace {

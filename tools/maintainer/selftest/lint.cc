@@ -6,10 +6,10 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/project/page.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/page.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::selftest {
 namespace {

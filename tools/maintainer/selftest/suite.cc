@@ -1,8 +1,8 @@
 #include "tools/maintainer/selftest/suite.h"
 
 #include "runtime/read_file.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/parallel.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/parallel.h"
 
 namespace octet::selftest {
 

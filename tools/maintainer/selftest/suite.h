@@ -10,9 +10,9 @@
 
 #include "runtime/contains.h"
 #include "tools/maintainer/selftest/check.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/lessons/runs.h"
 #include "tools/shared/project/project.h"
-#include "tools/shared/project/runs.h"
-#include "tools/shared/system/tree_files.h"
 
 /// The self-test suites run by ./lab test.
 namespace octet::selftest {

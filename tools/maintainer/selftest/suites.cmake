@@ -23,6 +23,8 @@ add_lab_test(sandboxes COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/sandboxes/ch
                    "docs/learn/introduction.md#structure"
              LABELS sandboxes axe PROPERTIES COST 900 RUN_SERIAL ON TIMEOUT 3600)
 
+add_suite(plots.8 plots 8 BUILDS plots_8 READS lab_staff */lessons/8[jk]-*.svg LABELS stage8 PROPERTIES COST 100)
+
 # Plain prose can break a release only by quoting a solution, which release_test checks.
 set(stages 1 2 3 4 5 6 7 8)
 list(TRANSFORM stages PREPEND whole-stage-)

@@ -9,8 +9,8 @@
 #include "tools/maintainer/selftest/incremental/schedule.h"
 #include "tools/maintainer/selftest/incremental/shards.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {

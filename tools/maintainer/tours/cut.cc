@@ -16,7 +16,7 @@
 #include "runtime/trace/excerpt.h"
 #include "runtime/trace/history.h"
 #include "runtime/trace/text.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::tour {
 namespace {

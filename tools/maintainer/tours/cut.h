@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "runtime/trace/trace.h"
-#include "tools/shared/project/runs.h"
+#include "tools/shared/lessons/runs.h"
 
 /// Selects the events for a tour or figure using patterns. A pattern is a list of substrings
 /// separated by " ... ". It matches an event if they occur in that order in the event's line from

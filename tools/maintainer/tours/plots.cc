@@ -1,9 +1,9 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::selftest {
 

@@ -9,10 +9,10 @@
 #include "runtime/trace/text.h"
 #include "tools/maintainer/selftest/graders/trial.h"
 #include "tools/maintainer/tours/cut.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/replay/record.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
 #include "viewer/page.h"
 #include "viewer/picture/figure.h"
 #include "viewer/picture/glyphs.h"
@@ -131,10 +131,10 @@ Checks check_tours(const Request& request) {
   }
 
   Checks checks = run_in_parallel(jobs);
-  checks.push_back({"the page has the same glyphs as the pictures",
-                    request.update(request.project.root() /
-                                       "viewer/page/diagram/paint/glyph_table.js",
-                                   view::glyphs_for_page(), "tours")});
+  checks.push_back(
+      {"the page has the same glyphs as the pictures",
+       request.update(request.project.root() / "viewer/page/diagram/paint/glyph_table.js",
+                      view::glyphs_for_page(), "tours")});
   return checks;
 }
 

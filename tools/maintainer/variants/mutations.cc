@@ -6,9 +6,9 @@
 #include <regex>
 #include <utility>
 
+#include "graders/catalog/catalog.h"
+#include "graders/harness/source/declarations.h"
 #include "runtime/contains.h"
-#include "tools/shared/catalog/catalog.h"
-#include "tools/shared/source/declarations.h"
 
 namespace octet::variants {
 namespace {

@@ -3,7 +3,7 @@
 #include <regex>
 
 #include "runtime/read_file.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/files/tree_files.h"
 
 namespace octet::lab {
 

@@ -9,8 +9,8 @@
 #include "runtime/contains.h"
 #include "runtime/random.h"
 #include "runtime/read_file.h"
+#include "tools/shared/console/errors.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/system/errors.h"
 
 namespace octet::lab {
 namespace {

@@ -8,8 +8,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "tools/shared/console/errors.h"
 #include "tools/shared/project/plain.h"
-#include "tools/shared/system/errors.h"
 
 namespace octet::lab {
 

@@ -8,8 +8,8 @@
 #include <sstream>
 
 #include "runtime/read_file.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::lab {
 namespace {

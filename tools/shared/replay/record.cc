@@ -4,7 +4,7 @@
 
 #include <fstream>
 
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::replay {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "runtime/trace/json_lines.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/process/subprocess.h"
 
 /// Reruns a graded test in order to record a trace.
 namespace octet::replay {

@@ -16,7 +16,7 @@
 #include "runtime/trace/fields.h"
 #include "runtime/trace/idle.h"
 #include "runtime/trace/text.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::replay {
 namespace {

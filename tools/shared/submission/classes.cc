@@ -6,9 +6,9 @@
 #include <cctype>
 #include <set>
 
+#include "graders/harness/source/declarations.h"
 #include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
-#include "tools/shared/source/declarations.h"
 
 namespace octet::lab {
 namespace {

@@ -6,11 +6,11 @@
 #include <map>
 #include <optional>
 
+#include "graders/harness/source/tokens.h"
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
+#include "tools/shared/console/errors.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/source/tokens.h"
-#include "tools/shared/system/errors.h"
 
 namespace octet::lab {
 namespace {

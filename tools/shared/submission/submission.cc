@@ -12,14 +12,14 @@
 #include <sstream>
 #include <system_error>
 
+#include "graders/harness/source/tokens.h"
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/open_without_links.h"
 #include "runtime/text/untrusted_text.h"
-#include "tools/shared/source/tokens.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/utf16.h"
 #include "tools/shared/submission/places.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/utf16.h"
 
 namespace octet::lab {
 namespace {

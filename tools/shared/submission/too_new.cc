@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "graders/harness/source/tokens.h"
 #include "runtime/contains.h"
-#include "tools/shared/source/tokens.h"
 
 namespace octet::lab {
 namespace {

@@ -8,8 +8,8 @@
 #include <string>
 
 #include "runtime/terminal/screen.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/replay/record.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/compare/causes.h"
 
 namespace octet::compare {

@@ -1,7 +1,7 @@
 #include "tools/student/compare/measurements.h"
 
 #include "runtime/contains.h"
-#include "tools/shared/project/grader_run.h"
+#include "tools/shared/grading/grader_run.h"
 #include "tools/student/compare/measures.h"
 
 namespace octet::compare {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "runtime/sim/work.h"
-#include "tools/shared/project/grader_program.h"
+#include "tools/shared/grading/grader_program.h"
 #include "tools/shared/project/project.h"
 
 /// Measures a stage's solutions for `./lab compare`.

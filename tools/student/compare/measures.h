@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "runtime/sim/work.h"
-#include "tools/shared/project/grades.h"
+#include "tools/shared/grading/grades.h"
+#include "tools/shared/lessons/runs.h"
 #include "tools/shared/project/project.h"
-#include "tools/shared/project/runs.h"
 
 /// A measure is the cost of a solution in one graded test, where lower is better. Measures don't
 /// affect points and, since they come from the simulator, are the same on every machine.

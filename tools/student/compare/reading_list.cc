@@ -5,8 +5,8 @@
 
 #include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
+#include "tools/shared/files/tree_files.h"
 #include "tools/shared/project/plain.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::compare {
 namespace {

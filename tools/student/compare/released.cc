@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 
 #include "graders/harness/results/work_json.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/compare/measures.h"
 
 namespace octet::compare {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "graders/catalog/checkpoints.h"
+#include "graders/catalog/unwritten.h"
 #include "runtime/temporary_folder.h"
-#include "tools/shared/catalog/checkpoints.h"
-#include "tools/shared/catalog/unwritten.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/student/drill/drills.h"
 
 namespace octet::compare {

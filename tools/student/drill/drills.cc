@@ -1,14 +1,14 @@
 #include "tools/student/drill/drills.h"
 
+#include "graders/catalog/checkpoints.h"
+#include "graders/catalog/mutant_schemata.h"
 #include "runtime/contains.h"
-#include "tools/shared/catalog/checkpoints.h"
-#include "tools/shared/catalog/mutant_schemata.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/yaml_value.h"
+#include "tools/shared/lessons/page.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/project/page.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/yaml_value.h"
 
 namespace octet::drill {
 namespace {

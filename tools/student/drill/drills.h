@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/catalog/catalog.h"
+#include "graders/catalog/catalog.h"
 #include "tools/shared/project/project.h"
 
 /// A drill is our solution with one bug for a student to find (see docs/maintain/mutants.md for the

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "runtime/terminal/screen.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/terminal.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/console/terminal.h"
 #include "tools/student/drill/working_folder.h"
 
 namespace octet::drill {

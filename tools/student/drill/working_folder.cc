@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include "runtime/terminal/screen.h"
-#include "tools/shared/project/grader_run.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/file_lock.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/grading/grader_run.h"
+#include "tools/shared/project/file_lock.h"
 
 namespace octet::drill {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "tools/shared/project/grader_program.h"
-#include "tools/shared/project/grades.h"
+#include "tools/shared/grading/grader_program.h"
+#include "tools/shared/grading/grades.h"
 #include "tools/student/drill/drills.h"
 
 /// Manages each stage's open drill, which the build finds through the symlink STAGE/drill.

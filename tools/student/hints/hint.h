@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/project/grades.h"
+#include "tools/shared/grading/grades.h"
 
 namespace octet::hints {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/project/grades.h"
+#include "tools/shared/grading/grades.h"
 
 /// Chooses the folded hints of the lessons that fit a failure (docs/maintain/lessons.md).
 namespace octet::hints {

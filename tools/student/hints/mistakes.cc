@@ -5,10 +5,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "graders/catalog/catalog.h"
 #include "runtime/read_file.h"
-#include "tools/shared/catalog/catalog.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/hints/offer.h"
 
 namespace octet::hints {

@@ -1,8 +1,8 @@
 #include "tools/student/hints/pages.h"
 
 #include "runtime/read_file.h"
-#include "tools/shared/project/lesson.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/lessons/lesson.h"
 
 namespace octet::hints {
 

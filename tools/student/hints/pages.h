@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/project/page.h"
+#include "tools/shared/lessons/page.h"
 
 /// Looks up the numbered rules and the steps in the lessons.
 namespace octet::hints {

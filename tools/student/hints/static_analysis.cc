@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "runtime/contains.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/process/parallel.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/parallel.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::hints {
 namespace {

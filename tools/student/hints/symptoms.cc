@@ -6,8 +6,8 @@
 #include <sstream>
 
 #include "runtime/read_file.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/project/project.h"
-#include "tools/shared/system/files.h"
 
 namespace octet::hints {
 namespace {

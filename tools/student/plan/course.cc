@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::plan {
 

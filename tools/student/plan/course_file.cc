@@ -5,8 +5,8 @@
 #include <regex>
 
 #include "runtime/contains.h"
+#include "tools/shared/files/yaml_value.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/yaml_value.h"
 #include "tools/student/plan/course.h"
 
 namespace octet::plan {

@@ -9,9 +9,9 @@
 
 #include "runtime/text/count_of.h"
 #include "runtime/text/utf8.h"
-#include "tools/shared/project/lesson.h"
-#include "tools/shared/system/csv_cell.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/csv_cell.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/lesson.h"
 
 namespace octet::plan {
 namespace {

@@ -8,10 +8,10 @@
 
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
-#include "tools/shared/project/borrowing.h"
-#include "tools/shared/project/lesson.h"
+#include "tools/shared/building/borrowing.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/compare/measures.h"
 #include "tools/student/drill/drills.h"
 #include "tools/student/plan/route.h"

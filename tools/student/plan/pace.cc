@@ -6,8 +6,8 @@
 #include <cmath>
 
 #include "runtime/text/count_of.h"
-#include "tools/shared/project/grades.h"
-#include "tools/shared/system/stored_json.h"
+#include "tools/shared/files/stored_json.h"
+#include "tools/shared/grading/grades.h"
 
 namespace octet::plan {
 namespace {

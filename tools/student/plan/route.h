@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/shared/lessons/steps.h"
 #include "tools/shared/project/project.h"
-#include "tools/shared/project/steps.h"
 
 /// A route is the sequence of parts that a student intends to complete.
 namespace octet::plan {

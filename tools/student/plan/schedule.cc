@@ -7,7 +7,7 @@
 #include <numeric>
 #include <ranges>
 
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::plan {
 namespace {

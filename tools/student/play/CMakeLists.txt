@@ -1,4 +1,4 @@
-# A model as a game. cmake/stage.cmake links play_main with the tests and the solution of each part.
+# A model as a game.
 add_library(octet_play STATIC child.cc game.cc input_queues.cc live.cc session.cc table.cc)
 target_link_libraries(octet_play
   PUBLIC octet_worlds nlohmann_json::nlohmann_json
@@ -6,6 +6,21 @@ target_link_libraries(octet_play
 
 add_library(play_main OBJECT EXCLUDE_FROM_ALL main.cc)
 target_link_libraries(play_main PRIVATE octet_http octet_play octet_trials octet_view octet_strict fmt::fmt)
+
+# A server such as grade_4_starter.4a.play is declared on demand, together with those of the stage's other parts.
+string(REGEX MATCHALL "grade_[0-9a-z_]+[.][0-9][a-z][.]play" servers "${requested_targets}")
+list(TRANSFORM servers REPLACE "[.].*" "" OUTPUT_VARIABLE runners)
+list(REMOVE_DUPLICATES runners)
+existing(runners ${runners})
+foreach(runner IN LISTS runners)
+  get_target_property(stage ${runner} SOURCE_DIR)
+  get_directory_property(parts DIRECTORY ${stage} OCTET_PARTS)
+  list(TRANSFORM parts PREPEND ${runner}.)
+  existing(graders ${parts})
+  foreach(grader IN LISTS graders)
+    link_like_grader(${grader}.play ${grader} play_main)
+  endforeach()
+endforeach()
 
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/tests)
   add_executable(play_toy tests/toy_part.cc)

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/project/runs.h"
+#include "tools/shared/lessons/runs.h"
 #include "tools/student/play/game.h"
 
 namespace octet::lab {

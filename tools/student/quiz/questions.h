@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/project/grader_run.h"
+#include "tools/shared/grading/grader_run.h"
 #include "tools/student/quiz/sheet.h"
 
 /// Questions about a solution, made from the runs of graded tests that it passes.

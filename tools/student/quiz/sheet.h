@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/project/grades.h"
+#include "tools/shared/grading/grades.h"
 #include "tools/student/quiz/excerpts.h"
 
 /// Renders questions as a self-contained HTML file without scripts, suitable for printing or

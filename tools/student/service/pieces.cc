@@ -6,9 +6,9 @@
 #include <cstdlib>
 
 #include "runtime/contains.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/errors.h"
 
 namespace octet::lab {
 namespace {

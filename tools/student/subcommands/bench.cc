@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 
-#include "tools/shared/project/borrowing.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/borrowing.h"
+#include "tools/shared/building/build.h"
 #include "tools/student/service/pieces.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"

@@ -4,7 +4,7 @@
 
 #include "runtime/cluster/cluster_file.h"
 #include "runtime/cluster/setup.h"
-#include "tools/shared/system/text_file.h"
+#include "tools/shared/files/text_file.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {

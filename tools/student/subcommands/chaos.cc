@@ -7,7 +7,7 @@
 
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
-#include "tools/shared/system/terminal.h"
+#include "tools/shared/console/terminal.h"
 #include "tools/student/chaos/proxy.h"
 #include "tools/student/subcommands/subcommand.h"
 

@@ -21,13 +21,13 @@
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/text/utf8.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
+#include "tools/student/subcommands/ssh_advice.h"
+#include "tools/student/subcommands/subcommand.h"
 #include "viewer/checked_run.h"
 #include "viewer/page.h"
 #include "viewer/picture/cycle.h"
 #include "viewer/recording_file.h"
-#include "tools/student/subcommands/ssh_advice.h"
-#include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {
 namespace {

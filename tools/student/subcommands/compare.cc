@@ -6,13 +6,13 @@
 #include <optional>
 #include <set>
 
+#include "graders/catalog/checkpoints.h"
 #include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
-#include "tools/shared/catalog/checkpoints.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/project/lesson.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/lessons/lesson.h"
+#include "tools/shared/lessons/steps.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/project/steps.h"
 #include "tools/student/compare/reading_list.h"
 #include "tools/student/compare/released.h"
 #include "tools/student/compare/step_diffs.h"

@@ -2,9 +2,9 @@
 
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/yaml_value.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/yaml_value.h"
 #include "tools/student/drill/hunt.h"
 #include "tools/student/drill/working_folder.h"
 #include "tools/student/subcommands/subcommand.h"

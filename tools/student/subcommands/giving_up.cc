@@ -9,11 +9,11 @@
 #include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
-#include "tools/shared/project/borrowing.h"
+#include "tools/shared/building/borrowing.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
 #include "tools/student/plan/route.h"
 
 namespace octet::lab {

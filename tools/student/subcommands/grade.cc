@@ -6,10 +6,10 @@
 #include <optional>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/project/any_language.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/project/steps.h"
-#include "tools/shared/system/yaml_value.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/files/yaml_value.h"
+#include "tools/shared/lessons/steps.h"
+#include "tools/student/subcommands/any_language.h"
 #include "tools/student/subcommands/grading_job.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"

@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "runtime/version.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/compare/measures.h"
 
 namespace octet::lab::gradescope {

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "tools/shared/project/grades.h"
+#include "tools/shared/grading/grades.h"
 
 /// Helpers for amending Gradescope's results file, all of which are no-ops if `file` is an empty
 /// string.

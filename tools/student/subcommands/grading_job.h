@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "graders/harness/results/graded_code.h"
-#include "tools/shared/project/grader_program.h"
+#include "tools/shared/grading/grader_program.h"
 #include "tools/shared/project/parts.h"
 
 namespace octet::lab {

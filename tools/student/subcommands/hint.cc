@@ -9,7 +9,7 @@
 #include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/lessons/page.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/hints/static_analysis.h"

@@ -4,8 +4,8 @@
 #include "runtime/hosts/network.h"
 #include "runtime/parse.h"
 #include "runtime/process/fleet.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/terminal.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/terminal.h"
 #include "tools/student/subcommands/subcommand.h"
 #include "tools/student/subcommands/typed_lines.h"
 

@@ -9,8 +9,8 @@
 
 #include "runtime/read_file.h"
 #include "runtime/support/run_main.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/janitor.h"
+#include "tools/shared/files/files.h"
+#include "tools/student/subcommands/janitor.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {

@@ -8,12 +8,12 @@
 #include "runtime/process/ports.h"
 #include "runtime/read_file.h"
 #include "runtime/storage/replace_file.h"
-#include "tools/shared/project/borrowing.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/borrowing.h"
+#include "tools/shared/building/build.h"
 #include "tools/shared/project/parts.h"
-#include "viewer/drawings.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
+#include "viewer/drawings.h"
 
 namespace octet::lab {
 namespace {

@@ -1,9 +1,9 @@
 #include <fmt/format.h>
 
 #include "runtime/text/count_of.h"
-#include "tools/shared/project/grader_program.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/grading/grader_program.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/quiz/questions.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"

@@ -4,12 +4,12 @@
 #include <optional>
 
 #include "runtime/terminal/screen.h"
-#include "tools/shared/project/any_language.h"
-#include "tools/shared/project/grader_program.h"
-#include "tools/shared/project/grader_run.h"
+#include "tools/shared/grading/grader_program.h"
+#include "tools/shared/grading/grader_run.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/replay/record.h"
 #include "tools/shared/replay/steps.h"
+#include "tools/student/subcommands/any_language.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
 

@@ -5,8 +5,8 @@
 
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
-#include "tools/shared/project/borrowing.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/borrowing.h"
+#include "tools/shared/building/build.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/project.h"
-#include "tools/shared/system/subprocess.h"
 
 /// Advice for users whose browser runs on another machine. These functions print to stderr, and
 /// only in an ssh session.

@@ -4,10 +4,10 @@
 #include <regex>
 
 #include "runtime/contains.h"
-#include "tools/shared/project/grades.h"
+#include "tools/shared/console/terminal.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/grading/grades.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/terminal.h"
 #include "tools/student/plan/pace.h"
 #include "tools/student/plan/route.h"
 #include "tools/student/subcommands/subcommand.h"

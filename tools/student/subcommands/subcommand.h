@@ -6,9 +6,9 @@
 #include <memory>
 #include <string>
 
+#include "tools/shared/console/errors.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/project.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/subprocess.h"
 
 /// The subcommands of ./lab, one file each in tools/student/subcommands/. A program has those that
 /// it links. To add one:

@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "runtime/contains.h"
-#include "tools/shared/project/borrowing.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/borrowing.h"
+#include "tools/shared/building/build.h"
 #include "tools/student/service/pieces.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/stage_argument.h"

@@ -8,12 +8,12 @@
 #include "runtime/read_file.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/text.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
+#include "tools/student/subcommands/ssh_advice.h"
+#include "tools/student/subcommands/subcommand.h"
 #include "viewer/formats.h"
 #include "viewer/page.h"
 #include "viewer/recording_file.h"
-#include "tools/student/subcommands/ssh_advice.h"
-#include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {
 namespace {

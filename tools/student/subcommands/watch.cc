@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
+#include "tools/shared/console/terminal.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/system/terminal.h"
 
 namespace octet::lab {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/project/grades.h"
+#include "tools/shared/grading/grades.h"
 
 /// Implements ./lab grade --watch.
 namespace octet::lab {

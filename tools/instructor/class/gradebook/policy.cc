@@ -7,7 +7,7 @@
 #include <cmath>
 
 #include "runtime/text/count_of.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::classroom {
 namespace {

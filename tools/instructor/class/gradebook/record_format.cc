@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "tools/instructor/class/grading/results_folder.h"
-#include "tools/shared/system/stored_json.h"
+#include "tools/shared/files/stored_json.h"
 
 namespace octet::classroom {
 

@@ -14,9 +14,9 @@
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/class/submissions/repositories.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/interrupt.h"
-#include "tools/shared/system/parallel.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/interrupt.h"
+#include "tools/shared/process/parallel.h"
 
 namespace octet::classroom {
 namespace {

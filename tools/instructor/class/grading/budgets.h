@@ -4,7 +4,7 @@
 #include <functional>
 #include <mutex>
 
-#include "tools/shared/system/time_limit.h"
+#include "tools/shared/process/time_limit.h"
 #include "tools/student/plan/course.h"
 
 namespace octet::classroom {

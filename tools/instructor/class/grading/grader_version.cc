@@ -11,9 +11,9 @@
 #include "runtime/read_file.h"
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
 #include "tools/shared/project/plain.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::classroom {
 namespace {

@@ -12,10 +12,10 @@
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/json_lines.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
-#include "tools/shared/project/grader_run.h"
-#include "tools/shared/system/errors.h"
-#include "viewer/picture/picture.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/grading/grader_run.h"
 #include "tools/student/quiz/questions.h"
+#include "viewer/picture/picture.h"
 
 namespace octet::classroom {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "tools/instructor/class/grading/attempt_results.h"
 #include "tools/instructor/class/submissions/attempt.h"
-#include "tools/shared/submission/submission_compiler.h"
+#include "tools/shared/grading/submission_compiler.h"
 
 namespace octet::classroom {
 

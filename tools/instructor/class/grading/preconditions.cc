@@ -6,10 +6,10 @@
 #include <set>
 
 #include "runtime/contains.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/tree_files.h"
 
 namespace octet::classroom {
 namespace {

@@ -6,7 +6,7 @@
 #include "runtime/read_file.h"
 #include "runtime/storage/replace_file.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::classroom {
 

@@ -15,8 +15,8 @@
 #include <utility>
 
 #include "tools/instructor/class/submissions/contained.h"
-#include "tools/shared/system/interrupt.h"
-#include "tools/shared/system/parallel.h"
+#include "tools/shared/process/interrupt.h"
+#include "tools/shared/process/parallel.h"
 
 namespace octet::classroom {
 namespace {

@@ -4,10 +4,10 @@
 #include <set>
 
 #include "runtime/contains.h"
-#include "tools/shared/project/lesson.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/submission/submission.h"
-#include "tools/shared/system/files.h"
 
 namespace octet::classroom {
 namespace {

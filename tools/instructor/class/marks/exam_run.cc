@@ -18,9 +18,9 @@
 #include "tools/instructor/class/submissions/contained.h"
 #include "tools/instructor/exam/dealt.h"
 #include "tools/instructor/exam/key.h"
+#include "tools/shared/files/csv_cell.h"
+#include "tools/shared/process/interrupt.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/csv_cell.h"
-#include "tools/shared/system/interrupt.h"
 
 namespace octet::classroom {
 namespace {

@@ -8,7 +8,7 @@
 #include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/roster/people.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::classroom {
 namespace {

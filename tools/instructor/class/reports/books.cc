@@ -11,7 +11,7 @@
 #include "tools/instructor/class/reports/closing_list.h"
 #include "tools/instructor/class/reports/platform_tables.h"
 #include "tools/instructor/class/reports/tables.h"
-#include "tools/shared/system/file_lock.h"
+#include "tools/shared/project/file_lock.h"
 
 namespace octet::classroom {
 namespace {

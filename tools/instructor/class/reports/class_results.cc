@@ -9,7 +9,7 @@
 
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/reports/student_page.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::classroom {
 namespace {
@@ -56,7 +56,8 @@ std::vector<Version> attempts_of(const TeamWork& work, const GradebookEntry& ent
     const RawScore& score = found->second;
 
     // Commits that differ only in irrelevant files are a single attempt.
-    if (!attempts.empty() && !score.commit.empty() && scores.at(attempts.back().id).file == score.file)
+    if (!attempts.empty() && !score.commit.empty() &&
+        scores.at(attempts.back().id).file == score.file)
       attempts.pop_back();
     attempts.push_back(version);
 
@@ -83,7 +84,8 @@ void add_attempt(const RawScore& score, const RawScores& all, const std::filesys
 std::optional<AttemptResults> feedback_for(const RawScore& score, const RawScores& all,
                                            const std::filesystem::path& folder) {
   if (score.feedback_file.empty()) return std::nullopt;
-  std::optional<AttemptResults> feedback = load_results(folder / score.feedback_file, all.safety_cap);
+  std::optional<AttemptResults> feedback =
+      load_results(folder / score.feedback_file, all.safety_cap);
   if (!feedback) return std::nullopt;
 
   std::erase_if(feedback->tests,
@@ -93,8 +95,8 @@ std::optional<AttemptResults> feedback_for(const RawScore& score, const RawScore
 
 }  // namespace
 
-Class load_class(const plan::Assignment& assignment, const plan::Names& students, const Books& books,
-                 const std::filesystem::path& folder) {
+Class load_class(const plan::Assignment& assignment, const plan::Names& students,
+                 const Books& books, const std::filesystem::path& folder) {
   const RawScores& scores = books.scores.at(assignment.name);
   Class all{.stage = assignment.stage,
             .withholds_tests = scores.withholds_tests,

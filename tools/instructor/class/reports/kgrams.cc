@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "tools/shared/source/tokens.h"
+#include "graders/harness/source/tokens.h"
 
 namespace octet::classroom {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "tools/shared/system/csv_cell.h"
+#include "tools/shared/files/csv_cell.h"
 
 namespace octet::classroom {
 namespace {

@@ -7,8 +7,8 @@
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/instructor/class/submissions/contained.h"
-#include "tools/shared/system/interrupt.h"
-#include "tools/shared/system/parallel.h"
+#include "tools/shared/process/interrupt.h"
+#include "tools/shared/process/parallel.h"
 
 namespace octet::classroom {
 

@@ -7,10 +7,10 @@
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/class/reports/kgrams.h"
 #include "tools/instructor/class/submissions/contained.h"
+#include "tools/shared/files/files.h"
 #include "tools/shared/jail/jail.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/parallel.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/process/parallel.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::classroom {
 namespace {

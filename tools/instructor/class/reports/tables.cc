@@ -4,8 +4,8 @@
 #include <fmt/ranges.h>
 
 #include "runtime/version.h"
-#include "tools/shared/system/csv_cell.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/csv_cell.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::classroom {
 namespace {

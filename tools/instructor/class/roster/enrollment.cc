@@ -5,7 +5,7 @@
 
 #include "runtime/contains.h"
 #include "tools/instructor/class/roster/people.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::classroom {
 

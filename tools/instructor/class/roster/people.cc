@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "runtime/parse.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/text_file.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/text_file.h"
 
 namespace octet::classroom {
 namespace {

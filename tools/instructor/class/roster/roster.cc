@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "tools/instructor/class/spreadsheets/table.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::classroom {
 namespace {

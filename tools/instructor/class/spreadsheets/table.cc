@@ -12,8 +12,8 @@
 
 #include "runtime/contains.h"
 #include "runtime/parse.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/text_file.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/text_file.h"
 
 namespace octet::classroom {
 namespace {

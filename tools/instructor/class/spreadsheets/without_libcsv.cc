@@ -1,5 +1,5 @@
 #include "tools/instructor/class/spreadsheets/csv_rows.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::classroom {
 

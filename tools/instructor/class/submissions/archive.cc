@@ -16,8 +16,8 @@
 #include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/text/utf8.h"
+#include "tools/shared/console/errors.h"
 #include "tools/shared/submission/submission.h"
-#include "tools/shared/system/errors.h"
 
 namespace octet::classroom {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "tools/instructor/class/submissions/ungraded_files.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 #include "tools/student/plan/timestamp.h"
 
 namespace octet::classroom {

@@ -10,7 +10,7 @@
 #include <map>
 #include <mutex>
 
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::classroom {
 namespace {
@@ -39,8 +39,8 @@ bool is_in_reference(std::string_view path) {
 
 /// The staff may have committed submissions, which must not pass for our own files.
 bool is_in_our_folders(std::string_view path) {
-  constexpr std::string_view folders[] = {"bench/", "checker/", "cmake/", "docs/", "graders/",
-                                          "runtime/", "stage", "tools/", "viewer/"};
+  constexpr std::string_view folders[] = {"bench/",   "checker/", "cmake/", "docs/",  "graders/",
+                                          "runtime/", "stage",    "tools/", "viewer/"};
   return path.find('/') == path.npos ||
          std::ranges::any_of(folders, [&](const auto& each) { return path.starts_with(each); });
 }

@@ -1,6 +1,6 @@
 #include "tools/instructor/class/submissions/gradescope_export.h"
 
-#include "tools/shared/system/yaml_value.h"
+#include "tools/shared/files/yaml_value.h"
 
 namespace octet::classroom {
 

@@ -16,8 +16,8 @@
 #include "tools/instructor/class/submissions/gradescope_export.h"
 #include "tools/instructor/class/submissions/layout.h"
 #include "tools/instructor/class/submissions/upload_name.h"
-#include "tools/shared/system/interrupt.h"
-#include "tools/shared/system/parallel.h"
+#include "tools/shared/process/interrupt.h"
+#include "tools/shared/process/parallel.h"
 
 namespace octet::classroom {
 namespace {

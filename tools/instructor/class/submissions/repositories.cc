@@ -11,10 +11,10 @@
 #include "runtime/process/child_process.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/archive.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
+#include "tools/shared/process/time_limit.h"
 #include "tools/shared/submission/submission.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/time_limit.h"
 
 namespace octet::classroom {
 namespace {
@@ -45,7 +45,8 @@ std::vector<std::string> run_git(const lab::Command& arguments) {
 /// solution. Skipping them makes a commit hundreds of times smaller.
 std::vector<std::string> irrelevant_folders(const lab::StageFolder& stage) {
   std::vector<std::string> patterns = {fmt::format("**/stage[!{}]-*", stage.number)};
-  for (const char* given : {"bench", "checker", "cmake", "docs", "graders", "runtime", "tools", "viewer"})
+  for (const char* given :
+       {"bench", "checker", "cmake", "docs", "graders", "runtime", "tools", "viewer"})
     patterns.emplace_back(given);
   for (const char* given : {"api", "apps", "lessons", "my-tests", "reference"})
     patterns.push_back(stage.folder.filename() / given);

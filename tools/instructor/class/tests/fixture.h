@@ -8,9 +8,9 @@
 #include "runtime/tests/error_of.h"
 #include "tools/instructor/class/reports/class_results.h"
 #include "tools/instructor/class/submissions/handed_in.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 
 #define EXPECT_HAS(text, expected) EXPECT_PRED_FORMAT2(testing::IsSubstring, expected, text)
 #define EXPECT_LACKS(text, wrong) EXPECT_PRED_FORMAT2(testing::IsNotSubstring, wrong, text)

@@ -5,7 +5,7 @@
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/reports/tables.h"
 #include "tools/instructor/class/tests/fixture.h"
-#include "tools/shared/system/stored_json.h"
+#include "tools/shared/files/stored_json.h"
 
 namespace octet::classroom {
 namespace {

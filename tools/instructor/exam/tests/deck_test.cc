@@ -8,7 +8,7 @@
 
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/exam/pool.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::exam {
 namespace {

@@ -12,7 +12,7 @@
 #include "tools/instructor/release/history.h"
 #include "tools/instructor/release/starters.h"
 #include "tools/instructor/release/students_tree.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::release {
 

@@ -5,7 +5,7 @@
 #include "runtime/tests/error_of.h"
 #include "tools/instructor/release/hidden_tests.h"
 #include "tools/instructor/release/tests/fixture.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::release {
 namespace {

@@ -3,7 +3,7 @@
 #include "tools/instructor/release/leaks.h"
 #include "tools/instructor/release/syllabus.h"
 #include "tools/instructor/release/tests/fixture.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/files/tree_files.h"
 
 namespace octet::release {
 namespace {

@@ -6,9 +6,9 @@
 #include "runtime/tests/error_of.h"
 #include "tools/instructor/release/leaks.h"
 #include "tools/instructor/release/tests/fixture.h"
+#include "tools/shared/console/errors.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/project/release_list.h"
-#include "tools/shared/system/errors.h"
 
 namespace octet::release {
 namespace {

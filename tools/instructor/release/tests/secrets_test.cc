@@ -4,7 +4,7 @@
 #include "tools/instructor/release/leaks.h"
 #include "tools/instructor/release/next_release.h"
 #include "tools/instructor/release/tests/fixture.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::release {
 namespace {

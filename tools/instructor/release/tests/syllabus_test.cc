@@ -10,8 +10,8 @@
 #include "tools/instructor/release/syllabus.h"
 #include "tools/instructor/release/tests/fixture.h"
 #include "tools/instructor/release/texts.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/tree_files.h"
 
 namespace octet::release {
 namespace {

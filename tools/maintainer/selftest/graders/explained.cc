@@ -4,7 +4,7 @@
 #include <iterator>
 #include <regex>
 
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::selftest {
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "tools/maintainer/selftest/graders/verdict.h"
-#include "tools/shared/project/grader_run.h"
+#include "tools/shared/grading/grader_run.h"
 
 namespace octet::selftest {
 

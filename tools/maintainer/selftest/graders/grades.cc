@@ -3,12 +3,12 @@
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/graders/grader.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/project/grader_program.h"
-#include "tools/shared/project/grader_run.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/grading/grader_program.h"
+#include "tools/shared/grading/grader_run.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/project/plain.h"
-#include "tools/shared/system/files.h"
 
 namespace octet::selftest {
 namespace {

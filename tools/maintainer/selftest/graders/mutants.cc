@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "graders/catalog/catalog.h"
 #include "runtime/contains.h"
 #include "tools/maintainer/selftest/graders/general_tests.h"
 #include "tools/maintainer/selftest/graders/grader.h"
@@ -12,12 +13,11 @@
 #include "tools/maintainer/selftest/graders/table.h"
 #include "tools/maintainer/selftest/graders/trial.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/catalog/catalog.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/grading/sealed.h"
+#include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/project/lesson.h"
-#include "tools/shared/submission/sealed.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/hints/symptoms.h"
 
 namespace octet::selftest {

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/project/grader_run.h"
+#include "tools/shared/grading/grader_run.h"
 
 namespace octet::selftest {
 namespace {

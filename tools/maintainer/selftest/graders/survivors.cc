@@ -17,12 +17,12 @@
 #include "tools/maintainer/selftest/graders/trial.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/maintainer/variants/mutations.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/file_lock.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/process/subprocess.h"
+#include "tools/shared/project/file_lock.h"
 
 namespace octet::selftest {
 namespace {
@@ -87,7 +87,7 @@ void write_catalog(const fs::path& file, const std::vector<NumberedMutation>& mu
 /// Builds `target` and returns the variants that fail to compile or whose diff is ambiguous because
 /// another class has an identical function.
 std::set<int> build_variants(const Request& request, const std::string& target) {
-  // Matches variant numbers in the formats used by tools/maintainer/variants/.
+  // Matches variant numbers in the formats used by graders/catalog/.
   static const std::regex position(R"((?:variant-|: (?=.*: error: more than one place))(\d+)[: ])");
   const lab::FileLock lock(request.project, "lock", "building");
   const auto [status, output] =

@@ -2,9 +2,9 @@
 
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/maintainer/selftest/texts/lessons.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/project/lesson.h"
 
 namespace octet::selftest {
 

@@ -6,10 +6,10 @@
 #include <mutex>
 
 #include "tools/maintainer/selftest/graders/grader.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/parallel.h"
-#include "tools/shared/system/terminal.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/console/terminal.h"
+#include "tools/shared/process/parallel.h"
 
 namespace octet::selftest {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "graders/catalog/catalog.h"
 #include "tools/maintainer/selftest/graders/verdict.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/catalog/catalog.h"
 
 namespace octet::selftest {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "tools/maintainer/selftest/check.h"
-#include "tools/shared/project/grades.h"
-#include "tools/shared/project/page.h"
+#include "tools/shared/grading/grades.h"
+#include "tools/shared/lessons/page.h"
 
 /// Pure functions that evaluate graders by their results on known solutions.
 namespace octet::selftest {

@@ -11,9 +11,9 @@
 
 #include "runtime/keys/digest.h"
 #include "runtime/read_file.h"
-#include "tools/shared/project/page.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/lessons/page.h"
 
 namespace octet::selftest {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "runtime/keys/digest.h"
 #include "runtime/read_file.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::selftest {
 namespace {

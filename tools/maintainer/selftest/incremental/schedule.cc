@@ -13,9 +13,9 @@
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/maintainer/selftest/incremental/input_graph.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/parallel.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/process/parallel.h"
 
 namespace octet::selftest {
 namespace {

@@ -3,7 +3,7 @@
 #include <fstream>
 #include <regex>
 
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/files/tree_files.h"
 
 namespace octet::selftest {
 namespace {

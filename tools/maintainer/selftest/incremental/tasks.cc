@@ -12,9 +12,9 @@
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/incremental/shell_scripts.h"
 #include "tools/maintainer/selftest/texts/shown_commands.h"
-#include "tools/shared/project/build.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/tree_files.h"
 
 namespace octet::selftest {
 namespace {
@@ -29,8 +29,11 @@ void add_read(Task& task, const std::string& name) {
     patterns = {"./lab",
                 "lab_staff",
                 "tools/*#product",
+                "cmake/*#product",
                 "runtime/*#product",
                 "checker/*#product",
+                "viewer/*#product",
+                "graders/catalog/*#product",
                 "graders/harness/*#product",
                 "bench/[!s]*#product",
                 "docs/histories/*",
@@ -182,8 +185,8 @@ std::vector<Task> list_tasks(const lab::Project& project) {
 
   const std::vector<lab::StageFolder> stages = project.stages();
   for (Task& task : tasks) {
-    task.reads.insert(task.reads.end(), {"CMake*", "cmake/*", "tools/packages/build.txt",
-                                         "tools/packages/test.txt"});
+    task.reads.insert(task.reads.end(),
+                      {"CMake*", "cmake/*", "tools/packages/build.txt", "tools/packages/test.txt"});
     for (const std::string& label : task.labels)
       task.reads.push_back("tools/packages/test-" + label + ".*");
 

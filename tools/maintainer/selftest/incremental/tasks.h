@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/project.h"
-#include "tools/shared/system/subprocess.h"
 
 namespace octet::selftest {
 

@@ -6,8 +6,8 @@
 #include <stdexcept>
 #include <utility>
 
+#include "tools/shared/console/errors.h"
 #include "tools/shared/submission/suspicious_code.h"
-#include "tools/shared/system/errors.h"
 
 namespace octet::selftest {
 namespace {

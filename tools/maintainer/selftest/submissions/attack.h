@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/shared/catalog/catalog.h"
-#include "tools/shared/project/grader_run.h"
+#include "graders/catalog/catalog.h"
+#include "tools/shared/grading/grader_run.h"
 
 namespace octet::selftest {
 

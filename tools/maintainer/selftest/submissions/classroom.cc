@@ -4,15 +4,15 @@
 #include <fstream>
 #include <regex>
 
+#include "graders/catalog/catalog.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/submissions/attack.h"
 #include "tools/maintainer/selftest/suite.h"
-#include "tools/shared/catalog/catalog.h"
-#include "tools/shared/project/build.h"
+#include "tools/shared/building/build.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
 
 namespace octet::selftest {
 namespace {

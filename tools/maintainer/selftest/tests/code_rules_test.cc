@@ -69,7 +69,7 @@ TEST(Layers, AUnitTestBelongsToTheLayerOfItsFolder) {
 
 TEST(Layers, NoOtherFolderIncludesATool) {
   EXPECT_TRUE(
-      violates_layering("graders/harness/runner/grade.cc", "tools/shared/project/grades.h"));
+      violates_layering("graders/harness/runner/grade.cc", "tools/shared/grading/grades.h"));
 }
 
 constexpr std::string_view source = R"(

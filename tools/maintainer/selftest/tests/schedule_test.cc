@@ -7,7 +7,7 @@
 #include <csignal>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::selftest {
 namespace {

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "runtime/read_file.h"
-#include "tools/shared/system/errors.h"
+#include "tools/shared/console/errors.h"
 
 namespace octet::selftest {
 namespace {

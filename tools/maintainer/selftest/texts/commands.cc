@@ -10,8 +10,8 @@
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/maintainer/selftest/texts/shown_commands.h"
 #include "tools/maintainer/selftest/texts/terminals.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/process/subprocess.h"
 
 namespace octet::selftest {
 namespace {

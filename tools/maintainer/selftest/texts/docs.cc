@@ -11,11 +11,11 @@
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/maintainer/selftest/texts/lessons.h"
 #include "tools/maintainer/selftest/texts/quotes.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/lessons/lesson.h"
+#include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/graded_tests.h"
-#include "tools/shared/project/lesson.h"
-#include "tools/shared/system/files.h"
-#include "tools/shared/system/subprocess.h"
-#include "tools/shared/system/tree_files.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::selftest {

@@ -7,8 +7,8 @@
 #include <span>
 
 #include "runtime/contains.h"
-#include "tools/shared/project/page.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/page.h"
 
 namespace octet::selftest {
 namespace {

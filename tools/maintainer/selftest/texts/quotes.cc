@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::selftest {
 namespace {

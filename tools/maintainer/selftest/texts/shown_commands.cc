@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "runtime/read_file.h"
-#include "tools/shared/project/page.h"
-#include "tools/shared/system/tree_files.h"
+#include "tools/shared/files/tree_files.h"
+#include "tools/shared/lessons/page.h"
 
 namespace octet::selftest {
 namespace {

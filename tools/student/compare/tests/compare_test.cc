@@ -5,10 +5,10 @@
 
 #include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
-#include "tools/shared/project/lesson.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/parts.h"
-#include "tools/shared/system/errors.h"
-#include "tools/shared/system/files.h"
 #include "tools/student/compare/causes.h"
 #include "tools/student/compare/reading_list.h"
 #include "tools/student/compare/released.h"

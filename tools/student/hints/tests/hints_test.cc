@@ -2,7 +2,7 @@
 
 #include "runtime/support/builtin_properties.h"
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/hints/hint.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/hints/pages.h"

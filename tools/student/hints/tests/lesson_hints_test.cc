@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/hints/hint.h"
 
 namespace octet::hints {

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "runtime/temporary_folder.h"
-#include "tools/shared/system/files.h"
+#include "tools/shared/files/files.h"
 #include "tools/student/quiz/questions.h"
 
 namespace octet::quiz {

@@ -1,0 +1,322 @@
+#include "tools/shared/building/build.h"
+
+#include <fmt/format.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <fstream>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "graders/harness/sandbox/machine/disturbance.h"
+#include "runtime/read_file.h"
+#include "tools/shared/building/failed_step.h"
+#include "tools/shared/console/errors.h"
+#include "tools/shared/console/terminal.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/files/utf16.h"
+#include "tools/shared/process/subprocess.h"
+
+namespace octet::lab {
+namespace {
+
+constexpr int timed_out_status = 124;  // exit status of timeout(1) when time runs out
+constexpr std::size_t shown_errors = 5;
+
+/// Runs a command while appending its output to .lab/build.log, which the launcher truncates.
+int run_logged(const Project& project, const Command& command,
+               const std::function<void(std::string_view)>& on_line) {
+  std::ofstream log(project.root() / ".lab/build.log", std::ios::app);
+  return run_lines(command, [&](std::string_view line) {
+    log << line << '\n';
+    on_line(line);
+  });
+}
+
+std::string title_of(const BuildRequest& request) {
+  return request.title.empty() ? request.target : request.title;
+}
+
+/// The failed steps of a build, by output file. If CMake or Ninja itself has failed, the only key
+/// is the empty string.
+using FailedSteps = std::map<std::string, FailedStep>;
+
+FailedSteps configure(const Project& project, const std::string& preset) {
+  const std::filesystem::path folder = build_folder(project, preset);
+  if (exists(folder / "build.ninja")) return {};
+
+  fmt::print(stderr, "configuring {}\n", preset);
+  FailedStep cmake(project.root(), folder);
+  const int status = run_logged(project, {"cmake", "-S", project.root(), "--preset", preset},
+                                [&](std::string_view line) { cmake.read(line); });
+  if (status == 0) return {};
+  return {{"", cmake}};
+}
+
+FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
+  const std::filesystem::path folder = build_folder(project, request.preset);
+  Command targets = request.files;
+  if (!request.target.empty()) targets.push_back(request.target);
+  request_targets(project, request.preset, targets);
+
+  Command command = request.wrapper;
+  add_words(command, {"ninja", "-C", folder});
+  add_words(command, {"-j", std::to_string(build_jobs()), "-k", request.keeps_going ? "0" : "1"});
+  add_words(command, targets);
+  setenv("NINJA_STATUS", "[%f/%t] ", 1);
+
+  // Ninja prints a status line for each step. If the step fails, "FAILED:" and its output follow.
+  FailedSteps steps;
+  FailedStep ninja(project.root(), folder);
+  FailedStep* current = nullptr;
+  Progress progress("building " + title_of(request));
+
+  const int status = run_logged(project, command, [&](std::string_view line) {
+    int done = 0;
+    int total = 0;
+    const std::string text(line);
+    if (std::sscanf(text.c_str(), "[%d/%d]", &done, &total) == 2) {
+      if (done > 0 && total > 1) progress.at(done, total);
+      current = nullptr;
+    } else if (text.starts_with("FAILED: ")) {
+      const std::string files = text.substr(0, text.find_last_not_of(' ') + 1);
+      const std::string last_file = files.substr(files.rfind(' ') + 1);
+      const std::filesystem::path output = folder / last_file;
+      current = &steps.try_emplace(last_file, project.root(), output.parent_path()).first->second;
+    } else if (current != nullptr) {
+      current->read(line);
+    } else if (text.starts_with("ninja: ") && !text.starts_with("ninja: Entering")) {
+      ninja.read(line);
+    }
+  });
+
+  if (status == 0) return {};
+  if (!steps.empty()) return steps;
+  if (status == timed_out_status) throw Failure("the build ran out of time");
+  return {{"", ninja}};
+}
+
+FailedSteps configure_and_build(const Project& project, const BuildRequest& request) {
+  const FailedSteps failed = configure(project, request.preset);
+  return failed.empty() ? run_ninja(project, request) : failed;
+}
+
+/// Builds, and builds again if the first attempt has stumbled over a file that we can regenerate.
+FailedSteps build_with_repair(const Project& project, const BuildRequest& request) {
+  std::error_code no_log;
+  const std::uintmax_t log_size = file_size(project.root() / ".lab/build.log", no_log);
+
+  FailedSteps failed = configure_and_build(project, request);
+  if (failed.empty()) return failed;
+
+  const Command repair{"env",
+                       "-C",
+                       project.root(),
+                       "tools/repair-build",
+                       "--after-failure",
+                       request.preset,
+                       std::to_string(no_log ? 0 : log_size)};
+  return run(repair) == 0 ? configure_and_build(project, request) : failed;
+}
+
+/// Throws NoResult, after showing the tool's message, unless the step has found an error in the
+/// code.
+void require_compiler_error(const FailedStep& step, const BuildRequest& request,
+                            bool has_oom_killer_run) {
+  const std::optional<std::string> fault = step.machine_fault(has_oom_killer_run);
+  if (!fault && !step.errors.all().empty()) return;
+
+  if (step.errors.missing_packages().empty()) step.print_output();
+  throw NoResult(fault.value_or(
+      fmt::format("building {} failed with the message above; the full log is .lab/build.log",
+                  title_of(request))));
+}
+
+/// Returns the file of the first error if it is in UTF-16, and an empty string otherwise.
+std::string find_utf16_file(const Project& project, const CompilerErrors& errors) {
+  const std::string& location = errors.all().front().location;
+  const std::string file = location.substr(0, location.rfind(':'));
+
+  const std::filesystem::path path = project.root() / file;
+  std::error_code missing;
+  return is_regular_file(path, missing) && is_utf16(try_read_file(path).value_or("")) ? file : "";
+}
+
+/// Deduplicates errors, since several files can include the same broken header.
+void print_first_errors(const std::vector<CompilerError>& errors) {
+  std::set<std::string> seen;
+  for (const CompilerError& error : errors) {
+    const std::string line = error.location + (error.location.empty() ? "" : ": ") + error.message;
+    if (seen.insert(line).second && seen.size() <= shown_errors) fmt::print(stderr, "{}\n", line);
+  }
+  if (seen.size() <= shown_errors) return;
+
+  fmt::print(stderr, "... and {} more, in .lab/build.log\n", seen.size() - shown_errors);
+}
+
+std::string explain(const CompilerErrors& errors, const BuildRequest& request) {
+  const CompilerError& first = errors.all().front();
+  if (first.message.starts_with("undefined ")) {
+    return fmt::format(
+        "{} calls a function that neither this part nor a part that it uses defines: {}",
+        request.owner, first.message);
+  }
+
+  const auto stage = std::filesystem::path(request.folder).parent_path().parent_path();
+  if (const auto location = errors.first_location((stage / my_tests_folder).string())) {
+    return fmt::format("your test does not compile: fix {} first", *location);
+  }
+  if (const auto location = errors.first_location(request.folder)) {
+    return fmt::format("{} does not compile: fix {} first", request.owner, *location);
+  }
+
+  const bool lacks_member = first.location.starts_with("runtime/type_erasure/handlers.h");
+  if (lacks_member || !first.encoded.empty()) {
+    return fmt::format("{} does not compile: {}", request.owner, first.message);
+  }
+  if (first.location.find("/starter/") != std::string::npos) {
+    return fmt::format(
+        "{} uses your solution of an earlier stage, which does not compile: fix "
+        "{} first, or grade with --on-reference",
+        request.owner, first.location);
+  }
+  if (first.location.empty()) {
+    return fmt::format("{} does not link: {}", request.owner, first.message);
+  }
+  // Code outside of the solution uses something that the solution lacks.
+  return fmt::format("{} is incompatible with {}, which uses it", request.owner, first.location);
+}
+
+}  // namespace
+
+BuildRequest solution_request(const StageFolder& stage, SolutionKind kind) {
+  return {.folder = fmt::format("{}/{}/", stage.folder.filename().string(), name_of(kind)),
+          .owner = kind == SolutionKind::reference ? "the reference" : "your code"};
+}
+
+void request_targets(const Project& project, const std::string& preset,
+                     const std::vector<std::string>& targets) {
+  Command command = {project.root() / "cmake/request", build_folder(project, preset)};
+  add_words(command, targets);
+  must_run(command);
+}
+
+void build(const Project& project, const BuildRequest& request) {
+  const FileLock lock(project, "lock", "building");  // shared with the launcher
+  const std::vector<FailedFile> failed = try_build(project, request, lock);
+  if (!failed.empty()) throw DoesNotCompile(failed.front().problem);
+}
+
+std::vector<FailedFile> try_build(const Project& project, const BuildRequest& request,
+                                  const FileLock& /*lock*/) {
+  const long oom_kills_before = grading::oom_kills();
+  FailedSteps steps = build_with_repair(project, request);
+  const bool has_oom_killer_run = grading::oom_kills() > oom_kills_before;
+
+  std::vector<FailedFile> failed;
+  std::vector<CompilerError> all;
+  for (auto& [file, step] : steps) {
+    require_compiler_error(step, request, has_oom_killer_run);
+
+    // The compiler's errors about such a file are only noise.
+    if (const std::string source = find_utf16_file(project, step.errors); !source.empty()) {
+      failed.push_back({file, fmt::format("{} does not compile: {} is in UTF-16; save it as UTF-8",
+                                          request.owner, source)});
+      continue;
+    }
+
+    if (!request.folder.empty()) step.errors.locate_in_solution(request.folder);
+    all.insert(all.end(), step.errors.all().begin(), step.errors.all().end());
+    failed.push_back({file, explain(step.errors, request)});
+  }
+
+  print_first_errors(all);
+  return failed;
+}
+
+std::vector<std::string> build_commands(const Project& project, const std::string& target) {
+  const FileLock lock(project, "lock", "building");
+  const Captured printed =
+      capture({"ninja", "-C", build_folder(project, "dev"), "-t", "commands", target});
+  if (printed.status != 0) {
+    throw Failure("cannot read the build's commands: remove build/ and run this again");
+  }
+
+  std::vector<std::string> commands = lines_of(printed.output);
+  for (std::string& command : commands) {
+    const std::size_t launcher = command.find("/cmake/cached");
+    if (launcher != command.npos) command.erase(0, command.find(' ', launcher) + 1);
+  }
+  return commands;
+}
+
+int build_jobs() {
+  const char* const jobs = std::getenv("CMAKE_BUILD_PARALLEL_LEVEL");  // the launcher sets it
+  const int wanted =
+      jobs == nullptr ? static_cast<int>(std::thread::hardware_concurrency()) : std::atoi(jobs);
+  return std::max(1, wanted);
+}
+
+void install_packages(const Project& project, const std::vector<std::filesystem::path>& lists) {
+  Command command = {project.root() / "tools/install"};
+  for (const std::filesystem::path& list : lists) {
+    const std::filesystem::path file = project.root() / "tools/packages" / list;
+    if (std::error_code no_name; exists(file, no_name)) command.push_back(file);
+  }
+  if (command.size() == 1) return;
+
+  const FileLock lock(project, "lock", "building");
+  if (run(command) != 0) throw NoResult("installing packages was interrupted");
+}
+
+std::filesystem::path build_folder(const Project& project, const std::string& preset) {
+  return project.root() / "build" / preset;
+}
+
+std::filesystem::path build_tool(const Project& project, const std::string& target) {
+  build(project, {.target = target, .folder = "tools/", .owner = "the lab program"});
+  return build_folder(project, "dev") / "tools" / target;
+}
+
+std::filesystem::path build_stage_program(const Project& project, const StageFolder& stage,
+                                          SolutionKind kind, const std::string& target,
+                                          const std::string& preset) {
+  project.solution(stage, kind);  // throws if the solution is missing
+  BuildRequest request = solution_request(stage, kind);
+  request.preset = preset;
+  request.target = target;
+  build(project, request);
+  return build_folder(project, preset) / stage.folder.filename() / target;
+}
+
+std::filesystem::path build_demo(const Project& project, const StageFolder& stage,
+                                 SolutionKind kind, const std::string& name,
+                                 const std::string& preset) {
+  install_packages(project, {app_of(stage, name) / "packages.txt"});
+  const std::string target = fmt::format("demo_{}_{}_{}", stage.number, name, name_of(kind));
+  return build_stage_program(project, stage, kind, target, preset);
+}
+
+std::string grader_target(const StageFolder& stage, SolutionKind kind, const std::string& sanitizer,
+                          bool on_reference) {
+  std::string target = fmt::format("grade_{}_{}", stage.number, name_of(kind));
+  if (on_reference) target += "_on_reference";
+  return sanitizer.empty() ? target : target + "_" + sanitizer;
+}
+
+std::string runner_target(const StageFolder& stage, const std::string& sanitizer) {
+  const bool is_plain = sanitizer.empty() || sanitizer == "debug";
+  return fmt::format("runner{}{}", stage.number, is_plain ? "" : "_" + sanitizer);
+}
+
+std::string judge_target(const StageFolder& stage) {
+  return fmt::format("grade_{}_judge", stage.number);
+}
+
+std::string worker_target(const StageFolder& stage, SolutionKind kind, bool on_reference) {
+  return fmt::format("worker_{}_{}{}", stage.number, name_of(kind),
+                     on_reference ? "_on_reference" : "");
+}
+
+}  // namespace octet::lab

@@ -1,0 +1,33 @@
+#include "tools/shared/lessons/lesson.h"
+
+#include "runtime/read_file.h"
+
+namespace octet::lab {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr auto chapter = "README.md";
+
+}  // namespace
+
+std::vector<fs::path> lesson_pages(const fs::path& folder) {
+  std::vector<fs::path> pages = {folder / chapter, folder / "lab.md", folder / "hints.md"};
+  std::erase_if(pages, [](const fs::path& page) { return !fs::exists(page); });
+  return pages;
+}
+
+Page load_lesson(const fs::path& folder) {
+  std::string text;
+  for (const fs::path& page : lesson_pages(folder)) text += read_file(page) + "\n\n";
+  return Page(text);
+}
+
+std::string page_with_section(const fs::path& folder, const std::string& heading) {
+  for (const fs::path& page : lesson_pages(folder)) {
+    if (!Page::load(page).section(heading).text().empty()) return page.filename();
+  }
+  return chapter;
+}
+
+}  // namespace octet::lab

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "tools/shared/lessons/page.h"
+
+/// A lesson's folder has a chapter (README.md), and optionally a lab (lab.md) and hints (hints.md).
+/// Any section can be on any of these pages (docs/maintain/lessons.md).
+namespace octet::lab {
+
+/// Returns the pages that the folder has, in reading order.
+std::vector<std::filesystem::path> lesson_pages(const std::filesystem::path& folder);
+
+/// Reads all pages as one. A missing lesson is empty.
+Page load_lesson(const std::filesystem::path& folder);
+
+/// Returns the name of the page with this second-level heading, or the chapter's if none has it.
+std::string page_with_section(const std::filesystem::path& folder, const std::string& heading);
+
+}  // namespace octet::lab

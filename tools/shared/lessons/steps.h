@@ -1,0 +1,32 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tools/shared/grading/grades.h"
+#include "tools/shared/lessons/page.h"
+#include "tools/shared/project/project.h"
+
+/// Implementation steps of a part, as declared in the lesson (see docs/maintain/lessons.md).
+namespace octet::lab {
+
+/// Returns an empty list if the lesson is missing.
+std::vector<Step> steps_of(const StageFolder& stage, const Part& part);
+
+/// Returns the tests of steps 1 to `last`. Throws UsageError if `last` is out of range or those
+/// steps have no tests.
+std::vector<std::string> tests_through(const StageFolder& stage, const Part& part, int last);
+
+/// Tells a student what to do next.
+struct NextStep {
+  std::string headline;  // "part 4a, step 2 of 5"
+  std::string details;   // the step's title, and what to read and run
+
+  std::string text() const { return headline + ": " + details; }
+};
+
+/// Describes the first unfinished step of `parts`. Returns nullopt if every step passes.
+std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
+                                  const std::vector<Part>& parts);
+
+}  // namespace octet::lab
