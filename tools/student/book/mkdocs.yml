@@ -1,4 +1,4 @@
-# The script `book` adds the table of contents and the footer.
+# The script `book` adds the hooks and the footer, and pages.py the table of contents.
 site_name: Octet
 use_directory_urls: false
 theme:
@@ -14,11 +14,9 @@ theme:
       scheme: slate
       toggle: {icon: material/weather-sunny, name: Switch to light mode}
   features: [navigation.footer, navigation.top, search.highlight]
-hooks: [route.py]
 extra_css: [book.css, experiment.css]
 extra_javascript: [book.js]
 markdown_extensions:
-  - attr_list
   - md_in_html
   - sane_lists
   - pymdownx.highlight

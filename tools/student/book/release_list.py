@@ -1,4 +1,5 @@
 """Reads from tools/released.txt which files the book must not show, since it might be published."""
+
 from fnmatch import fnmatchcase
 from pathlib import Path
 

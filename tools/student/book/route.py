@@ -3,6 +3,7 @@
 The table of contents lists only a lesson's chapter. The chapter leads to the lab, and the lab skips the hints and any
 electives. An elective or extra page leads back to the main path.
 """
+
 from pathlib import PurePosixPath
 from typing import Any
 
@@ -10,7 +11,7 @@ from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
-ELECTIVES = "Electives and extras"  # the title of a section in pages.py
+from contents import ELECTIVES
 
 chapters: dict[str, Page] = {}  # by the source paths of their labs and hints
 

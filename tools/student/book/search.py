@@ -7,7 +7,7 @@ import html
 import json
 import re
 
-from pages import ROOT, RULE
+from course import ROOT, RULE
 
 CHAPTER = r"stage[^/]*/lessons/(\d[a-z])-[^/]*/index\.html"
 # Where to start on a topic that many pages mention.

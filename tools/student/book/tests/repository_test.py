@@ -1,4 +1,5 @@
 """Tests the setting --repository of ./lab book."""
+
 import argparse
 import unittest
 

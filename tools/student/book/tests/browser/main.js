@@ -35,9 +35,7 @@ async function checkPage(page) {
 
   for (const form of findAll('.experiment', document)) checkStoppedExperiment(form);
 
-  const paragraphs = findAll('article p', document);
-  const showsPlaceholder = paragraphs.some((p) => p.textContent.includes('This experiment runs'));
-  expect(!showsPlaceholder, 'the experiment is missing');
+  expect(!document.querySelector('p#experiment'), 'the experiment is missing');
 
   await audit(window);
 }
