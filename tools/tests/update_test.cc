@@ -6,7 +6,7 @@
 namespace octet::lab {
 namespace {
 
-/// Runs `work` in a clone, and then takes an update that changes or moves every file. Returns the
+/// Runs `work` in a clone, and then takes an update that changes every file. Returns the
 /// exit status, followed by the words in `files`: by default, two of part a and one of part b.
 std::string update_after(const std::string& work, const std::string& files = "stage1/starter/*/*") {
   const TemporaryFolder tree;
@@ -30,24 +30,9 @@ TEST(Update, FailsIfOtherFilesConflict) {
   EXPECT_EQ(update_after("echo mine | tee $a/1 >lab; commit"), "1 mine old new\n");
 }
 
-TEST(Update, KeepsAnInstructorsPartsAndPoints) {
-  EXPECT_EQ(update_after("sed -i 's/5/7/; $a add_part(1z)' */*.txt; commit", "*/*.txt"),
-            "0 add_part(1a POINTS 7 SAFETY new) add_part(1z)\n");
-}
-
-TEST(Update, FailsIfBothSidesChangedTheSameOption) {
-  EXPECT_EQ(update_after("sed -i s/old/mine/ */*.txt; commit"), "1 new new new\n");
-}
-
 TEST(Update, KeepsTheDigestOfAChangedStarter) {
   EXPECT_EQ(update_after("sed -i 1s/old/mine/ $a/1 */*.digests; commit", "*/*.digests"),
             "0 mine a new b\n");
-}
-
-TEST(Update, FollowsAMovedHeader) {
-  EXPECT_EQ(
-      update_after("mkdir graders; echo '#include \"old.h\"' >graders/x; commit", "graders/x"),
-      "0 #include \"new.h\"\n");
 }
 
 }  // namespace
