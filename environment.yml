@@ -17,6 +17,7 @@ dependencies:
   - gtest
   - gxx=12
   - isa-l
+  - jq
   - libabseil
   - libarchive
   - libhiredis

@@ -4,6 +4,7 @@
 #
 # TREE defaults to this tree. For another commit, extract its stage*/CMakeLists.txt and stage*/withheld.json into a folder.
 cmake_minimum_required(VERSION 3.22)
+set(CMAKE_MESSAGE_LOG_LEVEL ERROR)  # a stage's messages would end up in the JSON
 include(${CMAKE_CURRENT_LIST_DIR}/files.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/part.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/describe.cmake)

@@ -6,6 +6,8 @@
 # SOCKETS, FILES   a sealed solution can open sockets, or shares files with its judge
 # LIBRARIES ...    what else its solutions can use
 #
+# Commands that need a build belong after this line, because report.cmake runs the earlier ones as a script.
+#
 # SOLUTION is starter, reference, reference_plain (if reference/plain/ exists), drill (while one is open), or
 # starter_on_reference, which uses our solutions of earlier stages. A name like starter_with_3a3b_on_reference also
 # borrows those parts of this stage. The targets are:
