@@ -11,7 +11,9 @@
 
 #include "graders/harness/source/declarations.h"
 #include "runtime/read_file.h"
+#include "tools/instructor/release/declared_parts.h"
 #include "tools/instructor/release/git.h"
+#include "tools/instructor/release/withheld.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/tree_files.h"
@@ -24,8 +26,6 @@ namespace {
 
 namespace fs = std::filesystem;
 using Names = std::set<std::string>;
-
-constexpr std::string_view hidden_option = "HIDDEN_WEIGHT";  // of add_part()
 
 /// Removes the tour and figures generated from `tests`, using the run descriptions in `ours`, our
 /// own copy of the lesson.
@@ -173,14 +173,6 @@ void remove_unused_helpers(const fs::path& tree, const lab::StageFolder& stage) 
   }
 }
 
-/// Removes the names of `tests` from the SAFETY lists in a stage's CMakeLists.txt.
-void remove_from_declarations(const fs::path& file, const Names& tests) {
-  std::string text = read_file(file);
-  for (const std::string& test : tests)
-    text = std::regex_replace(text, std::regex(R"(\s+)" + test + R"((?=[\s)]))"), "");
-  lab::write_file(file, text);
-}
-
 /// Throws if the stage still has the code of one of `tests`, as in a backup copy of its file.
 void check_no_copies(const fs::path& tree, const lab::StageFolder& stage, const Names& tests) {
   const fs::path folder = tree / stage.folder.filename();
@@ -212,23 +204,7 @@ int remove_tests(const fs::path& tree, const lab::StageFolder& stage,
 
   remove_unused_helpers(tree, stage);
   remove_from_pages(tree, stage, tests);
-  remove_from_declarations(tree / stage.folder.filename() / "CMakeLists.txt", tests);
   return total;
-}
-
-/// Adds an option to the declaration of a part.
-void add_part_option(const fs::path& stage, const std::string& part, const std::string& option) {
-  const fs::path file = stage / "CMakeLists.txt";
-  std::string text = read_file(file);
-  const std::size_t begin = text.find("POINTS", text.find("add_part(" + part + " "));
-  lab::write_file(file, text.insert(begin, option + " "));
-}
-
-/// True if the text of a released CMakeLists.txt declares hidden tests for `part`.
-bool has_hidden_tests(const std::string& declarations, const lab::Part& part) {
-  const std::size_t begin = declarations.find("add_part(" + part.id + " ");
-  return begin != std::string::npos &&
-         declarations.find(hidden_option, begin) < declarations.find("POINTS", begin);
 }
 
 /// The names of the graded tests in a folder of a commit.
@@ -253,8 +229,8 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
       if (files.empty()) continue;
 
       for (const fs::path& file : files) hidden.merge(lab::test_names(read_file(file)));
-      add_part_option(tree / stage->folder.filename(), part.id,
-                      fmt::format("{} {}", hidden_option, remove_tests(tree, *stage, files)));
+      const int weight = remove_tests(tree, *stage, files);
+      record_hidden_weight(tree / stage->folder.filename(), part.id, weight);
     }
     if (!hidden.empty()) check_no_copies(tree, *stage, hidden);
   }
@@ -267,10 +243,8 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
 }
 
 void remove_tests_of_left_out(const fs::path& tree, const lab::StageFolder& stage) {
-  for (const lab::Part& part : stage.left_out) {
+  for (const lab::Part& part : stage.left_out)
     remove_tests(tree, stage, test_files(tree, stage, part));
-    add_part_option(tree / stage.folder.filename(), part.id, "LEFT_OUT");
-  }
 }
 
 std::map<std::string, std::string> selected_tests(const std::vector<lab::StageFolder>& stages,
@@ -305,16 +279,13 @@ void check_new_tests(const lab::Project& project, const fs::path& course,
                      const std::string& release, const std::vector<std::string>& unhide) {
   const Git history(course);
   const std::string last = release + "^";
+  const std::map<std::string, DeclaredPart> declared = declared_parts(project, history, last);
 
   Names unnamed;
   for (const lab::StageFolder& stage : project.stages()) {
     const fs::path name = stage.folder.filename();
-    const std::string declarations =
-        history.try_run({"cat-file", "blob", last + ":" + (name / "CMakeLists.txt").string()})
-            .output;
-
     for (const lab::Part& part : stage.parts) {
-      if (!has_hidden_tests(declarations, part)) continue;
+      if (!declared.contains(part.id) || declared.at(part.id).hidden_weight == 0) continue;
       const Names known = tests_in(history, last, "graders" / name);
       const std::map<std::string, std::string> named = selected_tests({stage}, unhide);
       for (const std::string& test : tests_in(history, release, "graders" / name / part.folder)) {

@@ -13,13 +13,13 @@ namespace octet::release {
 
 /// Removes whole test files from a tree, along with the helpers that only they use and any lesson
 /// material based on them. Each of `words` is a part ("4e"), a test pattern ("Reads.*") or a file
-/// pattern ("election_votes_test.cc"). We record the removed weight in each part's declaration so
-/// that the grader can account for it. Throws UsageError if a word has no match, if only some of
+/// pattern ("election_votes_test.cc"). We record each part's removed weight (withheld.h) so that
+/// the grader can account for it. Throws UsageError if a word has no match, if only some of
 /// a file's tests are selected, or if a copy of a hidden test would remain.
 void hide_tests(const std::filesystem::path& tree, const std::vector<lab::StageFolder>& stages,
                 const std::vector<std::string>& words);
 
-/// Removes all tests of the stage's left-out parts and marks their declarations LEFT_OUT.
+/// Removes all tests of the stage's left-out parts.
 void remove_tests_of_left_out(const std::filesystem::path& tree, const lab::StageFolder& stage);
 
 /// Maps each test of `stages` that one of `words` selects to the id of its part.

@@ -13,6 +13,7 @@
 #include "runtime/temporary_folder.h"
 #include "runtime/text/count_of.h"
 #include "runtime/version.h"
+#include "tools/instructor/release/declared_parts.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/starters.h"
 #include "tools/instructor/release/syllabus.h"
@@ -35,16 +36,12 @@ std::string find_release(const fs::path& course, const std::string& tip = "HEAD"
   return found.status == 0 ? found.output.substr(0, found.output.find('\n')) : "";
 }
 
-/// Returns `stages` with only the parts that the release in `commit` declares.
-Stages as_released(Stages stages, const Git& git, const std::string& commit) {
-  for (lab::StageFolder& stage : stages) {
-    const fs::path file = stage.folder.filename() / "CMakeLists.txt";
-    const std::string declarations =
-        git.try_run({"cat-file", "blob", commit + ":" + file.string()}).output;
-    std::erase_if(stage.parts, [&](const lab::Part& part) {
-      return declarations.find("add_part(" + part.id + " ") == std::string::npos;
-    });
-  }
+/// Returns the project's stages with only the parts that the release in `commit` declares.
+Stages as_released(const lab::Project& project, const Git& git, const std::string& commit) {
+  const std::map<std::string, DeclaredPart> declared = declared_parts(project, git, commit);
+  Stages stages = project.stages();
+  for (lab::StageFolder& stage : stages)
+    std::erase_if(stage.parts, [&](const lab::Part& part) { return !declared.contains(part.id); });
   return stages;
 }
 
@@ -124,7 +121,7 @@ Contents last_contents(const lab::Project& project, const fs::path& course,
 
   // A message without a list of parts names whole stages, which means the parts that they had then.
   if (!contents.parts.empty()) return contents;
-  return itemized(as_released(project.stages(), git, release), contents);
+  return itemized(as_released(project, git, release), contents);
 }
 
 Draft draft_release(const lab::Project& project, const fs::path& course, const fs::path& tree,

@@ -8,6 +8,7 @@
 
 #include "runtime/read_file.h"
 #include "tools/instructor/release/hidden_tests.h"
+#include "tools/instructor/release/withheld.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/tree_files.h"
 
@@ -62,7 +63,11 @@ void shorten_tables(const fs::path& readme, const lab::StageFolder& stage) {
 void leave_out_parts(const fs::path& tree, const lab::StageFolder& stage) {
   const fs::path folder = tree / stage.folder.filename();
   remove_tests_of_left_out(tree, stage);
-  for (const lab::Part& part : stage.left_out) fs::remove_all(folder / part.lesson());
+  for (const lab::Part& part : stage.left_out) {
+    fs::remove_all(folder / part.lesson());
+    record_left_out(folder, part.id);
+  }
+
   if (!stage.parts.empty()) {
     shorten_tables(folder / "README.md", stage);
     return;

@@ -175,7 +175,8 @@ int update(const Project& project, const Options& options, const fs::path& out) 
   const release::Draft draft = release::draft_release(project, out, folder.path() / "tree",
                                                       contents, options.correct_starters);
   expect_no_leaks(release::find_leaks(project, out, draft.commit, draft.commit + "^"));
-  release::check_new_tests(project, out, draft.commit, options.request.unhide);
+  if (!last.hidden_tests.empty())
+    release::check_new_tests(project, out, draft.commit, options.request.unhide);
   merge(out, draft);
 
   print_changes(draft, /*adds_parts=*/contents.parts != last.parts);

@@ -22,8 +22,9 @@ constexpr std::size_t sha1_bytes = 20;
 /// The files that ./lab release writes without having them in our tree.
 bool is_written_by_release(const fs::path& file) {
   constexpr const char* patterns[] = {
-      "*/AGENTS.md",      "*/CLAUDE.md",  "*/HANDING-IN.md", "*/deadlines.txt",
-      "*/safety-cap.txt", "*/hints.json", "*/measured.json", "*/reference/steps/*.diff"};
+      "*/AGENTS.md",     "*/CLAUDE.md",      "*/HANDING-IN.md",
+      "*/deadlines.txt", "*/safety-cap.txt", "*/hints.json",
+      "*/measured.json", "*/withheld.json",  "*/reference/steps/*.diff"};
   const std::string path = "/" + file.string();
   return std::ranges::any_of(patterns,
                              [&](const char* each) { return fnmatch(each, path.c_str(), 0) == 0; });

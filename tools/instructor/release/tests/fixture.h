@@ -1,5 +1,6 @@
 #pragma once
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <filesystem>
@@ -8,6 +9,7 @@
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
+#include "tools/instructor/release/declared_parts.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/history.h"
 #include "tools/instructor/release/starters.h"
@@ -22,6 +24,13 @@ using lab::write_with_folders;
 constexpr auto solved = "int answer() { return six() * seven(); }\n";
 
 using Words = std::vector<std::string>;
+
+inline std::string declarations(const std::string& stage, const Words& parts) {
+  std::string text;
+  for (const std::string& part : parts)
+    text += "add_part(" + part + " POINTS 1 HOURS 1 SUITES A)\n";
+  return text + fmt::format("add_stage(NUMBER {} NAME {})\n", stage[5], stage.substr(7));
+}
 
 /// Provides a project with two small stages and a folder to release it into.
 class ReleaseFixture {
@@ -42,7 +51,9 @@ class ReleaseFixture {
           "-->\nsecret\n"
           "<!-- /staff -->\n<!-- students\nhello\nstudents -->\n");
     write("docs/maintain/mutants.md", "");
-    for (const char* ours : {"tools/released.txt", "tools/instructor/release/github"}) {
+    for (const char* ours :
+         {"tools/released.txt", "tools/instructor/release/github", "cmake/describe.cmake",
+          "cmake/files.cmake", "cmake/part.cmake", "cmake/report.cmake"}) {
       fs::create_directories((project_ / ours).parent_path());
       fs::copy(fs::path(OCTET_ROOT) / ours, project_ / ours);
     }
@@ -50,12 +61,13 @@ class ReleaseFixture {
     for (const std::string stage : {"stage1-first", "stage2-second"}) {
       const std::string part = stage == "stage1-first" ? "sums" : "powers";
       write(stage + "/README.md", "See [mistakes](../docs/maintain/mutants.md).\n");
-      write(stage + "/CMakeLists.txt", "add_part(1a sums \"Sums\" POINTS 100 HOURS 1)\n");
       write(stage + "/api/starter.digests", "");
       write(stage + "/starter/" + part + "/answer.cc", "int answer() { YOUR_CODE_HERE; }\n");
       write(stage + "/reference/" + part + "/answer.cc", solved);
       write("graders/" + stage + "/" + part + "/mutants.md", solved);
     }
+    declare("stage1-first", {"1a sums Sums"});
+    declare("stage2-second", {"2a powers Powers"});
     write("graders/stage1-first/sums/easy_test.cc", "GRADED_TEST(Sums, Easy, 60, \"\") {}\n");
     write("graders/stage1-first/sums/hard_test.cc", "GRADED_TEST(\n    Sums, Hard, 40, \"\") {}\n");
 
@@ -69,10 +81,15 @@ class ReleaseFixture {
   void write(const fs::path& file, const std::string& text) const {
     write_with_folders(project_ / file, text);
   }
+
+  /// Writes a stage's CMakeLists.txt. Each of `parts` has an id, a folder, a title and any options.
+  void declare(const std::string& stage, const Words& parts) const {
+    write(stage + "/CMakeLists.txt", declarations(stage, parts));
+  }
+
   /// Adds and commits the files for part 1b.
   void add_products() const {
-    write("stage1-first/CMakeLists.txt",
-          "add_part(1a sums POINTS 100)\nadd_part(1b products POINTS 5)\n");
+    declare("stage1-first", {"1a sums Sums", "1b products Products"});
     write("stage1-first/README.md",
           "| [1a](lessons/1a-sums/README.md) |\n| [1b](lessons/1b-products/README.md) |\n\n"
           "See [part\n1b](lessons/1b-products/README.md).\n");
@@ -111,6 +128,9 @@ class ReleaseFixture {
   }
 
   Contents given() const { return last_contents(project(), course()); }
+  DeclaredPart declared(const std::string& id) const {
+    return declared_parts(project(), Git(course()), "HEAD").at(id);
+  }
   bool has(const fs::path& file) const { return fs::exists(course() / file); }
   std::string text(const fs::path& file) const { return read_file(course() / file); }
 

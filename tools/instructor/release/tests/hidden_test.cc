@@ -19,22 +19,11 @@ TEST(Hiding, RemovesTheFileAndDeclaresItsWeight) {
     fixture.release({.through = 1, .hidden_tests = {word}});
     EXPECT_FALSE(fixture.has(sums / "hard_test.cc")) << word;
     EXPECT_TRUE(fixture.has(sums / "easy_test.cc")) << word;
-    EXPECT_EQ(fixture.text("stage1-first/CMakeLists.txt"),
-              "add_part(1a sums \"Sums\" HIDDEN_WEIGHT 40 POINTS 100 HOURS 1)\n");
+    EXPECT_EQ(fixture.declared("1a").hidden_weight, 40) << word;
     const plan::Course course{.file = {}, .assignments = {{.hidden = {word}}}};
     EXPECT_EQ(split_tests(course, fixture.project().stage("1")).hidden,
               std::set<std::string>{"Sums.Hard"});
   }
-}
-
-TEST(Hiding, RemovesTheNameOfASafetyTest) {
-  const ReleaseFixture fixture;
-  fixture.write("stage1-first/CMakeLists.txt",
-                "add_part(1a POINTS 9 SAFETY Sums.Harder Sums.Hard)");
-  fixture.commit();
-  fixture.release({.through = 1, .hidden_tests = {"Sums.Hard"}});
-  EXPECT_EQ(fixture.text("stage1-first/CMakeLists.txt"),
-            "add_part(1a HIDDEN_WEIGHT 40 POINTS 9 SAFETY Sums.Harder)");
 }
 
 TEST(Hiding, RejectsAWordThatMatchesNothing) {
@@ -193,6 +182,27 @@ TEST(Release, ANewTestBesideHiddenOnesHasToBeNamed) {
                       error_for_new_test({"hard_test.cc"}, /*unhide=*/{}));
   EXPECT_EQ(error_for_new_test({"hard_test.cc"}, /*unhide=*/{"moved_test.cc"}), "");
   EXPECT_EQ(error_for_new_test(/*hidden=*/{}, /*unhide=*/{}), "");
+}
+
+TEST(Release, AnUpdateFindsTheHiddenWeightWhereVersion530DeclaredIt) {
+  const ReleaseFixture fixture;
+  const Contents contents{.through = 1, .hidden_tests = {"hard_test.cc"}};
+  fixture.release(contents);
+  fs::remove(fixture.course() / "stage1-first/withheld.json");
+  lab::write_file(fixture.course() / "stage1-first/CMakeLists.txt",
+                  declarations("stage1-first", {"1a sums Sums HIDDEN_WEIGHT 40"}));
+  Git(fixture.course())({"commit", "--all", "--amend", "--no-edit"});
+
+  fixture.write(sums / "moved_test.cc", "GRADED_TEST(Sums, Moved, 1, \"\") {}\n");
+  fixture.commit();
+  const Draft draft = fixture.draft(contents);
+  EXPECT_THROW(check_new_tests(fixture.project(), fixture.course(), draft.commit, /*unhide=*/{}),
+               lab::UsageError);
+
+  merge(fixture.course(), draft);
+  EXPECT_EQ(fixture.text("stage1-first/CMakeLists.txt"),
+            declarations("stage1-first", {"1a sums Sums"}));
+  EXPECT_EQ(fixture.declared("1a").hidden_weight, 40);
 }
 
 TEST(Release, ReportsTestsHiddenTooLate) {

@@ -190,7 +190,7 @@ class RealTrees {
     nlohmann::json stages;
     for (const lab::StageFolder& stage : stages_of(model)) {
       nlohmann::json parts;
-      std::string declarations;
+      Words declared;
       for (const lab::Part& part : stage.parts) {
         parts.push_back({{"id", part.id},
                          {"folder", part.folder},
@@ -200,7 +200,7 @@ class RealTrees {
                          {"challenge", false},
                          {"suites", Words()},
                          {"links", part.links}});
-        declarations += fmt::format("add_part({} {} POINTS 1)\n", part.id, part.folder);
+        declared.push_back(fmt::format("{} {} Title", part.id, part.folder));
         fixture_.write(lesson_of(part.id), "");
         fixture_.write(test_of(part.id),
                        fmt::format("GRADED_TEST(Part{}, Works, 1, \"\") {{}}\n", part.id));
@@ -212,7 +212,7 @@ class RealTrees {
                         {"nodes", false},
                         {"uses", Words()},
                         {"parts", parts}});
-      fixture_.write(stage_of(stage.parts.front().id) / "CMakeLists.txt", declarations);
+      fixture_.declare(stage_of(stage.parts.front().id), declared);
     }
 
     fixture_.write("build/dev/stages.json", stages.dump());

@@ -10,8 +10,6 @@ namespace {
 
 /// Releases two stages, and then replaces the record with `message`.
 void release_with_record(const ReleaseFixture& fixture, const std::string& message) {
-  fixture.write("stage2-second/CMakeLists.txt", "add_part(2a powers POINTS 100)\n");
-  fixture.commit();
   fixture.release({.through = 2});
   Git(fixture.course())({"commit", "--amend", "--message", message});
 }

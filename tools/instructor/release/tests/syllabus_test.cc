@@ -98,9 +98,10 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
   EXPECT_EQ(count_files(), 0);
   EXPECT_TRUE(fixture.has("stage1-first/starter/products/times.h"));
   EXPECT_TRUE(fixture.has("stage1-first/lessons/1a-sums/tour.js"));
-  EXPECT_EQ(
-      fixture.text("stage1-first/CMakeLists.txt"),
-      "add_part(1a sums HIDDEN_WEIGHT 40 POINTS 100)\nadd_part(1b products LEFT_OUT POINTS 5)\n");
+  EXPECT_FALSE(fixture.declared("1a").is_left_out);
+  EXPECT_EQ(fixture.declared("1a").hidden_weight, 40);
+  EXPECT_TRUE(fixture.declared("1b").is_left_out);
+
   const std::string readme = fixture.text("stage1-first/README.md");
   EXPECT_TRUE(
       readme.starts_with("| [1a](lessons/1a-sums/README.md) |\n\nYour course leaves out 1b,"))
@@ -112,6 +113,7 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
 
   merge(fixture.course(), fixture.draft({.through = 1}));
   EXPECT_EQ(count_files(), 3);
+  EXPECT_FALSE(fixture.declared("1b").is_left_out);
 }
 
 TEST(LeftOut, APartIsSolvedOnlyOnRequest) {
