@@ -23,14 +23,10 @@ add_library(octet_process STATIC process/child_process.cc)
 target_include_directories(octet_process PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_process PRIVATE octet_strict)
 compile_alone(octet_process)  # the jail links it statically
-add_library(octet_crash_report STATIC process/crash_report.cc)
-target_link_libraries(octet_crash_report PUBLIC octet_runtime PRIVATE octet_strict octet_throw_hook)
-add_library(octet_throw_hook STATIC process/throw_hook.cc)
-target_include_directories(octet_throw_hook PUBLIC ${CMAKE_SOURCE_DIR})
-target_link_libraries(octet_throw_hook PRIVATE octet_strict ${CMAKE_DL_LIBS})
-compile_alone(octet_throw_hook)
 add_library(octet_fleet STATIC process/fleet.cc process/ports.cc)
 target_link_libraries(octet_fleet PUBLIC octet_asio octet_process PRIVATE octet_strict)
+
+add_subdirectory(crash)
 
 # Serializes plain structs as bytes and as JSON.
 add_library(octet_codec STATIC codec/bytes.cc codec/json.cc codec/names.cc codec/schema.cc type_erasure/invalid_record.cc)

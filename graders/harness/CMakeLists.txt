@@ -26,10 +26,10 @@ add_library(octet_grading STATIC
   runner/shown_failure.cc
   runner/supervisor.cc
   sandbox/blocked_watch.cc
-  sandbox/diagnostics/crash_trace.cc
   sandbox/diagnostics/last_throw.cc
   sandbox/diagnostics/prints.cc
   sandbox/diagnostics/sanitizer_summary.cc
+  sandbox/diagnostics/stack_trace.cc
   sandbox/diagnostics/uncaught.cc
   sandbox/handler_watch.cc
   sandbox/machine/disturbance.cc
@@ -54,7 +54,7 @@ add_library(octet_own_new STATIC sandbox/memory/operator_new.cc)
 target_link_libraries(octet_own_new PRIVATE octet_runtime octet_strict)
 target_link_libraries(octet_grading
   PUBLIC octet_runtime GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
-  PRIVATE octet_strict octet_throw_hook fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
+  PRIVATE octet_strict octet_call_stack fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
 compile_alone(octet_own_new)
 set_target_properties(octet_own_new PROPERTIES UNITY_BUILD OFF)  # stack traces filter it out by file name
 target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a sanitizer finds callers by frame pointers

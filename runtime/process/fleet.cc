@@ -84,11 +84,15 @@ void Fleet::start(const std::string& name, const Command& command) {
 }
 
 void Fleet::start(const std::string& name, const Command& command, const Listener& listener) {
-  const auto program = std::make_shared<Program>(Launch{.command = command,
-                                                        .output = listener.output,
-                                                        .errors = Launch::Output::pipe,
-                                                        .own_group = true,
-                                                        .prepare = [&] { enter_host(name); }});
+  const Launch launch{.command = command,
+                      .output = listener.output,
+                      .errors = Launch::Output::pipe,
+                      .own_group = true,
+                      .prepare = [&] {
+                        listener.prepare();
+                        enter_host(name);
+                      }};
+  const auto program = std::make_shared<Program>(launch);
   programs_[name] = program;
   asio::co_spawn(listener.io, listen(program, program->process.take_output(), listener),
                  tcp::rethrow);

@@ -39,6 +39,7 @@ class Fleet {
     std::function<void(const std::string& line)> on_line;
     std::function<void(const ExitStatus& status)> on_end;  // not called after kill()
     Launch::Output output = Launch::Output::pipe;          // use `discard` for just stderr
+    std::function<void()> prepare = [] {};                 // as in Launch
   };
   void start(const std::string& name, const Command& command, const Listener& listener);
 

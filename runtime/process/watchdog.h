@@ -4,7 +4,7 @@
 #include <asio/steady_timer.hpp>
 #include <chrono>
 
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/reporter.h"
 
 namespace octet {
 

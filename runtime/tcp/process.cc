@@ -11,9 +11,9 @@
 #include <system_error>
 #include <utility>
 
+#include "runtime/crash/reporter.h"
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
-#include "runtime/process/crash_report.h"
 #include "runtime/process/watchdog.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/storage/first_members.h"
@@ -167,7 +167,7 @@ void run(const Arguments& arguments, const Program& program) {
 }
 
 std::string explain(const std::exception& error, const Program& program) {
-  if (const std::optional<std::string> report = report_of(error)) return *report;
+  if (const std::optional<std::string> report = report_exception(error)) return *report;
   if (dynamic_cast<const LostRecords*>(&error) != nullptr) {
     return std::string(error.what()) + "; " + program.replacement;
   }

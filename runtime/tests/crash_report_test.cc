@@ -1,10 +1,15 @@
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/reporter.h"
 
 #include <dlfcn.h>
 #include <gtest/gtest.h>
+#include <sys/wait.h>
 
 #include <csignal>
+#include <cstdio>
 #include <stdexcept>
+
+#include "runtime/check.h"
+#include "runtime/crash/channel.h"
 
 namespace octet {
 namespace {
@@ -16,6 +21,7 @@ bool is_sanitized() {
 void crash_in_solution();
 void throw_in_solution();
 void loop_in_solution();
+void leave_unwritten();
 
 /// GoogleTest would catch an exception that leaves a death test's statement.
 void run_reporting(void (*solution)()) noexcept {
@@ -43,7 +49,7 @@ void catch_and_report(void (*function)()) {
     function();
   } catch (const std::exception& error) {
     EXPECT_THROW(std::stoi("no number"), std::invalid_argument);
-    std::fputs(report_of(error).value_or("not the solution's").c_str(), stderr);
+    std::fputs(report_exception(error).value_or("not the solution's").c_str(), stderr);
   }
   std::exit(0);
 }
@@ -60,16 +66,64 @@ TEST(CrashReport, DoesNotBlameTheSolutionForOurException) {
               testing::ExitedWithCode(0), "not the solution's");
 }
 
-TEST(CrashReport, TellsWhichStageItNames) {
-  EXPECT_EQ(stage_in_report("aborted at stage4-raft/starter/store/store.cc:12"), 4);
-  EXPECT_EQ(stage_in_report("threw \"stage1-x/starter/\" at stage3-y/reference/stage.cc:1"), 3);
-  EXPECT_EQ(stage_in_report("aborted at stage8-capstone/apps/service/stages/probes.cc:7"),
-            std::nullopt);
-}
-
 TEST(CrashReport, EndsAnInfiniteLoop) {
   EXPECT_DEATH(run_reporting(loop_in_solution),
                "is stuck in a loop at stage0-test/starter/part/node.cc");
+}
+
+/// Returns what a parent learns when its child runs `function`.
+std::optional<Crash> crash_in_child(void (*function)()) {
+  CrashChannel crashes;
+  const pid_t child = fork();
+  if (child == 0) {
+    crashes.attach();
+    run_reporting(function);
+    _exit(0);
+  }
+
+  waitpid(child, nullptr, 0);
+  return crashes.receive();
+}
+
+TEST(CrashChannel, DeliversTheKindAndTheLocation) {
+  const Crash crash = crash_in_child(crash_in_solution).value();
+
+  EXPECT_EQ(crash.kind, Crash::Kind::segmentation_fault);
+  EXPECT_EQ(crash.stage, 0);
+  EXPECT_STREQ(crash.file.data(), "stage0-test/starter/part/node.cc");
+  EXPECT_EQ(crash.line, 3);
+}
+
+TEST(CrashChannel, DeliversUnwrittenCode) {
+  const Crash crash = crash_in_child(leave_unwritten).value();
+
+  EXPECT_EQ(crash.kind, Crash::Kind::unwritten_code);
+  EXPECT_EQ(crash.stage, 0);
+  EXPECT_EQ(crash.line, 16);
+}
+
+TEST(CrashChannel, APathInAMessageBlamesNoStage) {
+  const auto throw_path = [] { throw std::runtime_error("at stage4-raft/starter/store.cc:12"); };
+  const Crash crash = crash_in_child(throw_path).value();
+
+  EXPECT_EQ(crash.kind, Crash::Kind::exception);
+  EXPECT_EQ(crash.stage, std::nullopt);
+}
+
+TEST(CrashChannel, PrintedTextIsNoCrash) {
+  const auto print = [] { std::fputs("aborted at stage4-raft/starter/store.cc:12\n", stderr); };
+  EXPECT_FALSE(crash_in_child(print));
+}
+
+TEST(Crash, HasAStageOnlyInASolution) {
+  Crash crash;
+  EXPECT_FALSE(crash.locate("/tree/stage8-capstone/apps/service/stages/probes.cc", 7));
+  EXPECT_FALSE(crash.locate("/tree/backstage4/starter/store.cc", 7));
+  EXPECT_EQ(to_string(crash), "crashed");
+
+  EXPECT_TRUE(crash.locate("/stage1-x/starter/tree/stage3-y/reference/stage.cc", 7));
+  EXPECT_EQ(crash.stage, 3);
+  EXPECT_EQ(to_string(crash), "crashed at stage3-y/reference/stage.cc:7");
 }
 
 // The debug information attributes these functions to a student's file.
@@ -86,6 +140,10 @@ TEST(CrashReport, EndsAnInfiniteLoop) {
 [[gnu::noinline]] void loop_in_solution() {
   limit_processor_time(std::chrono::seconds(1));
   for (volatile bool is_waiting = true; is_waiting;) continue;
+}
+
+void leave_unwritten() {
+  YOUR_CODE_HERE;
 }
 
 }  // namespace

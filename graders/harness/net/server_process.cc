@@ -21,13 +21,13 @@
 #include "graders/harness/kernel/tcp_table.h"
 #include "graders/harness/net/hosted.h"
 #include "graders/harness/net/sealing.h"
-#include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/prints.h"
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "graders/harness/sandbox/process_limit.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/sanitizers.h"
+#include "graders/harness/signal_name.h"
 #include "runtime/check.h"
 
 namespace octet::grading {

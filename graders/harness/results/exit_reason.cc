@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/signal_name.h"
 #include "graders/harness/text.h"
 #include "runtime/text/untrusted_text.h"
 

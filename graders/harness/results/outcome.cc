@@ -10,8 +10,8 @@
 #include "graders/harness/results/exit_reason.h"
 #include "graders/harness/results/violation_json.h"
 #include "graders/harness/results/work_json.h"
-#include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/sanitizer_summary.h"
+#include "graders/harness/sandbox/diagnostics/stack_trace.h"
 #include "graders/harness/sandbox/jail_incident.h"
 #include "graders/harness/sandbox/memory/poison.h"
 #include "graders/harness/sandbox/sanitizers.h"
@@ -44,8 +44,8 @@ std::string position_in_run(const Report& report) {
 }
 
 /// Returns the stack from which the solution threw the exception that crashed it, if any.
-std::vector<std::string> frames_of_throw(const Report& report, const TestInvocation& invocation,
-                                         const Outcome& outcome) {
+std::vector<StackFrame> frames_of_throw(const Report& report, const TestInvocation& invocation,
+                                        const Outcome& outcome) {
   // The solution may have caught its last exception, in which case the crash doesn't quote it.
   const std::string what = printable(report.last_throw.what.get());
   const auto quotes_it = [&](const Violation& violation) {
@@ -55,50 +55,32 @@ std::vector<std::string> frames_of_throw(const Report& report, const TestInvocat
   if (!quotes_it(outcome.violation) && std::ranges::none_of(outcome.later_violations, quotes_it))
     return {};
 
-  std::vector<std::string> frames =
-      symbolize(report.last_throw.stack, report.load_address, {invocation.program});
-  const auto is_of_stage = [](const std::string& frame) {
-    return frame.find(" at stage") != frame.npos;
-  };
-  if (std::ranges::none_of(frames, is_of_stage)) return {};
+  std::vector<StackFrame> frames = stack_trace(report.last_throw.stack, {invocation.program});
+  if (std::ranges::none_of(frames, &StackFrame::is_in_stage)) return {};
   return frames;
 }
 
 /// Builds the stack trace of a crash or an exception. When sealed, the test process dies along with
 /// the worker, whose frames we list first.
-std::vector<std::string> trace_of(const Report& report, const TestInvocation& invocation,
-                                  const Outcome& outcome) {
-  const std::vector<std::string>& worker = invocation.worker;
-  constexpr std::size_t longest_part = 1'000;  // template names can be megabytes long
-  std::vector<std::string> trace;
-
-  const auto add = [&](const std::vector<std::string>& frames) {
-    for (const std::string& frame : frames) {
-      const std::size_t position = frame.rfind(" at ");
-      trace.push_back(printable(shortened(frame.substr(0, position), longest_part) +
-                                shortened(frame.substr(position), longest_part)));
-    }
-  };
-
-  if (!worker.empty()) add(symbolize(report.worker_crash, report.worker_load_address, worker));
-  const std::size_t of_worker = trace.size();
-  add(frames_of_throw(report, invocation, outcome));
-  report.crashes.visit([&](const Report::Crash& crash) {
-    if (trace.size() > of_worker) return;  // only the first crash matters
-    add(symbolize(crash, report.load_address, {invocation.program}));
+std::vector<StackFrame> trace_of(const Report& report, const TestInvocation& invocation,
+                                 const Outcome& outcome) {
+  std::vector<StackFrame> own = frames_of_throw(report, invocation, outcome);
+  report.crashes.visit([&](const Report::FatalSignal& crash) {
+    if (own.empty())
+      own = stack_trace(crash.stack, {invocation.program});  // only the first matters
   });
+  if (invocation.worker.empty()) return own;
+
+  std::vector<StackFrame> trace = stack_trace(report.worker_crash, invocation.worker);
+  trace.insert(trace.end(), own.begin(), own.end());
   return trace;
 }
 
 /// Returns the solution's outermost function in a stack trace, which we blame for a hang.
-std::string outermost_function(const std::vector<std::string>& trace) {
-  std::string function;
-  for (const std::string& frame : trace) {
-    const std::size_t at = frame.rfind(" at ");
-    if (frame.compare(at, 12, " at graders/") == 0) break;
-    function = frame.substr(0, at);
-  }
-  return function;
+std::string outermost_function(const std::vector<StackFrame>& trace) {
+  const auto caller = std::ranges::find_if(trace, &StackFrame::is_in_grader);
+  if (caller == trace.begin()) return {};
+  return printable(shortened(std::prev(caller)->function, StackFrame::max_shown_length));
 }
 
 /// Returns the limits and denied calls that the solution's jail has reported, each on a new line.
@@ -196,7 +178,7 @@ void classify(std::vector<Violation> found, const RuleKinds& rules, Outcome& out
 /// Whether a process has crashed in a way whose cause can lie far from its stack trace.
 bool has_memory_crash(const Report& report) {
   bool has_crashed = report.has_used_freed_memory;
-  report.crashes.visit([&](const Report::Crash& crash) {
+  report.crashes.visit([&](const Report::FatalSignal& crash) {
     if (crash.signal == SIGSEGV || crash.signal == SIGBUS) has_crashed = true;
   });
   return has_crashed;
@@ -269,13 +251,14 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
     outcome.messages.push_back(*finding);
 
   if (!outcome.passed && !is_too_slow(result, limits)) {
-    outcome.trace = trace_of(report, invocation, outcome);
+    const std::vector<StackFrame> trace = trace_of(report, invocation, outcome);
+    for (const StackFrame& frame : trace) outcome.trace.push_back(printable(to_string(frame)));
+    if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(trace);
   }
   outcome.missing_code = printable(report.missing_code.get());
   outcome.exhausted = printable(report.exhausted.get());
   if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits).text;
   outcome.exhausted += jail_incidents(result);
-  if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(outcome.trace);
 
   report.steps.visit(
       [&](const Report::Line& line) { outcome.steps.push_back(printable(line.get())); });

@@ -11,6 +11,7 @@
 
 #include "graders/harness/sandbox/memory/allocation_watch.h"
 #include "graders/harness/sandbox/test_limits.h"
+#include "runtime/crash/call_stack.h"
 #include "runtime/sim/progress.h"
 #include "runtime/sim/work.h"
 #include "runtime/support/print_buffer.h"
@@ -66,17 +67,15 @@ struct Report {
   using Line = Text<500>;
   using Message = Text<8000>;
 
-  struct Crash {
-    pid_t process;
+  struct FatalSignal {
     int signal;
-    int depth;
-    std::array<std::uintptr_t, 64> addresses;
+    CallStack stack;
   };
 
   /// The origin of an exception (diagnostics/last_throw.h).
   struct Throw {
     Line what;
-    Crash stack;
+    CallStack stack;
   };
 
   struct StoryLine {
@@ -128,7 +127,7 @@ struct Report {
   Line missing_code;                        // location of the YOUR_CODE_HERE that ended the test
   Line exhausted;                           // describes the allocation that failed
   std::atomic<std::uint32_t> audited_node;  // the node that `audit` is about
-  HeadTailBuffer<Crash, 4, 1> crashes;
+  HeadTailBuffer<FatalSignal, 4, 1> crashes;
   std::atomic<bool> has_used_freed_memory;   // as far as our operator new and delete can tell
   std::atomic<bool> was_server_killed;       // a server's process has died of SIGKILL
   std::atomic<bool> has_failed_to_allocate;  // in any process of the test
@@ -152,9 +151,8 @@ struct Report {
   std::atomic<pid_t> worker;            // 0 unless sealed
   std::atomic<bool> is_worker_running;  // the test process is waiting for the worker
   std::atomic<bool> has_worker_ended;   // set once the worker has exited
-  Crash worker_crash;                   // self-reported, and thus untrusted
-  std::uintptr_t worker_load_address;
-  Allocations allocations;  // used in the worker's own report
+  CallStack worker_crash;               // self-reported, and thus untrusted
+  Allocations allocations;              // used in the worker's own report
 };
 
 /// Creates an empty report and a descriptor for passing it to the test process.

@@ -21,12 +21,13 @@ add_executable(harness_test
   sealed/sealed_test.cc
   short_report_test.cc
   silent_port_test.cc
+  stack_trace_test.cc
   text_test.cc)
 target_link_libraries(harness_test
   PRIVATE octet_grading octet_process octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
 target_compile_definitions(harness_test PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false
-  DISTURBED_GRADER="$<TARGET_FILE:disturbed_grader>"
+  DISTURBED_GRADER="$<TARGET_FILE:disturbed_grader>" OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
   SEALED_JUDGE="$<TARGET_FILE:sealed_judge>" SEALED_WORKER="$<TARGET_FILE:sealed_worker>")
 add_dependencies(harness_test disturbed_grader evil_grader sealed_judge sealed_worker)
 add_program_test(harness COMMAND harness_test --gtest_brief=1)

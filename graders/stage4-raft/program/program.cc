@@ -11,10 +11,10 @@
 #include <cstdlib>
 #include <system_error>
 
-#include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/sandbox.h"
+#include "graders/harness/signal_name.h"
 #include "graders/stage4-raft/program/hang_watch.h"
 #include "runtime/check.h"
 #include "runtime/text/untrusted_text.h"

@@ -13,13 +13,13 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/kernel/proc.h"
-#include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "graders/harness/sandbox/process_limit.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/signal_name.h"
 #include "runtime/check.h"
 #include "runtime/codec/bytes.h"
 

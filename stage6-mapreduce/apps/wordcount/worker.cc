@@ -10,7 +10,7 @@
 #include <utility>
 #include <variant>
 
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/reporter.h"
 #include "runtime/temporary_folder.h"
 #include "stage6-mapreduce/apps/wordcount/nodes.h"
 
@@ -57,7 +57,7 @@ class Executor {
     log(std::holds_alternative<mapreduce::Executed>(result) ? "done" : "unreachable");
     return result;
   } catch (const std::exception& error) {
-    log(fmt::format("failed {}", report_of(error).value_or(error.what())));
+    log(fmt::format("failed {}", report_exception(error).value_or(error.what())));
     return mapreduce::Failed();
   }
 

@@ -16,9 +16,10 @@
 #include <system_error>
 #include <utility>
 
-#include "graders/harness/sandbox/diagnostics/crash_trace.h"
 #include "graders/harness/sandbox/diagnostics/prints.h"
+#include "graders/harness/sandbox/diagnostics/stack_trace.h"
 #include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/signal_name.h"
 #include "runtime/descriptor.h"
 
 namespace octet::play {
@@ -99,9 +100,8 @@ std::string reason_of(int status, const grading::Report& report) {
                         ? "it runs for seconds, probably in an endless loop"
                         : "it is killed by " + grading::signal_name(signal);
 
-  for (const std::string& function :
-       grading::symbolize(report.crashes.entries[0], report.load_address, {""})) {
-    if (function.find(" at stage") != function.npos) how += "\nin " + function;
+  for (const auto& frame : grading::stack_trace(report.crashes.entries[0].stack, {""})) {
+    if (frame.is_in_stage()) how += "\nin " + to_string(frame);
   }
   return how;
 }

@@ -1,15 +1,11 @@
 #include "graders/harness/sandbox/diagnostics/last_throw.h"
 
-#include <execinfo.h>
-
-#include <array>
-#include <cstdint>
 #include <exception>
 #include <typeinfo>
 
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/report.h"
-#include "runtime/process/throw_hook.h"
+#include "runtime/crash/throw_hook.h"
 
 namespace octet::grading {
 namespace {
@@ -40,14 +36,8 @@ void note_throw(void* object, const std::type_info& type) {
   if (throws_so_far >= max_recorded_throws) return;
   ++throws_so_far;
 
-  std::array<void*, std::tuple_size_v<decltype(last.stack.addresses)>> frames;
-  const int count = backtrace(frames.data(), static_cast<int>(frames.size()));
-  for (std::size_t i = 0; i < static_cast<std::size_t>(count); ++i) {
-    // A return address points past the call.
-    last.stack.addresses[i] = reinterpret_cast<std::uintptr_t>(frames[i]) - 1;
-  }
   last.what.set(exception->what());
-  last.stack.depth = count;
+  last.stack = current_call_stack();
 }
 
 }  // namespace

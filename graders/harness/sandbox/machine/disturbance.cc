@@ -8,7 +8,7 @@
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/report.h"
 #include "runtime/contains.h"
-#include "runtime/process/throw_hook.h"
+#include "runtime/crash/throw_hook.h"
 
 namespace octet::grading {
 namespace {

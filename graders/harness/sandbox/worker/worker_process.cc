@@ -205,8 +205,7 @@ int WorkerProcess::import_exit_status(int status) {
     ours->has_worker_ended = true;
     ours->uncaught.set(std::string(worker_report_->uncaught.get()));
     if (worker_report_->has_failed_to_allocate) ours->has_failed_to_allocate = true;
-    ours->worker_crash = worker_report_->crashes.entries.front();
-    ours->worker_load_address = worker_report_->load_address.load();
+    ours->worker_crash = worker_report_->crashes.entries.front().stack;
   }
 
   // Like a shell, a wrapper reports a fatal signal as 128 plus the signal number.

@@ -10,7 +10,6 @@
 #include <sstream>
 #include <vector>
 
-#include "runtime/process/crash_report.h"
 #include "runtime/support/missing_code.h"
 #include "runtime/tcp/spawn.h"
 #include "stage3-partitioning/api/placement.h"
@@ -180,12 +179,10 @@ nlohmann::json Dashboard::stages() const {
 
 /// Describes a crash in a stage's code, whether in a probe, in the books or in a server.
 std::string Dashboard::problem_in(int stage) const {
-  std::vector<std::string> crashes = probe_crashes();
-  crashes.push_back(books_.state().value("problem", ""));
-
-  for (const std::string& crash : crashes) {
-    if (stage_in_report(crash) == stage) return crash;
+  for (const Crash& crash : probe_crashes()) {
+    if (crash.stage == stage) return to_string(crash);
   }
+  if (books_.crashed_stage() == stage) return books_.state().at("problem");
   return fleet_.crash_in(stage);
 }
 

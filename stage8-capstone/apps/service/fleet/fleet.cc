@@ -12,7 +12,6 @@
 
 #include "runtime/codec/bytes.h"
 #include "runtime/contains.h"
-#include "runtime/process/crash_report.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/sidecar/packets.h"
 
@@ -53,7 +52,7 @@ void Fleet::refresh() {
   ask_supervisor({});
 
   for (const auto& server : servers_) {
-    const std::optional<int> stage = stage_in_report(server->process.failure);
+    const std::optional<int> stage = server->process.crashed_stage();
     if (!stage) continue;
     crashes_[*stage] = server->process.failure;
 

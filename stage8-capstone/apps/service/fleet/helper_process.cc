@@ -10,7 +10,7 @@
 #include <optional>
 
 #include "runtime/clock.h"
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/channel.h"
 #include "runtime/text/untrusted_text.h"
 
 namespace octet::service::app {
@@ -21,13 +21,13 @@ struct Run {
   Timer deadline;  // canceled when the program ends
   HelperProcess::OnMessage on_message;
   std::optional<ExitStatus> status = {};
-  std::string error = {};  // the most telling line that isn't a message
+  std::string error = {};  // the last line that isn't a message
 
   void on_line(const std::string& line) {
     const auto message = nlohmann::json::parse(line, nullptr, /*allow_exceptions=*/false);
     if (message.is_object()) {
       on_message(message);
-    } else if (!line.empty() && !stage_in_report(error)) {
+    } else if (!line.empty()) {
       error = printable_line(line);
     }
   }
@@ -45,10 +45,12 @@ asio::awaitable<void> HelperProcess::run(std::vector<std::string> command,
   // The listener can outlive this call, since it drains the pipe even after we have killed the
   // program.
   const auto run = std::make_shared<Run>(Run{Timer(io_, timeout), std::move(on_message)});
+  const auto crashes = std::make_shared<CrashChannel>();
   process_.start(title_, command,
                  {.io = io_,
                   .on_line = std::bind_front(&Run::on_line, run),
-                  .on_end = std::bind_front(&Run::on_end, run)});
+                  .on_end = std::bind_front(&Run::on_end, run),
+                  .prepare = [crashes] { crashes->attach(); }});
 
   asio::error_code canceled;
   co_await run->deadline.async_wait(asio::redirect_error(asio::use_awaitable, canceled));
@@ -59,7 +61,8 @@ asio::awaitable<void> HelperProcess::run(std::vector<std::string> command,
   const std::string error = run->error;
   if (status == ExitStatus()) co_return;
 
-  if (stage_in_report(error)) throw SolutionError(title_ + " has failed: " + error);
+  const std::optional<Crash> crash = crashes->receive();
+  if (crash && crash->stage) throw SolutionCrash(title_, *crash);
   if (!status) {
     throw std::runtime_error(fmt::format("{} hasn't finished in {} s", title_, timeout.count()));
   }

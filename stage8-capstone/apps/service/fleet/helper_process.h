@@ -10,7 +10,9 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/crash/crash.h"
 #include "runtime/process/fleet.h"
+#include "runtime/text/untrusted_text.h"
 
 namespace octet::service::app {
 
@@ -18,6 +20,14 @@ namespace octet::service::app {
 class SolutionError : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
+};
+
+/// A crash in one of the solution's files.
+struct SolutionCrash : SolutionError {
+  SolutionCrash(const std::string& subject, const Crash& cause)
+      : SolutionError(subject + " has failed: " + printable_line(to_string(cause))), crash(cause) {}
+
+  Crash crash;
 };
 
 /// Runs a program to completion on behalf of the dashboard, which can thus survive whatever the
@@ -29,7 +39,7 @@ class HelperProcess {
   /// `title` is the subject of error messages, such as "the job (6a, 6b)".
   HelperProcess(asio::io_context& io, std::string title) : io_(io), title_(std::move(title)) {}
 
-  /// Throws SolutionError if the program crashes in one of the solution's files, and
+  /// Throws SolutionCrash if the program crashes in one of the solution's files, and
   /// std::runtime_error if it fails in any other way or exceeds `timeout`.
   asio::awaitable<void> run(std::vector<std::string> command, std::chrono::seconds timeout,
                             OnMessage on_message);

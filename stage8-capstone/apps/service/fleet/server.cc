@@ -27,12 +27,10 @@ bool Server::change_setting(const std::string& action) {
 
 std::string Server::problem() const {
   if (is_up()) return settings_error;
-  if (process.failure.empty() || code.empty()) return process.failure;
+  if (process.failure.empty() || process.crashed_stage() || code.empty()) return process.failure;
 
-  // If the report has no location, perhaps for lack of addr2line, we at least know the folders.
-  const bool has_location = process.failure.find(".cc:") != std::string::npos ||
-                            process.failure.find(".h:") != std::string::npos;
-  return has_location ? process.failure : fmt::format("{}, running {}", process.failure, code);
+  // The crash has no location, perhaps for lack of addr2line, but we at least know the folders.
+  return fmt::format("{}, running {}", process.failure, code);
 }
 
 asio::awaitable<void> probe(std::shared_ptr<Server> server) {

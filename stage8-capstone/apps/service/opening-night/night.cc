@@ -10,7 +10,6 @@
 #include <ranges>
 
 #include "runtime/contains.h"
-#include "runtime/process/crash_report.h"
 #include "runtime/read_file.h"
 #include "runtime/storage/replace_file.h"
 #include "runtime/tcp/spawn.h"
@@ -224,25 +223,28 @@ void Night::note_fault(const Fault& fault, const std::string& description) {
 
 /// Notes the crashes in the solution, and any process that has ended for another reason.
 void Night::note_crashes() {
-  std::vector<std::string> reports = probe_crashes();
-  for (const StageJob& job : record_->stages) reports.push_back(venue_.fleet.crash_in(job.stage));
+  const auto blame = [this](int stage, const std::string& text) {
+    record_->mistakes.insert(fmt::format("stage {}: {}", stage, printable_line(text)));
+  };
+
+  for (const Crash& crash : probe_crashes()) {
+    if (crash.stage) blame(*crash.stage, to_string(crash));
+  }
+  for (const StageJob& job : record_->stages) {
+    const std::string crash = venue_.fleet.crash_in(job.stage);
+    if (!crash.empty()) blame(job.stage, crash);
+  }
 
   for (const auto& server : venue_.fleet.servers()) {
     const nlohmann::json status = venue_.scraper.status(*server);
-    for (const nlohmann::json& problem : status.value("problems", nlohmann::json::object())) {
-      reports.push_back(problem);
+    for (const nlohmann::json& crash : status.value("crashes", nlohmann::json::array())) {
+      blame(crash.at("stage"), crash.at("text"));
     }
 
-    const std::string& failure = server->process.failure;
-    if (failure.empty() || stage_in_report(failure)) continue;
+    const ProcessState& process = server->process;
+    if (process.failure.empty() || process.crashed_stage()) continue;
     record_->obstacles.insert(
-        fmt::format("a failure at {}: {}", server->name, printable_line(failure)));
-  }
-
-  for (const std::string& report : reports) {
-    const std::optional<int> stage = stage_in_report(report);
-    if (stage)
-      record_->mistakes.insert(fmt::format("stage {}: {}", *stage, printable_line(report)));
+        fmt::format("a failure at {}: {}", server->name, printable_line(process.failure)));
   }
 }
 

@@ -5,8 +5,8 @@
 #include <map>
 #include <string>
 
+#include "runtime/crash/reporter.h"
 #include "runtime/net/options.h"
-#include "runtime/process/crash_report.h"
 #include "runtime/process/descriptor_limit.h"
 #include "runtime/support/run_main.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
@@ -230,7 +230,7 @@ int main(int argc, char** argv) {
   try {
     return run(argc, argv, options);
   } catch (const std::exception& error) {
-    fmt::print(stderr, "{}\n", octet::report_of(error).value_or(error.what()));
+    fmt::print(stderr, "{}\n", octet::report_exception(error).value_or(error.what()));
     if (dynamic_cast<const std::invalid_argument*>(&error) != nullptr) return 2;
     return options.night.is_from_terminal ? static_cast<int>(night::Outcome::no_result) : 1;
   }

@@ -168,10 +168,9 @@ class BalancerHost {
   void set_algorithm(const std::string& name) {
     if (!algorithms().contains(name)) throw std::runtime_error("unknown algorithm: " + name);
 
-    const std::string missing = missing_code(algorithms().at(name));
-    algorithm_ = missing.empty() ? algorithms().at(name) : Algorithm::round_robin;
-    algorithm_problem_ =
-        missing.empty() ? "" : "servers take turns, because " + name + " fails: " + missing;
+    algorithm_crash_ = failure_of(algorithms().at(name));
+    algorithm_ = algorithm_crash_ ? Algorithm::round_robin : algorithms().at(name);
+    algorithm_name_ = name;
   }
 
   void apply_settings(const nlohmann::json& settings) {
@@ -224,13 +223,22 @@ class BalancerHost {
   }
 
   nlohmann::json status() const {
-    constexpr int balancing_stage = 8;
-    const std::string algorithm_stage =
-        std::to_string(stage_in_report(algorithm_problem_).value_or(balancing_stage));
+    nlohmann::json status = {{"isStandby", !proxy_}, {"members", membership_.statuses()}};
+    status["problems"]["5"] = membership_.sidecar().problem();
+    membership_.sidecar().add_crash(status);
+    if (algorithm_crash_) add_algorithm_problem(status, *algorithm_crash_);
+    return status;
+  }
 
-    return {{"isStandby", !proxy_},
-            {"members", membership_.statuses()},
-            {"problems", {{"5", membership_.problem()}, {algorithm_stage, algorithm_problem_}}}};
+  void add_algorithm_problem(nlohmann::json& status, const Crash& crash) const {
+    constexpr int balancing_stage = 8;
+    const int stage = crash.stage.value_or(balancing_stage);
+    const std::string text =
+        "servers take turns, because " + algorithm_name_ + " fails: " + to_string(crash);
+    status["problems"][std::to_string(stage)] = text;
+
+    if (!crash.stage || is_unwritten(crash)) return;
+    status["crashes"].push_back({{"stage", stage}, {"text", text}});
   }
 
   asio::io_context& io_;
@@ -250,8 +258,9 @@ class BalancerHost {
   std::map<std::string, std::uint32_t> weights_;  // by HOST:PORT; 1 if missing
 
   Algorithm algorithm_ = Algorithm::round_robin;
-  std::string algorithm_problem_;
-  std::unique_ptr<AnyProxy> proxy_;  // null while on standby
+  std::string algorithm_name_;            // of the one that was requested
+  std::optional<Crash> algorithm_crash_;  // why we use round-robin instead
+  std::unique_ptr<AnyProxy> proxy_;       // null while on standby
 };
 
 void serve_https(asio::io_context& io, const Options& options) {

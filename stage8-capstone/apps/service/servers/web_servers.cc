@@ -118,8 +118,11 @@ class FrontendGossip {
   void add_status(nlohmann::json& status) const {
     status["isPartitioned"] = socket_.is_partitioned();
     status["members"] = membership_.statuses();
-    status["problems"]["5"] = membership_.problem();
+    status["problems"]["5"] = membership_.sidecar().problem();
     status["problems"]["7"] = audience_.problem();
+    membership_.sidecar().add_crash(status);
+    audience_.sidecar().add_crash(status);
+
     if (const std::optional<SectionAudience> total = audience_.total()) {
       status["audience"] = {{"views", total->views}, {"watchers", total->watchers}};
     }

@@ -8,7 +8,8 @@
 #include <vector>
 
 #include "runtime/codec/bytes.h"
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/channel.h"
+#include "runtime/crash/reporter.h"
 #include "stage8-capstone/apps/service/sidecar/packets.h"
 #include "stage8-capstone/apps/service/stages/crashes.h"
 
@@ -27,7 +28,7 @@ inline void begin_piece() {
     inherited.push_back(std::stoi(entry.path().filename()));
   }
   for (const int number : inherited) {
-    if (number > STDERR_FILENO) close(number);
+    if (number > STDERR_FILENO && number != CrashChannel::inherited_descriptor()) close(number);
   }
 }
 

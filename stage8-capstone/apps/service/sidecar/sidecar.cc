@@ -6,9 +6,11 @@
 #include <asio/co_spawn.hpp>
 #include <asio/experimental/awaitable_operators.hpp>
 #include <chrono>
+#include <nlohmann/json.hpp>
 #include <system_error>
 #include <utility>
 
+#include "runtime/crash/channel.h"
 #include "runtime/process/fleet.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/text/lines.h"
@@ -35,6 +37,11 @@ bool Sidecar::send(const std::string& packet) {
   return socket_.is_open() && send_packet(socket_.native_handle(), packet, MSG_DONTWAIT);
 }
 
+void Sidecar::add_crash(nlohmann::json& status) const {
+  if (!crashed_stage_) return;
+  status["crashes"].push_back({{"stage", *crashed_stage_}, {"text", problem_}});
+}
+
 asio::awaitable<void> Sidecar::keep_running() {
   for (Clock::duration delay = min_restart_delay;; delay = std::min(2 * delay, max_restart_delay)) {
     std::string reason;
@@ -42,6 +49,7 @@ asio::awaitable<void> Sidecar::keep_running() {
       reason = co_await run_once();
     } catch (const std::system_error& error) {
       reason = error.what();
+      crashed_stage_.reset();
     }
     socket_.close();
 
@@ -58,10 +66,14 @@ asio::awaitable<std::string> Sidecar::run_once() {
   using asio::experimental::awaitable_operators::operator&&;
 
   PacketSockets sockets = make_packet_sockets();
+  CrashChannel crashes;
   const Launch launch{.command = {program_},
                       .output = Launch::Output::discard,
                       .errors = Launch::Output::pipe,
-                      .prepare = [&] { dup2(sockets.child.number(), STDIN_FILENO); }};
+                      .prepare = [&] {
+                        dup2(sockets.child.number(), STDIN_FILENO);
+                        crashes.attach();
+                      }};
   ChildProcess process(launch);
   sockets.child.close();
   socket_.assign(sockets.parent.release());
@@ -73,6 +85,9 @@ asio::awaitable<std::string> Sidecar::run_once() {
   co_await (each_line(errors, on_line) && receive_packets());
 
   const ExitStatus status = process.kill();
+  const std::optional<Crash> crash = crashes.receive();
+  crashed_stage_ = crash ? crash->stage : std::nullopt;
+  if (crash) co_return to_string(*crash);
   co_return last_line.empty() ? to_string(status) : last_line;
 }
 

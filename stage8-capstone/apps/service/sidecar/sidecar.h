@@ -4,6 +4,7 @@
 #include <asio/io_context.hpp>
 #include <asio/posix/stream_descriptor.hpp>
 #include <functional>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 
@@ -34,6 +35,9 @@ class Sidecar {
   /// Describes the latest crash, or returns an empty string if there has been none.
   const std::string& problem() const { return problem_; }
 
+  /// If a solution has caused that crash, lists it under "crashes" in its server's `status`.
+  void add_crash(nlohmann::json& status) const;
+
  private:
   asio::awaitable<void> keep_running();
   asio::awaitable<std::string> run_once();
@@ -45,6 +49,7 @@ class Sidecar {
   Callbacks callbacks_;
   asio::posix::stream_descriptor socket_{io_};  // open while the program runs
   std::string problem_;
+  std::optional<int> crashed_stage_;
 };
 
 }  // namespace octet::service::app

@@ -5,10 +5,10 @@
 #include <cstdlib>
 #include <exception>
 
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/reporter.h"
 
-/// However the student's code fails, the process that runs it ends with one line that names her
-/// file. The dashboard shows that line, and marks the file's stage.
+/// However the student's code fails, the process that runs it ends with a Crash that names her
+/// file. The dashboard shows it, and marks its stage.
 namespace octet::service::app {
 
 /// No handler should come close to this much processor time unless it loops forever.
@@ -17,7 +17,7 @@ inline constexpr std::chrono::seconds max_handler_time(2);
 /// Call this before turning an exception into a response or ignoring it. If her code has thrown it,
 /// that code's state is suspect, and a quiet error would hide the bug.
 inline void crash_if_from_solution(const std::exception& error) {
-  const std::optional<std::string> report = report_of(error);
+  const std::optional<std::string> report = report_exception(error);
   if (!report) return;
 
   std::fprintf(stderr, "%s\n", report->c_str());

@@ -7,7 +7,6 @@
 #include <map>
 
 #include "runtime/contains.h"
-#include "runtime/support/missing_code.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 
 namespace octet::service::app {
@@ -35,13 +34,13 @@ constexpr std::array<StageJob, last_stage> all_jobs = {{
 std::map<int, bool> available_stages(const FleetConfig& config) {
   const Pieces& pieces = config.pieces;
   return {{1, !pieces.collector.empty()},
-          {2, missing_code_in(clock_part.failure()).empty()},
-          {3, missing_code_in(missing_code(Algorithm::bounded_hash)).empty()},
+          {2, !is_unwritten(clock_part.failure())},
+          {3, !is_unwritten(failure_of(Algorithm::bounded_hash))},
           {4, true},
           {5, !pieces.membership.empty()},
           {6, !pieces.books.empty()},
           {7, !pieces.audience.empty()},
-          {8, missing_code_in(box_office_part.failure()).empty()}};
+          {8, !is_unwritten(box_office_part.failure())}};
 }
 
 }  // namespace

@@ -1,22 +1,20 @@
 #include "stage8-capstone/apps/service/stages/probes.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <fstream>
 #include <functional>
 #include <map>
 #include <optional>
 #include <system_error>
 #include <variant>
 
-#include "runtime/descriptor.h"
-#include "runtime/process/crash_report.h"
-#include "runtime/support/missing_code.h"
+#include "runtime/crash/channel.h"
+#include "runtime/crash/reporter.h"
 #include "stage8-capstone/api/box-office/solution.h"
 #include "stage8-capstone/apps/service/stages/2-clocks/hybrid_clock.h"
 
@@ -92,15 +90,16 @@ const Part tracing_part{"8i", "requests leave no traces",
 
 namespace {
 
-/// Runs a probe in a child process, and returns that child's last line on stderr if it fails.
-std::string failure_of(const std::function<void()>& probe) {
+/// Runs a probe in a child process, and returns its crash if it fails.
+std::optional<Crash> run_probe(const std::function<void()>& probe) {
   constexpr std::chrono::seconds max_probe_time(2);
 
-  const Descriptor errors(memfd_create("errors", MFD_CLOEXEC));
+  CrashChannel crashes;
   const pid_t child = fork();
   if (child < 0) throw std::system_error(errno, std::generic_category(), "cannot fork");
   if (child == 0) {
-    dup2(errors.number(), STDERR_FILENO);
+    dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+    crashes.attach();
     report_crashes();
     limit_processor_time(max_probe_time);
     [&]() noexcept { probe(); }();  // no caller of ours may catch an exception
@@ -109,12 +108,8 @@ std::string failure_of(const std::function<void()>& probe) {
 
   int status = 0;
   while (waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
-  if (status == 0) return "";
-
-  std::string last_line = "crashed";
-  std::ifstream lines(fmt::format("/proc/self/fd/{}", errors.number()));
-  for (std::string line; std::getline(lines, line);) last_line = line;
-  return last_line;
+  if (status == 0) return std::nullopt;
+  return crashes.receive().value_or(Crash());
 }
 
 // The parts of this stage.
@@ -123,48 +118,52 @@ const std::array electives = {&proxy_part,      &deadline_part,  &sessions_part,
                               &cache_part,      &limiter_part,   &resolver_part,
                               &autoscaler_part, &histogram_part, &tracing_part};
 
-bool is_crash(const std::string& failure) {
-  return !failure.empty() && missing_code_in(failure).empty();
+bool is_crash(const std::optional<Crash>& failure) {
+  return failure && !is_unwritten(failure);
 }
 
 void print_if_missing(const Part& part) {
   if (part.is_written()) return;
 
   fmt::print("without part {}, {}\n", part.id, part.degradation);
-  if (is_crash(part.failure())) fmt::print("  because it {}\n", part.failure());
+  if (is_crash(part.failure())) fmt::print("  because it {}\n", to_string(*part.failure()));
 }
 
 }  // namespace
 
 bool Part::is_written() const {
-  return failure().empty();
+  return !failure();
 }
 
 /// Probing once is enough, since the code can't change while we run.
-const std::string& Part::failure() const {
-  static std::map<const Part*, std::string> failures;
-  if (!failures.contains(this)) failures[this] = failure_of(probe);
+const std::optional<Crash>& Part::failure() const {
+  static std::map<const Part*, std::optional<Crash>> failures;
+  if (!failures.contains(this)) failures[this] = run_probe(probe);
   return failures.at(this);
 }
 
-std::string missing_code(Algorithm algorithm) {
-  static std::map<Algorithm, std::string> failures;
+const std::optional<Crash>& failure_of(Algorithm algorithm) {
+  static std::map<Algorithm, std::optional<Crash>> failures;
   if (failures.contains(algorithm)) return failures.at(algorithm);
 
-  return failures[algorithm] = failure_of([algorithm] {
+  return failures[algorithm] = run_probe([algorithm] {
            const auto balancer = make_balancer(algorithm, {});
            balancer->set_hosts({{.id = 1}, {.id = 2}});
            if (const auto host = balancer->pick({"127.0.0.1"})) balancer->finished(*host);
          });
 }
 
-std::vector<std::string> probe_crashes() {
-  std::vector<std::string> failures = {clock_part.failure(), missing_code(Algorithm::bounded_hash)};
-  for (const Part* const part : path_parts) failures.push_back(part->failure());
-  for (const Part* const part : electives) failures.push_back(part->failure());
+std::vector<Crash> probe_crashes() {
+  std::vector<Crash> crashes;
+  const auto add = [&](const std::optional<Crash>& failure) {
+    if (is_crash(failure)) crashes.push_back(*failure);
+  };
 
-  std::erase_if(failures, [](const std::string& failure) { return !is_crash(failure); });
-  return failures;
+  add(clock_part.failure());
+  add(failure_of(Algorithm::bounded_hash));
+  for (const Part* const part : path_parts) add(part->failure());
+  for (const Part* const part : electives) add(part->failure());
+  return crashes;
 }
 
 void print_missing_parts() {

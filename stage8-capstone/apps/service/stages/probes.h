@@ -1,9 +1,10 @@
 #pragma once
 
-#include <string>
+#include <optional>
 #include <string_view>
 #include <vector>
 
+#include "runtime/crash/crash.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::app {
@@ -18,8 +19,8 @@ struct Part {
   /// Also false if the probe crashes, which this process survives.
   bool is_written() const;
 
-  /// Describes the unwritten or crashing code that the probe reaches, or returns an empty string.
-  const std::string& failure() const;
+  /// Returns the unwritten or crashing code that the probe reaches, if any.
+  const std::optional<Crash>& failure() const;
 };
 
 extern const Part clock_part;
@@ -35,12 +36,16 @@ extern const Part autoscaler_part;
 extern const Part histogram_part;
 extern const Part tracing_part;
 
-/// Describes the unwritten or crashing code that an algorithm of part 8a reaches when it picks its
-/// first host, or returns an empty string.
-std::string missing_code(Algorithm algorithm);
+/// Returns the unwritten or crashing code that an algorithm of part 8a reaches when it picks its
+/// first host, if any.
+const std::optional<Crash>& failure_of(Algorithm algorithm);
 
-/// Returns the crash reports of all probes that have failed for a reason other than unwritten code.
-std::vector<std::string> probe_crashes();
+inline bool is_unwritten(const std::optional<Crash>& failure) {
+  return failure && failure->kind == Crash::Kind::unwritten_code;
+}
+
+/// Returns the crashes of all probes that have failed for a reason other than unwritten code.
+std::vector<Crash> probe_crashes();
 
 /// Prints the parts that the service runs without, and the consequences. Unwritten electives are
 /// worth mentioning only to a student who has written some other elective.

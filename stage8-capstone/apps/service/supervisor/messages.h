@@ -2,8 +2,11 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
+
+#include "runtime/crash/crash.h"
 
 /// The dashboard sends its supervisor a ProcessRequest, and always receives a ProcessTable.
 namespace octet::service::app {
@@ -34,9 +37,13 @@ struct ProcessRequest {
 struct ProcessState {
   bool is_up = false;  // running or paused
   bool is_paused = false;
-  bool is_isolated = false;   // the network drops all of the host's packets
-  bool is_for_night = false;  // it was last started in the hall of an opening night
-  std::string failure = {};   // why the process has ended, unless it was killed
+  bool is_isolated = false;         // the network drops all of the host's packets
+  bool is_for_night = false;        // it was last started in the hall of an opening night
+  std::string failure = {};         // why the process has ended, unless it was killed
+  std::optional<Crash> crash = {};  // if the process has reported one
+
+  /// Returns the stage whose code has ended the process, if we know of one.
+  std::optional<int> crashed_stage() const { return crash ? crash->stage : std::nullopt; }
 };
 
 /// Every server that has been started and not removed, by name.

@@ -5,11 +5,13 @@
 #include <asio/posix/stream_descriptor.hpp>
 #include <chrono>
 #include <csignal>
+#include <memory>
 #include <ranges>
 #include <system_error>
 
 #include "runtime/codec/bytes.h"
 #include "runtime/contains.h"
+#include "runtime/crash/channel.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/fleet/server.h"
 #include "stage8-capstone/apps/service/sidecar/next_packet.h"
@@ -107,6 +109,7 @@ void Supervisor::start(const ProcessRequest& request) {
   state.is_paused = false;
   state.is_for_night = request.is_for_night;
   state.failure.clear();
+  state.crash.reset();
   last_lines_.erase(server);
 
   if (is_new && network_ != nullptr) {
@@ -115,11 +118,16 @@ void Supervisor::start(const ProcessRequest& request) {
   }
 
   try {
+    const auto crashes = std::make_shared<CrashChannel>();
+    const auto report_end = [this, server, crashes](const ExitStatus& status) {
+      on_end(server, status, crashes->receive());
+    };
     processes_.start(server, request.command,
                      {.io = io_,
                       .on_line = std::bind_front(&Supervisor::on_output, this, server),
-                      .on_end = std::bind_front(&Supervisor::on_end, this, server),
-                      .output = Launch::Output::discard});
+                      .on_end = report_end,
+                      .output = Launch::Output::discard,
+                      .prepare = [crashes] { crashes->attach(); }});
   } catch (const std::system_error& error) {
     state.failure = error.what();
     on_output(server, state.failure);
@@ -155,14 +163,16 @@ void Supervisor::on_output(const std::string& server, const std::string& line) {
   last_lines_[server] = line;
 }
 
-void Supervisor::on_end(const std::string& server, const ExitStatus& status) {
+void Supervisor::on_end(const std::string& server, const ExitStatus& status,
+                        const std::optional<Crash>& crash) {
   const bool is_deliberate =
       status == ExitStatus{} || status.signal == SIGKILL || status.signal == SIGTERM;
   if (is_deliberate || !table_.contains(server)) return;
 
-  const std::string& last_line = last_lines_[server];
-  table_.at(server).failure = last_line.empty() ? "the process ended with " + to_string(status)
-                                                : last_line.substr(0, max_failure_size);
+  ProcessState& state = table_.at(server);
+  state.crash = crash;
+  state.failure = crash ? to_string(*crash) : last_lines_[server].substr(0, max_failure_size);
+  if (state.failure.empty()) state.failure = "the process ended with " + to_string(status);
 }
 
 }  // namespace octet::service::app

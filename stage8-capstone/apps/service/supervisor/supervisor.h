@@ -35,7 +35,8 @@ class Supervisor {
   void signal_backends(const std::string& server, int signal);
   void apply_isolation(const std::string& server);
   void on_output(const std::string& server, const std::string& line);
-  void on_end(const std::string& server, const ExitStatus& status);
+  void on_end(const std::string& server, const ExitStatus& status,
+              const std::optional<Crash>& crash);
 
   asio::io_context& io_;
   hosts::Network* network_;

@@ -3,7 +3,7 @@
 #include <chrono>
 #include <exception>
 
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/reporter.h"
 
 namespace octet::service::app {
 namespace {
@@ -43,7 +43,7 @@ std::optional<std::string> Scaler::next_action(const Fleet& fleet, const Scraper
     if (desired < present) return "/remove/" + newest;
   } catch (const std::exception& error) {
     is_on_ = false;
-    problem_ = report_of(error).value_or(error.what());
+    problem_ = report_exception(error).value_or(error.what());
   }
   return std::nullopt;
 }

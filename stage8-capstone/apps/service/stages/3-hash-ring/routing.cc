@@ -17,8 +17,7 @@ void Routing::set_hosts(const std::vector<Host>& hosts, Algorithm algorithm) {
   if (health_) health_->set_hosts(hosts);
   if (std::exchange(algorithm_, algorithm) == algorithm) return;
 
-  balancer_ =
-      missing_code(algorithm).empty() ? make_balancer(algorithm, balancer_config_) : nullptr;
+  balancer_ = failure_of(algorithm) ? nullptr : make_balancer(algorithm, balancer_config_);
   listed_.clear();
 }
 

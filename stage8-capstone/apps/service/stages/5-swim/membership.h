@@ -34,8 +34,7 @@ class Membership {
   /// at once if there is no member.
   asio::awaitable<void> leave();
 
-  /// Describes the sidecar's latest crash, or returns an empty string.
-  const std::string& problem() const { return member_.problem(); }
+  const Sidecar& sidecar() const { return member_; }
 
   /// Called when the list of members has changed.
   std::function<void()> on_change = [] {};

@@ -92,6 +92,9 @@ asio::awaitable<books::Report> Books::reconcile(std::chrono::milliseconds task_t
   } catch (const std::exception& problem) {
     state_["isRunning"] = false;
     state_["problem"] = problem.what();
+    if (const auto* const crashed = dynamic_cast<const SolutionCrash*>(&problem)) {
+      crashed_stage_ = crashed->crash.stage;
+    }
     throw;
   }
 }
@@ -113,6 +116,7 @@ bool Books::kill_worker() {
 void Books::clear() {
   folder_.reset();
   has_workers_ = false;
+  crashed_stage_.reset();
   logs_.clear();
   state_ = {{"isRunning", false}};
 }

@@ -45,6 +45,9 @@ class Books {
   /// Returns "isRunning", the job's "progress" so far, and eventually a "report" or a "problem".
   const nlohmann::json& state() const { return state_; }
 
+  /// Returns the stage whose crash is that "problem", if it is one.
+  std::optional<int> crashed_stage() const { return crashed_stage_; }
+
   /// Returns an SVG picture of the finished job's attempts, if there is one.
   std::optional<std::string> timeline() const;
 
@@ -66,6 +69,7 @@ class Books {
   std::optional<TemporaryFolder> folder_;  // of the latest job
   HelperProcess job_{io_, "the job (6a, 6b)"};
   bool has_workers_ = false;
+  std::optional<int> crashed_stage_;
   std::string logs_;
   nlohmann::json state_ = {{"isRunning", false}};
 };

@@ -32,6 +32,8 @@ class Audience {
   /// Describes what is wrong, or returns an empty string.
   std::string problem() const;
 
+  const Sidecar& sidecar() const { return replica_; }
+
  private:
   asio::awaitable<void> request_reports();
   void on_packet(const std::string& packet);

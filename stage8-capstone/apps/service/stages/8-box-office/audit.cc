@@ -6,7 +6,7 @@
 #include <optional>
 #include <variant>
 
-#include "runtime/process/crash_report.h"
+#include "runtime/crash/reporter.h"
 #include "runtime/sim/world.h"
 #include "stage8-capstone/api/box-office/solution.h"
 #include "stage8-capstone/apps/service/fleet/helper_process.h"

@@ -1,4 +1,4 @@
-#include "runtime/process/throw_hook.h"
+#include "runtime/crash/throw_hook.h"
 
 #include <cxxabi.h>
 #include <dlfcn.h>
