@@ -8,7 +8,7 @@ function(embed_page folder)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${files})
   endforeach()
 
-  execute_process(COMMAND bash ${inline_page} ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/page
+  execute_process(COMMAND bash ${inline_page} ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/page/page.html
                   OUTPUT_VARIABLE page COMMAND_ERROR_IS_FATAL ANY)
   configure_file(${folder}/page.cc.in embedded_page.cc @ONLY)
   set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc PROPERTIES

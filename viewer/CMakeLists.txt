@@ -1,20 +1,18 @@
 find_package(ZLIB REQUIRED)
 
-embed_page(.)
-
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc picture/*.cc)
 set(of_histories checked_run.cc picture/cycle.cc)
 list(REMOVE_ITEM sources ${of_histories})
-add_library(octet_view STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
+add_library(octet_view STATIC ${sources})
 target_link_libraries(octet_view
   PUBLIC octet_worlds
-  PRIVATE octet_lab octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
+  PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
 
 # Draws the checker's findings. Keeping this apart lets ./lab view do without the checker.
 add_library(octet_history_view STATIC ${of_histories})
 target_link_libraries(octet_history_view PUBLIC octet_history octet_view PRIVATE octet_strict fmt::fmt)
 
-add_unit_tests(view_test tests/drawings_test.cc tests/page_test.cc tests/picture_test.cc tests/timers_test.cc
+add_unit_tests(view_test tests/picture_test.cc tests/recording_test.cc tests/timers_test.cc
   LIBRARIES octet_history_view EXPAT::EXPAT nlohmann_json::nlohmann_json)
 if(TARGET view_test)
   # Writes traces for the tests of the view: a failing run, a similar run that passes, and a short

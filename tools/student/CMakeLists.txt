@@ -3,4 +3,4 @@ add_library(octet_progress STATIC compare/measures.cc plan/offers.cc plan/pace.c
   subcommands/watch.cc)
 target_link_libraries(octet_progress PUBLIC octet_lab PRIVATE octet_runtime octet_strict)
 
-add_folders(chaos compare drill hints plan play quiz service subcommands)
+add_folders(chaos compare drill hints plan play quiz service view subcommands)

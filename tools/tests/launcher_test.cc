@@ -243,6 +243,7 @@ TEST(Connect, ACopyOfATemplateGetsAReleaseThatItHasMissed) {
 
 TEST(Launcher, ShowsATourWithoutABuild) {
   const FreshTree tree;
+  tree.copy("tools/student/view");
   tree.copy("viewer");
   tree.copy("cmake");
   tree.write("stage1-sockets/lessons/1a-echo/README.md", "# 1a\n");
@@ -253,7 +254,7 @@ TEST(Launcher, ShowsATourWithoutABuild) {
              "// An echo\n//\n// 1. It is back.\nwindow.recording = {runs: ['the run']};");
   EXPECT_TRUE(tree.lab({"view", "1a"}).output.starts_with("An echo\n\n1. It is back.\n"));
   const std::string page = tree.read(".lab/1a.html");
-  EXPECT_NE(page.find("sourceURL=page/main.js"), std::string::npos);
+  EXPECT_NE(page.find("sourceURL=octet/viewer/page/main.js"), std::string::npos);
   EXPECT_NE(page.find("window.recording = {runs: ['the run']};"), std::string::npos);
 
   tree.write("stage1-sockets/lessons/1a-echo/lost.puzzle.js",
@@ -266,7 +267,7 @@ TEST(Launcher, ShowsATourWithoutABuild) {
 
 TEST(Launcher, IgnoresFilesThatAnotherBuildRemoves) {
   const FreshTree tree;
-  tree.copy("viewer");
+  tree.copy("tools/student/view");
   tree.write("stage1-sockets/lessons/1a-echo/README.md", "# 1a\n");
 
   const std::jthread other_build([&](const std::stop_token& stop) {

@@ -1,4 +1,4 @@
-// The entry point of the viewer, whose structure docs/maintain/viewer.md explains.
+// The entry point of the viewer, whose structure viewer/README.md explains.
 
 /** @import {PartDeclaration} from './part.js' */
 /** @import {Recording} from './run/recording.js' */
@@ -8,6 +8,7 @@ import { startPuzzle } from './game/puzzle/puzzle_page.js';
 import { startSandbox } from './game/sandbox/sandbox_page.js';
 import { Part } from './part.js';
 import { unpack } from './run/recording.js';
+import { topic } from './topics/default.js';
 import { byId } from './util/dom.js';
 import { embeddedQuery, embedTour } from './viewer/embedded_tour.js';
 import { loadRuns } from './viewer/load.js';
@@ -37,7 +38,7 @@ async function start({ runs, tables = [], sandbox }, part) {
 }
 
 const globals = /** @type {Window & typeof globalThis & Globals} */ (window);
-globals.ready = start(globals.recording, new Part(globals.part));
+globals.ready = start(globals.recording, new Part(globals.part, topic));
 globals.ready.catch((error) => {
   byId('head').append(`This page cannot show the run: ${error.message}`);
 });

@@ -2,12 +2,10 @@
 
 /** @import {DrawingOptions} from './drawings/fields.js' */
 /** @import {Topic} from './topics/topic.js' */
-import { topics } from './topics/index.js';
 
 /**
  * The contents of a lesson's drawings.json, which docs/learn/viewer.md describes.
  * @typedef {object} Drawings
- * @property {string} [topic] a key of topics/index.js
  * @property {Record<string, string>} [names] nouns by node id or class, with "*" as the default
  * @property {Record<string, DrawingOptions>} [fields] how to draw the fields of a view, by name
  */
@@ -23,13 +21,15 @@ import { topics } from './topics/index.js';
 export class Part {
   #lessons;
 
-  /** @param {PartDeclaration} declaration */
-  constructor({ drawings, id = '', lessons = [] }) {
+  /**
+   * @param {PartDeclaration} declaration
+   * @param {Topic} topic
+   */
+  constructor({ drawings, id = '', lessons = [] }, topic = {}) {
     this.id = id;
     this.nouns = drawings.names ?? {};
     this.fields = drawings.fields ?? {};
-    /** @type {Topic} */
-    this.topic = topics[drawings.topic ?? ''] ?? {};
+    this.topic = topic;
     this.#lessons = lessons;
   }
 

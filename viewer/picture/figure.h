@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "runtime/trace/trace.h"
-#include "viewer/drawings.h"
+#include "viewer/picture/logs.h"
 
 namespace octet::view {
 

@@ -6,9 +6,17 @@
 #include <vector>
 
 #include "runtime/trace/trace.h"
-#include "viewer/drawings.h"
 
 namespace octet::view {
+
+/// The names of the fields that make up a log, at any depth of a view. An empty name means that the
+/// view has no such field.
+struct LogFields {
+  std::string entries = {};
+  std::string term = {};       // in each entry
+  std::string first = {};      // the index of the first entry, which is 1 by default
+  std::string committed = {};  // the index of the last committed entry
+};
 
 /// Specifies snapshots of nodes' logs at selected events. Each snapshot becomes a panel showing
 /// every log as a row of boxes labeled by term, as in page/drawings/log.js.

@@ -7,6 +7,7 @@
 #include "runtime/tests/trace/xml_problem.h"
 #include "viewer/picture/glyphs.h"
 #include "viewer/picture/label.h"
+#include "viewer/picture/logs.h"
 #include "viewer/picture/typeset.h"
 
 // Covers the cases missing from docs/pictures/summary.svg, which `./lab test view` checks.
@@ -260,6 +261,19 @@ TEST(Picture, EveryEventHasAMarkAndALabel) {
       EXPECT_NE(label_of(event, nullptr), "") << trace::name_of(event.kind);
     }
   }
+}
+
+TEST(Logs, APanelShowsEachLogAsOfItsEvent) {
+  const trace::Trace run{
+      .events = {{.node = 1,
+                  .state = R"({"status":{"commit":5},"first":5,"log":[{"term":1},{"term":3}]})"},
+                 {.node = 2, .state = R"({"log":[]})"},
+                 {.node = 1, .state = R"({"log":[]})"}}};
+  const DrawnLogs drawn =
+      draw_logs(run, {{"log", "term", "first", "commit"}, {{1, "Ann"}}, {{2, "(a)"}}}, 500);
+  EXPECT_EQ(drawn.description,
+            "The logs at (a)\n"
+            "Ann has committed up to index 5; entry 5 is from term 1; entry 6 is from term 3\n");
 }
 
 }  // namespace

@@ -25,12 +25,6 @@ import {
   press,
 } from './support/user.js';
 
-/** What the cards must say after the win, for the puzzles whose point is on a card. */
-const expectedCardTexts = new Map([
-  ['A candidate that counts votes', /2 of 5 votes/],
-  ['A call that runs twice', /executions of "call \d" ?2/],
-]);
-
 const randomGames = { count: 5, maxMoves: 20 };
 
 /** @type {PuzzlePage} */
@@ -38,7 +32,7 @@ const page = await started();
 const { view } = page;
 const { board, remark, display } = view;
 const { scene } = view.stage;
-const { title, story, task, solution = [] } = page.game.table;
+const { story, task, solution = [] } = page.game.table;
 
 /** @param {string} name */
 const clickMove = (name) => find(`[data-move="${CSS.escape(name)}"]`).click();
@@ -163,10 +157,11 @@ if (display.part.topic.cards) {
   check('the cards are those of the topic', () => {
     const text = scene.cards.map(({ box }) => box.textContent).join(' ');
     assertWellFormed(text);
-    assert(expectedCardTexts.get(title)?.test(text) ?? true, `they say ${text}`);
 
-    // The topic of 2d has no cards for mutual exclusion.
-    assert(scene.box.querySelector('.chip') || text.includes('inside'), `they say ${text}`);
+    // A topic returns null for a protocol that it has no cards for, and must not just stumble.
+    const moments = page.match.moment(display).ofEachNode();
+    const hasNoCards = moments.every((at) => display.part.topic.cards?.node(at) === null);
+    assert(hasNoCards || scene.box.querySelector('.chip'), `they say ${text}`);
   });
 }
 

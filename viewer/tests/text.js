@@ -1,5 +1,6 @@
 // Tests how the page words and names things.
 
+/** @import {Vocabulary} from '../page/topics/topic.js' */
 import { withTags } from '../page/text/prose.js';
 import { detailedSummary, fullText, shortSummary } from '../page/text/summaries.js';
 import { plainWords } from '../page/topics/vocabulary.js';
@@ -7,7 +8,10 @@ import { displayWith } from './support/displays.js';
 import { assertEqual, check, finishReport, started } from './support/report.js';
 
 await started();
-const display = displayWith({ topic: 'election' }, { 2: 'server', 4: 'server' });
+
+/** @type {Vocabulary} */
+const words = { Reply: ({ term, granted }) => `${granted ? 'yes' : 'no'} in term ${term}` };
+const display = displayWith({ topic: { words } }, { 2: 'server', 4: 'server' });
 const { names } = display;
 
 check('short labels tell similar messages apart', () => {
@@ -48,9 +52,9 @@ check('only ids become tags', () => {
 });
 
 check('a message with our name but other fields gets no plain words', () => {
-  const ours = { name: 'VoteReply', content: { term: 2, granted: true } };
-  const hers = { name: 'VoteReply', content: { term: 2, yes: true } };
-  assertEqual(plainWords(ours, display), 'you have my vote in term 2');
+  const ours = { name: 'Reply', content: { term: 2, granted: true } };
+  const hers = { name: 'Reply', content: { term: 2, yes: true } };
+  assertEqual(plainWords(ours, display), 'yes in term 2');
   assertEqual(plainWords(hers, display), undefined);
 });
 

@@ -6,11 +6,15 @@ import { withTags } from '../page/text/prose.js';
 import { findAll } from '../page/util/dom.js';
 import { range } from '../page/util/lists.js';
 import { assert, assertEqual, check, finishReport, started } from './support/report.js';
-import { assertNothingHidden, assertWellFormed, openFrame, textsOf } from './support/user.js';
-import { checksOfParts } from './tour_stories.js';
+import {
+  assertNothingHidden,
+  assertWellFormed,
+  laptop,
+  openTour,
+  textsOf,
+} from './support/user.js';
 
 const phone = { width: 390, height: 700 };
-const laptop = { width: 1366, height: 768 };
 
 /** The player's button may move by this much between two captions, due to rounding. */
 const maxButtonShift = 2;
@@ -19,16 +23,14 @@ const maxButtonShift = 2;
 const parts = await started();
 
 for (const part of parts) {
-  const { frame, inner } = await openFrame({ src: `${part}.html?embedded`, height: laptop.height });
-  /** @type {{player: Player}} */
-  const { player } = await started(inner);
+  const { frame, inner, player } = await openTour(part);
   /** @param {number} width */
   const resize = (width) => {
     frame.width = String(width);
     player.fit();
   };
 
-  for (const { width } of [phone, laptop]) {
+  for (const width of [phone.width, laptop.width]) {
     check(`${part} is legible at ${width} pixels`, () => {
       resize(width);
       for (const number of range(player.run.captions.length)) assertLegible(player, number + 1);
@@ -45,7 +47,6 @@ for (const part of parts) {
     });
   }
 
-  checksOfParts[part]?.(player);
   frame.remove();
 }
 finishReport();

@@ -1,20 +1,14 @@
 // The register's 15 bytes, which the reader cuts into reads. The server takes the reads one after
 // another, and then the animation starts over.
 
-import { Clock } from '../../../tools/student/book/experiment/clock.js';
-import { checkboxes, radioButtons } from '../../../tools/student/book/experiment/controls.js';
-import { onTap } from '../../../tools/student/book/experiment/gestures.js';
-import { Panel } from '../../../tools/student/book/experiment/panel.js';
-import {
-  box,
-  circle,
-  line,
-  polyline,
-  text,
-} from '../../../tools/student/book/experiment/shapes.js';
+import { Clock } from '../../../viewer/experiment/clock.js';
+import { checkboxes, radioButtons } from '../../../viewer/experiment/controls.js';
+import { onTap } from '../../../viewer/experiment/gestures.js';
+import { Panel } from '../../../viewer/experiment/panel.js';
+import { box, circle, line, polyline, text } from '../../../viewer/experiment/shapes.js';
 import { frameOf, readsOf, serve, servers } from './model.mjs';
 
-/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Point} from '../../../viewer/experiment/shapes.js' */
 /** @import {ServerState} from './model.mjs' */
 
 const sent = ['12', '', '5'];

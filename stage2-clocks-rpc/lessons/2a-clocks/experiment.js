@@ -1,9 +1,9 @@
 // The lesson's space-time diagram, in which the reader drags the ends of the messages.
 
-import { group, radioButtons, slider } from '../../../tools/student/book/experiment/controls.js';
-import { onHorizontalDrag } from '../../../tools/student/book/experiment/gestures.js';
-import { Panel } from '../../../tools/student/book/experiment/panel.js';
-import { arrow, circle, line, text } from '../../../tools/student/book/experiment/shapes.js';
+import { group, radioButtons, slider } from '../../../viewer/experiment/controls.js';
+import { onHorizontalDrag } from '../../../viewer/experiment/gestures.js';
+import { Panel } from '../../../viewer/experiment/panel.js';
+import { arrow, circle, line, text } from '../../../viewer/experiment/shapes.js';
 import {
   eventNames,
   events,
@@ -17,7 +17,7 @@ import {
   vectorClock,
 } from './model.mjs';
 
-/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Point} from '../../../viewer/experiment/shapes.js' */
 /** @import {EventName} from './model.mjs' */
 
 const left = 2;

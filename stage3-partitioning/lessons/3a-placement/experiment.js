@@ -5,15 +5,9 @@ import {
   radioButtons,
   slider,
   textField,
-} from '../../../tools/student/book/experiment/controls.js';
-import { Panel } from '../../../tools/student/book/experiment/panel.js';
-import {
-  box,
-  circle,
-  line,
-  polyline,
-  text,
-} from '../../../tools/student/book/experiment/shapes.js';
+} from '../../../viewer/experiment/controls.js';
+import { Panel } from '../../../viewer/experiment/panel.js';
+import { box, circle, line, polyline, text } from '../../../viewer/experiment/shapes.js';
 import {
   hash,
   indexOfNextToken,
@@ -23,7 +17,7 @@ import {
   tokensOf,
 } from './model.mjs';
 
-/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Point} from '../../../viewer/experiment/shapes.js' */
 /** @import {Token} from './model.mjs' */
 
 /**

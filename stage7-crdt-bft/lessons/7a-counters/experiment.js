@@ -1,11 +1,11 @@
 // The festival's three gates. The reader counts visitors and plays the network.
 
-import { radioButtons } from '../../../tools/student/book/experiment/controls.js';
-import { Panel } from '../../../tools/student/book/experiment/panel.js';
-import { arrow, box, text } from '../../../tools/student/book/experiment/shapes.js';
+import { radioButtons } from '../../../viewer/experiment/controls.js';
+import { Panel } from '../../../viewer/experiment/panel.js';
+import { arrow, box, text } from '../../../viewer/experiment/shapes.js';
 import { counterValue, growOnlyCounter, phones, replay, rules } from './model.mjs';
 
-/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Point} from '../../../viewer/experiment/shapes.js' */
 /** @import {Message, State, Step} from './model.mjs' */
 
 /**

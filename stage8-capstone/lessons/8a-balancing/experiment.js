@@ -1,14 +1,14 @@
 // The ticket shop in slow motion. The reader chooses the algorithm, the load and the speed of each
 // host.
 
-import { chart } from '../../../tools/student/book/experiment/chart.js';
-import { Clock } from '../../../tools/student/book/experiment/clock.js';
-import { radioButtons, slider } from '../../../tools/student/book/experiment/controls.js';
-import { Panel } from '../../../tools/student/book/experiment/panel.js';
-import { box, circle, polyline, text } from '../../../tools/student/book/experiment/shapes.js';
+import { chart } from '../../../viewer/experiment/chart.js';
+import { Clock } from '../../../viewer/experiment/clock.js';
+import { radioButtons, slider } from '../../../viewer/experiment/controls.js';
+import { Panel } from '../../../viewer/experiment/panel.js';
+import { box, circle, polyline, text } from '../../../viewer/experiment/shapes.js';
 import { algorithms, Shop, samplePeriodMs } from './model.mjs';
 
-/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Point} from '../../../viewer/experiment/shapes.js' */
 /** @import {Host} from './model.mjs' */
 
 // Requests flow from left to right: into the balancer, along a wire, and into a host.

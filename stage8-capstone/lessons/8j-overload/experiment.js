@@ -1,13 +1,13 @@
 // A server that the reader can overload, and then rescue with a better queue.
 
-import { chart, visibleValueCount } from '../../../tools/student/book/experiment/chart.js';
-import { Clock } from '../../../tools/student/book/experiment/clock.js';
-import { radioButtons, slider } from '../../../tools/student/book/experiment/controls.js';
-import { Panel } from '../../../tools/student/book/experiment/panel.js';
-import { box, circle, line, text } from '../../../tools/student/book/experiment/shapes.js';
+import { chart, visibleValueCount } from '../../../viewer/experiment/chart.js';
+import { Clock } from '../../../viewer/experiment/clock.js';
+import { radioButtons, slider } from '../../../viewer/experiment/controls.js';
+import { Panel } from '../../../viewer/experiment/panel.js';
+import { box, circle, line, text } from '../../../viewer/experiment/shapes.js';
 import { policies, Server } from './model.mjs';
 
-/** @import {Point} from '../../../tools/student/book/experiment/shapes.js' */
+/** @import {Point} from '../../../viewer/experiment/shapes.js' */
 /** @import {Attempt} from './model.mjs' */
 
 const headingY = 10;

@@ -10,6 +10,7 @@
 #include "runtime/read_file.h"
 #include "runtime/storage/replace_file.h"
 #include "runtime/temporary_folder.h"
+#include "tools/instructor/release/cards.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/left_out.h"
 #include "tools/instructor/release/starters.h"
@@ -137,6 +138,7 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
     fs::copy(ours / "github" / name, tree / ".github/workflows");
   }
 
+  const auto cards = modules_of_cards(tree, stages);
   hide_tests(tree, stages, contents.hidden_tests);
   leave_out(tree, stages);
   if (contents.has_hints) add_hints(tree, stages);
@@ -154,6 +156,11 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
   }
 
   write_for_students(tree, project.stages());
+
+  // A part may build on the cards of a left-out lesson. We restore those only now, because the
+  // pages have to treat that lesson as absent.
+  for (const auto& [module, text] : cards) lab::write_with_folders(tree / module, text);
+
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& part : stage.parts) {
       if (!solved.contains(part.id)) continue;

@@ -9,7 +9,7 @@
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/process/subprocess.h"
-#include "viewer/page.h"
+#include "viewer/recording.h"
 
 namespace octet::selftest {
 namespace {

@@ -8,7 +8,7 @@ optimize(octet_incremental)
 add_library(octet_selftest STATIC ${sources} ../puzzles/puzzles.cc)
 target_link_libraries(octet_selftest
   PUBLIC octet_incremental octet_lab octet_worlds
-  PRIVATE octet_drill octet_hints octet_jailed octet_process octet_puzzles octet_replay octet_variants octet_view octet_strict)
+  PRIVATE octet_drill octet_hints octet_jailed octet_pages octet_process octet_puzzles octet_replay octet_variants octet_strict)
 add_dependencies(octet_selftest octet_jail)
 configure_file(texts/samples.sh ${CMAKE_BINARY_DIR}/tools COPYONLY)  # beside lab_staff, which also tests students' trees
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <list>
 #include <optional>
 #include <sstream>
 
@@ -11,6 +12,7 @@
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"
+#include "tools/shared/files/tree_files.h"
 #include "tools/shared/process/subprocess.h"
 
 namespace octet::selftest {
@@ -76,14 +78,15 @@ class Browser {
     std::ofstream(file("tours.html")) << index_of(parts);
   }
 
-  /// Starts ./lab play on our solution to `part`, and writes its address to the page "sandbox".
+  /// Starts ./lab play on our solution to `part`, and writes its address to the page PART-sandbox.
   void serve_sandbox(const std::string& part) {
-    game_.emplace(Launch{.command = {root_ / "lab", "play", part, "--reference", "--port", "0"},
-                         .output = Launch::Output::pipe});
-    while (const std::optional<std::string> line = game_->read_line()) {
+    ChildProcess& game = games_.emplace_back(
+        Launch{.command = {root_ / "lab", "play", part, "--reference", "--port", "0"},
+               .output = Launch::Output::pipe});
+    while (const std::optional<std::string> line = game.read_line()) {
       const std::size_t begin = line->find("http://");
       if (begin == std::string::npos) continue;
-      std::ofstream(file("sandbox.html"))
+      std::ofstream(file(part + "-sandbox.html"))
           << index_of({line->substr(begin, line->find(' ', begin) - begin)});
       return;
     }
@@ -101,11 +104,32 @@ class Browser {
             is_same ? "" : fmt::format("out of date; replace it with {}", out.string())};
   }
 
-  /// Makes a copy of the page that executes `script` when run_tests() opens it.
-  void add_test(const std::string& name, const std::string& script = "diagram.js") {
-    tests_.push_back(name + '.' + fs::path(script).stem().string());
+  /// Makes a copy of the page that executes `script` when run_tests() opens it. A relative path
+  /// starts in viewer/tests/.
+  void add_test(const std::string& name, const fs::path& script = "diagram.js") {
+    tests_.push_back(name + '.' + script.stem().string());
     std::ofstream(file(tests_.back() + ".html"))
         << read_file(file(name + ".html")) << test_script(script);
+  }
+
+  /// Adds the scripts in a lesson's tests/, each to the page that its name asks for
+  /// (docs/maintain/viewer.md).
+  void add_tests_of_lesson(const lab::StageFolder& stage, const lab::Part& part) {
+    const fs::path tests = stage.folder / part.lesson() / "tests";
+    if (!exists(tests)) return;
+
+    for (const fs::path& script : lab::tree_files(tests, {".js"})) {
+      const fs::path name = script.stem();
+      if (name == "sandbox_test") {
+        serve_sandbox(part.id);
+        add_test(part.id + "-sandbox", script);
+      } else if (name.extension() == ".puzzle_test") {
+        add_test(part.id + '-' + name.stem().string(), script);
+      } else {
+        std::ofstream(file(part.id + "-empty.html")) << index_of({});
+        add_test(part.id + "-empty", script);
+      }
+    }
   }
 
   /// Runs all tests in one browser, which takes seconds to start.
@@ -113,7 +137,8 @@ class Browser {
     const fs::path tested = file("all.html");
     std::ofstream(tested) << index_of(tests_) << test_script("all.js");
     // Without --kiosk, even a headless browser spends CPU time animating the tab's loading icon.
-    // The options about web security, proxies and game.test let sandbox.js talk to ./lab play.
+    // The options about web security, proxies and game.test let a sandbox's test talk to ./lab
+    // play.
     const lab::Captured shown = lab::capture(
         {program_, "--headless", "--no-sandbox", "--disable-gpu", "--allow-file-access-from-files",
          "--disable-web-security", "--no-proxy-server",
@@ -135,7 +160,7 @@ class Browser {
                        fmt::join(names, " "));
   }
 
-  std::string test_script(const std::string& name) const {
+  std::string test_script(const fs::path& name) const {
     const fs::path script = root_ / "viewer/tests" / name;
     return fmt::format("<script type=\"module\" src=\"{}\"></script>\n",
                        script.lexically_relative(folder_).string());
@@ -167,7 +192,7 @@ class Browser {
   fs::path folder_;
   std::string program_;
   std::vector<std::string> tests_;
-  std::optional<ChildProcess> game_;
+  std::list<ChildProcess> games_;
 };
 
 }  // namespace
@@ -184,7 +209,6 @@ Checks check_view(const Request& request) {
   browser.add_test("passing", "drawings.js");
   browser.add_test("passing", "text.js");
   browser.add_test("passing", "traces.js");
-  browser.add_test("passing", "cards.js");
   checks.push_back(browser.compare_picture("failing", "docs/pictures/summary.svg"));
 
   browser.page("failing", {"--compare", browser.file("passing.jsonl"), "--out",
@@ -208,15 +232,12 @@ Checks check_view(const Request& request) {
   for (const lab::StageFolder& stage : request.stages) {
     for (const auto& [part, runs] : request.runs_of(stage)) {
       if (runs.tour) tours.push_back(part.id);
-      if (part.id == "4b") {
-        browser.serve_sandbox(part.id);
-        browser.add_test("sandbox", "sandbox.js");
-      }
       for (const auto& [name, puzzle] : runs.puzzles) {
         browser.recorded_page(part.id + '-' + name);
         browser.add_test(part.id + '-' + name, "puzzle.js");
       }
     }
+    for (const lab::Part& part : stage.parts) browser.add_tests_of_lesson(stage, part);
   }
   browser.page_of_tours(tours);
   if (!tours.empty()) browser.add_test("tours", "tours.js");

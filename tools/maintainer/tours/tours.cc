@@ -13,9 +13,10 @@
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/replay/record.h"
-#include "viewer/page.h"
+#include "tools/student/view/drawings.h"
 #include "viewer/picture/figure.h"
 #include "viewer/picture/glyphs.h"
+#include "viewer/recording.h"
 
 namespace octet::selftest {
 namespace {
@@ -24,7 +25,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t max_recording_bytes = 30'000;
 
-/// Formats the captions as the script's leading comment, which viewer/tour prints.
+/// Formats the captions as the script's leading comment, which tools/student/view/tour prints.
 std::string comments_of(const lab::MarkedRun& tour) {
   std::string text = tour.title + "\n\n";
   int number = 0;
@@ -77,7 +78,7 @@ std::string record_tour(const lab::MarkedRun& tour, int stage, const fs::path& g
 }
 
 /// Returns the figure as SVG and writes the lines that patterns can match to `log`.
-std::string draw(const lab::MarkedRun& tour, const view::Drawings& drawings, const fs::path& grader,
+std::string draw(const lab::MarkedRun& tour, const lab::Drawings& drawings, const fs::path& grader,
                  const fs::path& log) {
   const TemporaryFolder folder;
   trace::Trace run = replay::record(
@@ -149,7 +150,7 @@ Checks check_figures(const Request& request) {
         const std::string name = part.id + '-' + entry.first;
         const fs::path svg = stage.folder / part.lesson() / (entry.first + ".svg");
         jobs.emplace_back("the figure " + name + " shows a real run", [=, &request, id = part.id] {
-          const view::Drawings drawings = view::read_drawings(svg.parent_path());
+          const lab::Drawings drawings = lab::read_drawings(svg.parent_path());
           return request.update(svg, draw(entry.second, drawings, grader, logs / (name + ".log")),
                                 "figures " + id);
         });

@@ -39,7 +39,7 @@ def contents() -> list[Entry]:
 
     project = find(ROOT, "README.md") + find(docs / "maintain", "architecture.md build.md style.md *.md")
     project += find(ROOT, "runtime/README.md graders/README.md graders/*/README.md checker/README.md")
-    project += find(ROOT, "bench/README.md tools/README.md CONTRIBUTING.md SECURITY.md CHANGELOG.md")
+    project += find(ROOT, "viewer/README.md bench/README.md tools/README.md CONTRIBUTING.md SECURITY.md CHANGELOG.md")
 
     return [
         *section("Getting started", first),

@@ -1,7 +1,7 @@
 // Turns the plot collapse.svg of lesson 8k into a panel of switches, with which the reader chooses
 // an incident and a set of defenses. Every combination has been recorded in advance.
 
-import { element, find } from './dom.js';
+import { element, find } from '../../../viewer/experiment/dom.js';
 
 /**
  * The contents of defenses.json, which stage8-capstone/reference/tests/plots.cc writes.

@@ -29,12 +29,11 @@ def title_of(lesson):
 
 
 def page_of(lesson):
-    """Returns the viewer as a page that expects the stage's script beside it. Compare viewer/tour."""
-    viewer = subprocess.check_output(["bash", ROOT / "cmake/inline-page", ROOT / "viewer/page"], encoding="utf-8")
+    """Returns the viewer as a page that expects the stage's script beside it. Compare tools/student/view/tour."""
+    viewer = subprocess.check_output(["bash", ROOT / "viewer/assemble", lesson], encoding="utf-8")
     lessons = [page for name in ("README.md", "lab.md") for page in sorted(ROOT.glob(f"stage*/lessons/[0-9]*/{name}"))]
     part = {
         "id": lesson.name.partition("-")[0],
-        "drawings": json.loads((lesson / "drawings.json").read_text()),
         "lessons": [f"../{page.relative_to(ROOT)}" for page in lessons],
     }
     sandbox = {"title": title_of(lesson), **json.loads((lesson / "sandbox.json").read_text())}
@@ -43,7 +42,7 @@ def page_of(lesson):
 {viewer}
 <script src="{script_of(lesson).name}"></script>
 <script>
-window.part = {json.dumps(part)};
+Object.assign(window.part, {json.dumps(part)});
 window.recording = {{sandbox: {{...{json.dumps(sandbox)}, factory: window.createOctet}}}};
 </script>
 """

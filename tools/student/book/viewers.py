@@ -22,7 +22,7 @@ def add_page(files: Files, lesson: Path, name: str, html: str) -> Path:
 
 def add_recording(files: Files, lesson: Path, name: str) -> Path:
     """Adds what `./lab view NAME` shows."""
-    subprocess.run([ROOT / "viewer/tour", name], stdout=subprocess.DEVNULL, check=True)
+    subprocess.run([ROOT / "tools/student/view/tour", name], stdout=subprocess.DEVNULL, check=True)
     return add_page(files, lesson, name, (ROOT / f".lab/{name}.html").read_text())
 
 

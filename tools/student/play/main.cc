@@ -3,8 +3,7 @@
 //
 //     OCTET_SECRET=SECRET PROGRAM PART PORT [TEST]
 //
-// OCTET_DRAWINGS optionally holds the contents of the part's drawings.json, and OCTET_TITLE the
-// page's heading.
+// OCTET_PAGE optionally names a file with the page to serve, and OCTET_TITLE holds its heading.
 //
 // The page posts all of its moves to /SECRET/MODEL?VERSION. We respond with a table (session.h).
 
@@ -20,7 +19,7 @@
 #include "graders/harness/world/models.h"
 #include "runtime/descriptor.h"
 #include "runtime/http/server.h"
-#include "viewer/page.h"
+#include "runtime/read_file.h"
 #include "tools/student/play/child.h"
 #include "tools/student/play/session.h"
 
@@ -37,7 +36,7 @@ struct Site {
   std::uint16_t port;
   std::string secret;  // every URL path must start with it, to keep out other sites and users
   Games games = {};
-  view::Drawings drawings = {};
+  std::string page = {};
 };
 
 /// Runs in the child process, which keeps the session between requests.
@@ -58,7 +57,7 @@ http::Response answer(const Site& site, Child& child, const http::Request& reque
   }
   if (request.method != "POST") {
     return {.headers = {{"Content-Type", "text/html"}, {"Referrer-Policy", "no-referrer"}},
-            .body = view::page_with(view::script_of_game({}), site.drawings)};
+            .body = site.page};
   }
 
   return {.body = child.ask(request.target.substr(folder.size()) + '\n' + request.body)};
@@ -137,7 +136,7 @@ int main(int argc, char** argv) try {
   const char* const secret = std::getenv("OCTET_SECRET");
   if (secret == nullptr) throw std::runtime_error("start this program with ./lab play");
   Site site{.port = static_cast<std::uint16_t>(std::stoul(words.at(2))), .secret = secret};
-  if (const char* const drawings = std::getenv("OCTET_DRAWINGS")) site.drawings.json = drawings;
+  if (const char* const file = std::getenv("OCTET_PAGE")) site.page = octet::read_file(file);
   if (const char* const title = std::getenv("OCTET_TITLE")) site.games.title = title;
 
   if (words.size() > 3)

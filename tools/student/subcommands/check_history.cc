@@ -24,10 +24,11 @@
 #include "tools/shared/files/files.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
+#include "tools/student/view/pages.h"
+#include "tools/student/view/recording_file.h"
 #include "viewer/checked_run.h"
-#include "viewer/page.h"
 #include "viewer/picture/cycle.h"
-#include "viewer/recording_file.h"
+#include "viewer/recording.h"
 
 namespace octet::lab {
 namespace {
@@ -79,7 +80,8 @@ std::string_view name_of(Verdict verdict) {
 }
 
 void draw(const fs::path& out, const view::CheckedRun& run) {
-  view::write_page(out, view::page(run.trace, nullptr, run.marks));
+  check_drawable(run.trace);
+  write_page(out, viewer_page(find_project(), view::script_of(run.trace, nullptr, run.marks)));
   fmt::print("{}\n", out.string());
   suggest_scp(out);
 }
@@ -158,7 +160,7 @@ void explain(const Options& options, const checker::Transactions& history,
   if (options.view.ends_with(".svg")) {
     write_file(options.view, picture);
   } else {
-    view::write_page(options.view, view::page_of_picture(picture));
+    write_page(options.view, page_of_picture(picture));
   }
   fmt::print("{}\n", options.view);
   suggest_scp(options.view);
@@ -232,7 +234,7 @@ std::string abridged(std::string_view message) {
 
 /// No error may end with exit_status::failure, which means a violation here.
 int check(const Project&, const Options& options) try {
-  return check_text(options, view::read_recording(options.file, "history"));
+  return check_text(options, read_recording(options.file, "history"));
 } catch (const checker::ParseError& problem) {
   throw UsageError(fmt::format("{}: {}", options.file, abridged(problem.what())));
 } catch (const NoResult&) {

@@ -13,7 +13,8 @@
 #include "tools/shared/project/parts.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
-#include "viewer/drawings.h"
+#include "tools/student/view/pages.h"
+#include "viewer/recording.h"
 
 namespace octet::lab {
 namespace {
@@ -66,6 +67,14 @@ std::string title_of(const Part& part, SolutionKind kind) {
   return fmt::format("{} {}, with {}", part.id, part.title, whose);
 }
 
+/// Returns the file from which the server reads its page.
+fs::path write_game_page(const Project& project, const StageFolder& stage, const Part& part) {
+  fs::path file = project.state() / (part.id + ".play");
+  const std::string recording = view::script_of_game({});
+  replace_file(file, viewer_page(project, recording, stage.folder / part.lesson()));
+  return file;
+}
+
 int play(const Project& project, const Options& options) {
   const bool is_part = options.part.size() == 2 && std::isdigit(options.part[0] & 0xff) != 0;
   if (!is_part)
@@ -87,7 +96,7 @@ int play(const Project& project, const Options& options) {
   suggest_ssh_tunnel({port});
 
   setenv("OCTET_SECRET", secret_of(project).c_str(), 1);
-  setenv("OCTET_DRAWINGS", view::read_drawings(stage.folder / part.lesson()).json.c_str(), 1);
+  setenv("OCTET_PAGE", write_game_page(project, stage, part).c_str(), 1);
   setenv("OCTET_TITLE", title_of(part, options.kind).c_str(), 1);
   if (!options.test.empty()) command.push_back(options.test);
   exec(command);

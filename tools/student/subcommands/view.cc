@@ -11,9 +11,11 @@
 #include "tools/shared/files/files.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
+#include "tools/student/view/drawings.h"
+#include "tools/student/view/pages.h"
+#include "tools/student/view/recording_file.h"
 #include "viewer/formats.h"
-#include "viewer/page.h"
-#include "viewer/recording_file.h"
+#include "viewer/recording.h"
 
 namespace octet::lab {
 namespace {
@@ -50,7 +52,7 @@ trace::Trace read(const Project& project, const std::string& file) {
     throw UsageError(file + " is a puzzle rather than a run, so only --out applies");
   }
 
-  std::istringstream in(view::read_recording(file, "trace"));
+  std::istringstream in(read_recording(file, "trace"));
   in.exceptions(std::ios::badbit);  // a lack of memory must not look like the end of the file
   try {
     return trace::read_json_lines(in);
@@ -70,7 +72,7 @@ int export_trace(const trace::Trace& trace, const std::string& format, const fs:
     throw Failure(fmt::format("{} exists already; name another file", file.string()));
   }
 
-  if (format == "picture" || format == "shiviz") view::check_drawable(trace);
+  if (format == "picture" || format == "shiviz") check_drawable(trace);
 
   std::ostringstream text;
   text.exceptions(std::ios::badbit);
@@ -81,7 +83,7 @@ int export_trace(const trace::Trace& trace, const std::string& format, const fs:
 }
 
 int save_page(const std::string& file, const std::string& page) {
-  view::write_page(file, page);
+  write_page(file, page);
   fmt::print("{}\n", file);
   suggest_scp(file);
   return 0;
@@ -98,8 +100,8 @@ int view_trace(const Project& project, Options options) {
 
   const bool needs_trace = options.text || !options.export_as.empty() || !options.other.empty();
   if (const auto recording = find_recording(project, options.trace); recording && !needs_trace) {
-    return save_page(options.out, view::page_with(read_file(*recording),
-                                                  view::read_drawings(recording->parent_path())));
+    return save_page(options.out,
+                     viewer_page(project, read_file(*recording), recording->parent_path()));
   }
 
   const trace::Trace trace = read(project, options.trace);
@@ -113,8 +115,11 @@ int view_trace(const Project& project, Options options) {
 
   std::optional<trace::Trace> other;
   if (!options.other.empty()) other = read(project, options.other);
-  return save_page(options.out, view::page(trace, other ? &*other : nullptr, {},
-                                           view::drawings_of(project, trace)));
+  check_drawable(trace);
+  if (other) check_drawable(*other);
+
+  const std::string recording = view::script_of(trace, other ? &*other : nullptr);
+  return save_page(options.out, viewer_page(project, recording, lesson_of(project, trace)));
 }
 
 void define(CLI::App& app, Options& options) {

@@ -12,7 +12,7 @@ import { ringDrawing } from './ring.js';
 import { vectorDrawing } from './vector.js';
 
 /**
- * The declaration of one field. viewer/drawings.cc validates it.
+ * The declaration of one field, which docs/learn/viewer.md describes.
  * @typedef {object} DrawingOptions
  * @property {'log' | 'members' | 'ring' | 'queue' | 'vector'} as
  * @property {string} [title]

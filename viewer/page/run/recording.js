@@ -3,7 +3,7 @@
 /** @import {SandboxDeclaration} from '../game/sandbox/sandbox_page.js' */
 
 /**
- * What viewer/page.cc assigns to `window.recording`. Every string is compressed JSON.
+ * What viewer/recording.cc assigns to `window.recording`. Every string is compressed JSON.
  * @typedef {object} Recording
  * @property {string[]} [runs] the RunData of one run, or of two runs to compare
  * @property {string[]} [tables] the tables of a puzzle (game/table.js), or none in a live game

@@ -1,5 +1,5 @@
-// A *topic* teaches the viewer what a part is about. The part's drawings.json selects one from
-// index.js, and docs/maintain/viewer.md shows how to write one. Every property is optional.
+// A *topic* teaches the viewer what a part is about. A lesson exports one from cards/topic.js,
+// and docs/maintain/viewer.md shows how to write it. Every property is optional.
 
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {Names} from '../text/names.js' */

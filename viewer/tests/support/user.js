@@ -1,8 +1,11 @@
 // Does what a user does, and sees what she sees.
 
+/** @import {Player} from '../../page/player/player.js' */
 /** @import {Scene} from '../../page/scene/scene.js' */
 import { element, findAll } from '../../page/util/dom.js';
-import { assert } from './report.js';
+import { assert, started } from './report.js';
+
+export const laptop = { width: 1366, height: 768 };
 
 const roundingPixels = 1;
 
@@ -69,6 +72,17 @@ export async function openFrame(attributes) {
   const { contentWindow } = frame;
   assert(contentWindow, 'the frame has no window');
   return { frame, inner: contentWindow };
+}
+
+/**
+ * Opens a part's tour in a frame, as the book does.
+ * @param {string} part
+ */
+export async function openTour(part) {
+  const { frame, inner } = await openFrame({ ...laptop, src: `${part}.html?embedded` });
+  /** @type {{player: Player}} */
+  const { player } = await started(inner);
+  return { frame, inner, player };
 }
 
 /**

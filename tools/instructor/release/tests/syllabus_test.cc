@@ -116,6 +116,37 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
   EXPECT_FALSE(fixture.declared("1b").is_left_out);
 }
 
+TEST(LeftOut, ALessonKeepsOnlyTheCardsThatAnotherOneImports) {
+  const ReleaseFixture fixture;
+  const fs::path cards = "stage1-first/lessons/1b-products/cards";
+  fixture.write(cards / "topic.js", "");
+  fixture.write(cards / "rows.js", "import { word } from './words.js';\n");
+  fixture.write(cards / "words.js", "");
+  fixture.write("stage2-second/lessons/2a-powers/cards/topic.js",
+                "import { row } from '../../../../" + (cards / "rows.js").string() + "';\n");
+  fixture.add_products();
+
+  fixture.release({.through = 1, .left_out = {"1b"}});
+  EXPECT_FALSE(fixture.has(cards));
+  EXPECT_FALSE(fixture.has("stage2-second"));
+
+  merge(fixture.course(), fixture.draft({.through = 2, .left_out = {"1b"}}));
+  EXPECT_TRUE(fixture.has("stage2-second/lessons/2a-powers/cards/topic.js"));
+  EXPECT_TRUE(fixture.has(cards / "rows.js"));
+  EXPECT_TRUE(fixture.has(cards / "words.js"));
+  EXPECT_FALSE(fixture.has(cards / "topic.js"));
+}
+
+TEST(Cards, MustNotImportThoseOfALaterStage) {
+  const ReleaseFixture fixture;
+  fixture.write("stage2-second/lessons/2a-powers/cards/rows.js", "");
+  fixture.write("stage1-first/lessons/1a-sums/cards/topic.js",
+                "import { row } from '../../../../stage2-second/lessons/2a-powers/cards/rows.js';");
+  fixture.commit();
+
+  EXPECT_THROW(fixture.release({.through = 1}), lab::Failure);
+}
+
 TEST(LeftOut, APartIsSolvedOnlyOnRequest) {
   const ReleaseFixture fixture;
   fixture.write("stage1-first/reference/products/times.h", "");

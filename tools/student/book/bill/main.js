@@ -1,7 +1,7 @@
 // Makes the book's first paragraph playable: the reader is the network between a phone and a bank.
 // We don't use the viewer for this, because students receive it only with stage 2.
 
-import { find } from '../dom.js';
+import { find } from '../../../../viewer/experiment/dom.js';
 import { Stage } from './stage.js';
 import { Story } from './story.js';
 

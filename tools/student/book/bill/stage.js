@@ -1,6 +1,6 @@
 // The picture of the opening story: a phone, a bank, the wire between them, and two buttons.
 
-import { find, findAll } from '../dom.js';
+import { find, findAll } from '../../../../viewer/experiment/dom.js';
 
 /**
  * @typedef {'phone' | 'bank'} Party

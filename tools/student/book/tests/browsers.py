@@ -9,7 +9,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[4]
 BOOK = ROOT / "build/book"
 AXE = ROOT / ".lab/node_modules/axe-core/axe.min.js"
-FOLDERS = {"/course/": BOOK, "/check/": ROOT / "tools/student/book"}  # a book needn't be at the root of its server
+# A book needn't be at the root of its server.
+FOLDERS = {"/course/": BOOK, "/check/": ROOT / "tools/student/book", "/viewer/": ROOT / "viewer"}
 
 
 class Handler(http.server.SimpleHTTPRequestHandler):

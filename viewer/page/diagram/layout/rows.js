@@ -111,6 +111,15 @@ export class Rows {
     return this.instants.slice(this.instantPositionAt(top), this.instantPositionAt(bottom) + 1);
   }
 
+  /**
+   * Returns the breaks in time that overlap this range of heights.
+   * @param {number} top
+   * @param {number} bottom
+   */
+  breaksBetween(top, bottom) {
+    return this.breaks.filter(({ y }) => y <= bottom && y + breakHeight >= top);
+  }
+
   /** @param {RunEvent[]} events */
   #findInstants(events) {
     for (const event of events) {

@@ -4,7 +4,6 @@
 /** @import {Frame} from './paint.js' */
 import { durationText, nanosecondsPerSecond } from '../../text/format.js';
 import { breakHeight, rowHeight } from '../layout/rows.js';
-import { visibleBreaks } from './background.js';
 
 const minLabelSpacing = 13;
 const breakLabelX = 8;
@@ -38,7 +37,7 @@ function labelBreaks(frame) {
   // A tour omits events, so we don't know that the nodes were idle.
   const suffix = frame.run.isTour ? '' : ' idle';
 
-  for (const { y, duration } of visibleBreaks(frame)) {
+  for (const { y, duration } of frame.layout.rows.breaksBetween(frame.top, frame.bottom)) {
     const at = { x: breakLabelX, y: y + breakHeight / 2 };
     frame.pen.write(durationText(duration) + suffix, at, { color: 'quiet' });
   }

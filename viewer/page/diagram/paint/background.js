@@ -27,14 +27,6 @@ const zigzag = { path: 'l6 4 6-4', width: 12, height: 4 };
 const breakMargin = 5;
 
 /**
- * Returns the breaks in time that overlap the frame.
- * @param {Frame} frame
- */
-export function visibleBreaks({ layout, top, bottom }) {
-  return layout.rows.breaks.filter(({ y }) => y <= bottom && y + breakHeight >= top);
-}
-
-/**
  * Paints each break in time as a gray strip with torn edges.
  * @param {Frame} frame
  */
@@ -43,7 +35,7 @@ export function paintBreaks(frame) {
   const { width } = layout.lanes;
   const tornEdge = zigzag.path.repeat(width / zigzag.width + 1);
 
-  for (const { y } of visibleBreaks(frame)) {
+  for (const { y } of layout.rows.breaksBetween(frame.top, frame.bottom)) {
     const top = y + breakMargin;
     const bottom = y + breakHeight - breakMargin;
     pen.fillRect('shade', 0, top, width, bottom - top);

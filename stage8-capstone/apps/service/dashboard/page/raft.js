@@ -1,5 +1,5 @@
 // Shows the role, term and log of each server of the store, on the cards that the viewer uses for
-// part 4d (docs/maintain/viewer.md).
+// part 4d (viewer/README.md).
 
 import { createDisplay } from '../../../../../viewer/page/display.js';
 import { drawFields } from '../../../../../viewer/page/drawings/fields.js';

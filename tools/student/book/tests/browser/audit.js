@@ -1,6 +1,6 @@
 // Runs axe-core on a page in its current state.
 
-import { findAll } from '../../dom.js';
+import { findAll } from '../../../../../viewer/experiment/dom.js';
 import { nextAnimationFrame } from './frame.js';
 import { report } from './problems.js';
 

@@ -1,6 +1,6 @@
 // Checks that a lesson's experiment responds to its controls, and moves only when it should.
 
-import { find, findAll } from '../../dom.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { nextAnimationFrame } from './frame.js';
 import { expect } from './problems.js';
 

@@ -1,6 +1,6 @@
 // The frame in which we open the pages of the book.
 
-import { find } from '../../dom.js';
+import { find } from '../../../../../viewer/experiment/dom.js';
 
 /** @typedef {Window & typeof globalThis} PageWindow */
 

@@ -1,7 +1,7 @@
 // The browser's half of check-accessibility, which lists the color scheme and the pages to check at
 // the end of our address: #SCHEME,PAGE,PAGE...
 
-import { find, findAll } from '../../dom.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { audit } from './audit.js';
 import { checkRunningExperiment, checkStoppedExperiment } from './experiments.js';
 import { openPage } from './frame.js';

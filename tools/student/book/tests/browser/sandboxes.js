@@ -1,7 +1,7 @@
 // The browser's half of check-sandboxes, which lists the lessons to check at the end of our
 // address: #PAGE,PAGE...
 
-import { find } from '../../dom.js';
+import { find } from '../../../../../viewer/experiment/dom.js';
 import { audit } from './audit.js';
 import { nextAnimationFrame, openPage, windowOf } from './frame.js';
 import { check, expect, submitProblems } from './problems.js';

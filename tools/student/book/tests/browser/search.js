@@ -1,6 +1,6 @@
 // Checks that a search for a topic or a rule lists the right lesson first.
 
-import { find } from '../../dom.js';
+import { find } from '../../../../../viewer/experiment/dom.js';
 import { nextAnimationFrame } from './frame.js';
 import { expect } from './problems.js';
 

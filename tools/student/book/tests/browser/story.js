@@ -1,6 +1,6 @@
 // Plays both rounds of the story that opens the book.
 
-import { find, findAll } from '../../dom.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { expect } from './problems.js';
 
 /**

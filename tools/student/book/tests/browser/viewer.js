@@ -1,6 +1,6 @@
 // Checks the tours and puzzles, which are pages of the viewer (viewer/).
 
-import { find } from '../../dom.js';
+import { find } from '../../../../../viewer/experiment/dom.js';
 import { audit } from './audit.js';
 import { windowOf } from './frame.js';
 import { expect } from './problems.js';

@@ -3,7 +3,7 @@
 
 /** @import {LivePage} from '../../../../../viewer/page/game/live/live_page.js' */
 /** @import {PageWindow} from './frame.js' */
-import { find, findAll } from '../../dom.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 
 const stepMs = 50;
 const timeoutMs = 5000;

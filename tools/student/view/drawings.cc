@@ -1,0 +1,64 @@
+#include "tools/student/view/drawings.h"
+
+#include <nlohmann/json.hpp>
+
+#include "tools/shared/files/yaml_value.h"
+
+namespace octet::lab {
+namespace {
+
+/// We validate the JSON as YAML, because that parser reports line numbers.
+void check_declaration(const YamlValue& file) {
+  static const std::map<std::string, std::vector<std::string>> keys = {
+      {"log", {"as", "title", "term", "text", "index", "first", "committed", "base"}},
+      {"members", {"as", "title", "status", "majority", "encoded_in", "in_puzzles"}},
+      {"ring", {"as", "title", "size"}},
+      {"queue", {"as", "title"}},
+      {"vector", {"as", "title"}}};
+
+  file.entries({"names", "fields"});
+  for (const auto& [name, field] : file.or_empty("fields").entries()) {
+    const auto kind = keys.find(field.at("as").text());
+    if (kind == keys.end()) field.fail("\"as\" must be log, members, ring, queue or vector");
+    field.entries(kind->second);
+  }
+}
+
+}  // namespace
+
+Drawings read_drawings(const std::filesystem::path& folder) {
+  const std::filesystem::path file = folder / "drawings.json";
+  if (!exists(file)) return {};
+  try {
+    auto json = nlohmann::ordered_json::parse(read_file(file));
+    check_declaration(YamlValue::load(file));
+
+    Drawings drawings;
+    for (const auto& [name, field] : json["fields"].items()) {
+      if (drawings.log || field.at("as") != "log") continue;
+      drawings.log = {name, field.value("term", ""), field.value("first", ""),
+                      field.value("committed", "")};
+    }
+    return drawings;
+  } catch (const nlohmann::json::exception& error) {
+    const std::string what = error.what();  // "[exception id] message"
+    throw Failure(file.string() + ":" + what.substr(what.find(']') + 1));
+  }
+}
+
+std::filesystem::path lesson_of(const Project& project, const trace::Trace& run) {
+  if (run.replay.empty()) return {};
+  for (const StageFolder& stage : project.stages()) {
+    const auto has_run = [&](const std::string& suite) {
+      return run.replay.starts_with(fmt::format("./lab replay {} {}.", stage.number, suite)) ||
+             run.replay.starts_with(fmt::format("./lab grade {} --test {}.", stage.number, suite));
+    };
+    if (has_run("My")) return stage.folder / my_tests_folder;
+    for (const Part& part : stage.parts) {
+      if (std::ranges::any_of(part.suites, has_run)) return stage.folder / part.lesson();
+    }
+  }
+  return {};
+}
+
+}  // namespace octet::lab
