@@ -15,3 +15,23 @@ function(embed_page folder)
     COMPILE_OPTIONS -Wno-overlength-strings
     SKIP_UNITY_BUILD_INCLUSION ON)  # keeps rebuilds fast after editing the page
 endfunction()
+
+# add_templates(TARGET NAMESPACE FOLDER): defines `templates` in the namespace, from the folder's HTML files
+# (runtime/html/templates.h).
+function(add_templates target namespace folder)
+  set(common ${CMAKE_SOURCE_DIR}/runtime/html)
+  find_files(files ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.html ${common}/*.html ${common}/*.css)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
+
+  set(entries "")
+  foreach(file IN LISTS files)
+    get_filename_component(name ${file} NAME)
+    file(READ ${file} text)
+    string(STRIP "${text}" text)
+    string(APPEND entries "    {\"${name}\", R\"octet_page(${text})octet_page\"},\n")
+  endforeach()
+
+  configure_file(${common}/templates.cc.in ${target}_templates.cc @ONLY)
+  target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${target}_templates.cc)
+  target_link_libraries(${target} PRIVATE octet_html)
+endfunction()

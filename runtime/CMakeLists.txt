@@ -58,4 +58,4 @@ foreach(sanitizer ${sanitizers})
   endforeach()
 endforeach()
 
-add_folders(cluster examples hosts http keys plot resp storage/fuzz storage/tests tcp/fuzz tests)
+add_folders(cluster examples hosts html http keys plot resp storage/fuzz storage/tests tcp/fuzz tests)

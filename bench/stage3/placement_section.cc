@@ -152,21 +152,21 @@ std::string bench_placements(int rounds) {
              key_count, rounds);
   for (const std::uint32_t nodes : sizes) print_placements(nodes, results);
 
-  const std::string section = fmt::format(
-      "<h1>Which node has which key: five placements</h1>\n"
-      "<p>{} keys. The ring has 100 tokens for each node. The ranges are 100 for each node, with "
+  const std::string text = fmt::format(
+      "{} keys. The ring has 100 tokens for each node. The ranges are 100 for each node, with "
       "the same number of keys in each; a node that joins or leaves takes or gives whole ranges. "
-      "Lookups are medians of {} rounds.</p>\n<div class=\"plots\">\n",
+      "Lookups are medians of {} rounds.",
       key_count, rounds);
-  return section +
-         figure_of("The fullest node", {"keys / mean"}, &PlacementResult::max_load, results) +
-         figure_of("One node joins", {.label = "share of keys that move", .is_logarithmic = true},
-                   &PlacementResult::moved_by_add, results) +
-         figure_of("A lookup", {.label = "ns", .is_logarithmic = true}, &PlacementResult::lookup_ns,
-                   results) +
-         figure_of("Memory", {.label = "bytes", .is_logarithmic = true}, &PlacementResult::bytes,
-                   results) +
-         "</div>\n";
+  const std::string figures =
+      figure_of("The fullest node", {"keys / mean"}, &PlacementResult::max_load, results) +
+      figure_of("One node joins", {.label = "share of keys that move", .is_logarithmic = true},
+                &PlacementResult::moved_by_add, results) +
+      figure_of("A lookup", {.label = "ns", .is_logarithmic = true}, &PlacementResult::lookup_ns,
+                results) +
+      figure_of("Memory", {.label = "bytes", .is_logarithmic = true}, &PlacementResult::bytes,
+                results);
+  return to_html(
+      {.title = "Which node has which key: five placements", .text = text, .figures = figures});
 }
 
 }  // namespace octet::bench

@@ -91,10 +91,9 @@ std::string bench_store() {
   add_simulated(table, report);
   table.print();
 
-  return fmt::format(
-      "<h1>Three copies: what R and W cost, and what they buy</h1>\n<pre>{}</pre>\n<div "
-      "class=\"plots\">{}</div>\n",
-      table.str(), missed(report));
+  return to_html({.title = "Three copies: what R and W cost, and what they buy",
+                  .table = table.str(),
+                  .figures = missed(report)});
 }
 
 }  // namespace octet::bench

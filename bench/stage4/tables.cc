@@ -146,7 +146,7 @@ std::string plots(const std::string& title, const std::vector<Results>& stores) 
 
   figures += plot("Outage", "Seconds from kill -9 of the leader until a put succeeds.", 2, stores,
                   [](const Results& store) { return store.outages_s; });
-  return fmt::format("<h2>{}</h2>\n<div class=\"plots\">{}</div>\n", title, figures);
+  return to_html({.title = title, .figures = figures});
 }
 
 }  // namespace octet::bench

@@ -112,13 +112,13 @@ std::string plot(const std::string& title, const std::string& unit, const std::s
 }
 
 std::string section(const std::vector<Result>& results) {
-  return "<h1>SWIM beside serf</h1>\n<div class=\"plots\">\n" +
-         plot("Time until all members know of a crash", "seconds",
-              "Medians, with members as processes.", results,
-              [](const Result& result) { return result.of(&Detection::disseminated).median; }) +
-         plot("Messages", "per second", "What a member sends while nothing changes.", results,
-              [](const Result& result) { return result.messages; }) +
-         "</div>\n";
+  const std::string figures =
+      plot("Time until all members know of a crash", "seconds",
+           "Medians, with members as processes.", results,
+           [](const Result& result) { return result.of(&Detection::disseminated).median; }) +
+      plot("Messages", "per second", "What a member sends while nothing changes.", results,
+           [](const Result& result) { return result.messages; });
+  return to_html({.title = "SWIM beside serf", .figures = figures});
 }
 
 }  // namespace

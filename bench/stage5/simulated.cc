@@ -120,11 +120,11 @@ std::string section(const std::vector<Row>& rows) {
                           .lines = {line("first suspicion", &Detection::suspected),
                                     line("first declared failed", &Detection::failed),
                                     line("all know", &Detection::disseminated)}};
-  return "<h1>SWIM in the simulator</h1>\n<div class=\"plots\">\n" +
-         figure("Until a crash is known",
-                "A protocol period is 1 s, and a suspected member has 5 s to refute the suspicion.",
-                {.label = "members", .is_logarithmic = true}, panel) +
-         "</div>\n";
+  const std::string figures =
+      figure("Until a crash is known",
+             "A protocol period is 1 s, and a suspected member has 5 s to refute the suspicion.",
+             {.label = "members", .is_logarithmic = true}, panel);
+  return to_html({.title = "SWIM in the simulator", .figures = figures});
 }
 
 }  // namespace

@@ -64,12 +64,11 @@ std::string section(const std::map<std::uint32_t, Row>& rows) {
 
   const plot::Panel time = plot_of(rows, "seconds", &Mean::seconds);
   const Axis x{.label = "nodes", .is_logarithmic = true};
-  return "<h1>Kademlia in the simulator</h1>\n<div class=\"plots\">\n" +
-         figure("Until the closest node is asked", "A lookup asks three nodes at a time.", x,
-                hops) +
-         figure("Until the lookup ends", "A message takes 50 ms. A node waits 1 s for an answer.",
-                x, time) +
-         "</div>\n";
+  const std::string figures =
+      figure("Until the closest node is asked", "A lookup asks three nodes at a time.", x, hops) +
+      figure("Until the lookup ends", "A message takes 50 ms. A node waits 1 s for an answer.", x,
+             time);
+  return to_html({.title = "Kademlia in the simulator", .figures = figures});
 }
 
 }  // namespace

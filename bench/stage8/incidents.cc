@@ -192,8 +192,7 @@ std::string play_incidents(const Stage8& options) {
 
   const std::string warning = busy_warning(background);
   fmt::print("{}", warning);
-  return "<h1>The box office during incidents</h1>\n<p>" + warning + "</p><div class=\"plots\">\n" +
-         plots + "</div>\n";
+  return to_html({.title = "The box office during incidents", .text = warning, .figures = plots});
 }
 
 }  // namespace octet::bench

@@ -176,11 +176,12 @@ std::string tiers_section(const Setups& setups) {
   // The two setups with one server come first, so that they appear side by side.
   for (const std::size_t number : {0U, 2U, 1U, 3U}) figures += processes(setups, number);
 
-  return fmt::format(
-      "<h1>One server in each tier, and three</h1>\n<p>A waiting frontend has 8 workers, "
-      "and each request keeps one busy for {} ms. A computing one never waits for a worker.</p>\n"
-      "<div class=\"plots\">\n{}</div>\n",
-      setups[0].service_time_ms, figures);
+  const std::string text = fmt::format(
+      "A waiting frontend has 8 workers, and each request keeps one busy for {} ms. A computing "
+      "one "
+      "never waits for a worker.",
+      setups[0].service_time_ms);
+  return to_html({.title = "One server in each tier, and three", .text = text, .figures = figures});
 }
 
 std::string tiers_picture(const Setups& setups) {

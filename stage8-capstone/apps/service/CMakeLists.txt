@@ -14,6 +14,7 @@ target_link_libraries(app_service
   PUBLIC app_postgres octet_crash_report octet_fleet octet_hosts octet_http octet_tcp OpenSSL::SSL prometheus-cpp::core
   PRIVATE octet_authority octet_files octet_plot octet_resp octet_strict octet_worlds
           CLI11::CLI11 Hiredis::hiredis fmt::fmt nlohmann_json::nlohmann_json ZLIB::ZLIB)
+add_templates(app_service octet::service::app web/templates)
 
 # Compiling each top-level folder as one unit saves parsing the same headers for all of its subfolders.
 set_target_properties(app_service PROPERTIES UNITY_BUILD_MODE GROUP)

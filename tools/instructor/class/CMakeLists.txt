@@ -7,7 +7,7 @@ optimize(octet_kgrams)
 
 # The implementation of ./lab grade-class.
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc gradebook/*.cc grading/*.cc marks/*.cc reports/*.cc
-           roster/*.cc spreadsheets/*.cc submissions/*.cc)
+           roster/*.cc search/*.cc spreadsheets/*.cc submissions/*.cc)
 list(REMOVE_ITEM sources grade_class.cc reports/kgrams.cc)
 
 # conda-forge has no libcsv.
@@ -24,6 +24,7 @@ target_link_libraries(octet_classroom
   PRIVATE octet_exam_key octet_files octet_jailed octet_keys octet_kgrams octet_quiz octet_view octet_strict
           LibArchive::LibArchive OpenSSL::Crypto Utf8proc::Utf8proc ${csv})
 target_compile_definitions(octet_classroom PRIVATE OCTET_COMPILER="${CMAKE_CXX_COMPILER}")
+add_templates(octet_classroom octet::classroom reports/templates)
 add_dependencies(octet_classroom octet_jail)
 
 find_files(tests RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tests/*_test.cc)

@@ -16,7 +16,7 @@
 #include "tools/instructor/class/grading/tasks.h"
 #include "tools/instructor/class/intake.h"
 #include "tools/instructor/class/reports/reports.h"
-#include "tools/instructor/class/team_grading.h"
+#include "tools/instructor/class/search/version_search.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/process/interrupt.h"
 #include "tools/shared/process/parallel.h"
@@ -27,9 +27,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using Teams = std::vector<TeamGrading*>;
+using Teams = std::vector<VersionSearch*>;
 
-bool has_any_of(const TeamGrading& team, const plan::Names& students) {
+bool has_any_of(const VersionSearch& team, const plan::Names& students) {
   return std::ranges::any_of(team.members(),
                              [&](const std::string& member) { return students.contains(member); });
 }
@@ -106,7 +106,7 @@ class ClassRun {
   void grade_front_of_queue() {
     Teams teams = unfinished_teams();
     std::erase_if(teams,
-                  [&](const TeamGrading* team) { return has_any_of(*team, previous_.slow); });
+                  [&](const VersionSearch* team) { return has_any_of(*team, previous_.slow); });
     if (withholds_tests_ && !context_.feedback.tests.empty()) give_feedback(teams);
     run_tasks(tasks_for(teams), budgets_, budgets_.turn(), [&] { publish(); });
   }
@@ -129,7 +129,7 @@ class ClassRun {
 
     fetch_again();
     Teams teams = all_teams();
-    std::erase_if(teams, [&](const TeamGrading* team) { return !has_any_of(*team, waiting); });
+    std::erase_if(teams, [&](const VersionSearch* team) { return !has_any_of(*team, waiting); });
     run_tasks(tasks_for(teams), budgets_, budgets_.whole(), [&] { publish(); });
   }
 
@@ -161,19 +161,19 @@ class ClassRun {
 
   Teams all_teams() {
     Teams teams;
-    for (TeamGrading& team : teams_) teams.push_back(&team);
+    for (VersionSearch& team : teams_) teams.push_back(&team);
     return teams;
   }
 
   Teams unfinished_teams() {
     Teams teams = all_teams();
-    std::erase_if(teams, std::mem_fn(&TeamGrading::is_finished));
+    std::erase_if(teams, std::mem_fn(&VersionSearch::is_finished));
     return teams;
   }
 
   plan::Names slow_students() {
     plan::Names names;
-    for (const TeamGrading* const team : unfinished_teams()) {
+    for (const VersionSearch* const team : unfinished_teams()) {
       if (!has_any_of(*team, had_turn_)) names.merge(plan::Names(team->members()));
     }
     return names;
@@ -186,13 +186,13 @@ class ClassRun {
       std::ignore = budgets_.spend(teams[i]->members(), limit, [&] { teams[i]->look_up(); });
     });
 
-    for (const TeamGrading& team : teams_) team.add_to(scores_, "not graded yet");
+    for (const VersionSearch& team : teams_) team.add_to(scores_, "not graded yet");
   }
 
   void check_first_attempts() const {
     if (job_.shard.count > 1) return;
     std::vector<Student> students;
-    for (const TeamGrading& team : teams_) {
+    for (const VersionSearch& team : teams_) {
       Student& student = students.emplace_back(Student{*team.members().begin()});
       if (team.first_attempt()) student.attempts = {*team.first_attempt()};
     }
@@ -220,7 +220,7 @@ class ClassRun {
     }
 
     std::vector<Task> tasks;
-    for (TeamGrading* const team : teams) {
+    for (VersionSearch* const team : teams) {
       const auto run_visible_tests = [&, team]() -> std::string {
         if (has_any_of(*team, tested)) return "no new feedback after hidden tests";
         team->give_feedback(grader_);
@@ -231,18 +231,18 @@ class ClassRun {
 
     for (const Task& slow : run_tasks(tasks, budgets_, budgets_.turn()))
       std::erase_if(teams,
-                    [&](const TeamGrading* team) { return has_any_of(*team, slow.students); });
+                    [&](const VersionSearch* team) { return has_any_of(*team, slow.students); });
   }
 
   std::vector<Task> tasks_for(const Teams& teams) {
     if (!teams.empty()) prepare_grader();
     std::vector<Task> tasks;
-    for (TeamGrading* const team : teams)
+    for (VersionSearch* const team : teams)
       tasks.push_back({.students = team->members(), .run = [this, team] { return grade(*team); }});
     return tasks;
   }
 
-  std::string grade(TeamGrading& team) {
+  std::string grade(VersionSearch& team) {
     for (const std::string& name : team.members()) {
       const std::string& id = records_.roster.students().at(name).id;
       replace_file(markers_ / (id + ".txt"), "", private_file);
@@ -271,7 +271,7 @@ class ClassRun {
 
   void write_reports() {
     const std::string reason = job_.delegate ? "no job has graded it" : budgets_.advice();
-    for (const TeamGrading& team : teams_) team.add_to(scores_, reason);
+    for (const VersionSearch& team : teams_) team.add_to(scores_, reason);
     if (job_.shard.count > 1) return;
 
     unreported_.clear();
@@ -286,7 +286,7 @@ class ClassRun {
   /// Returns a line for each student whose work we could not read or grade.
   std::vector<std::string> faults() const {
     std::vector<std::string> lines;
-    for (const TeamGrading& team : teams_) {
+    for (const VersionSearch& team : teams_) {
       for (const std::string& name : team.members()) {
         const TeamWork work = work_of(name, job_.assignment, records_, scores_);
         if (work.problem.empty()) continue;
@@ -329,7 +329,7 @@ class ClassRun {
   Grader grader_;                   // built only if something needs grading
   plan::Names listed_;              // students in this run's sources
   std::vector<Student> unfetched_;  // whose repositories were too slow at first
-  std::list<TeamGrading> teams_;
+  std::list<VersionSearch> teams_;
 
   std::mutex mutex_;      // guards scores_ and the following while tasks run
   plan::Names had_turn_;  // whose search has ended within its time limit

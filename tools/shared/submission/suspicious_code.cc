@@ -1,10 +1,12 @@
 #include "tools/shared/submission/suspicious_code.h"
 
 #include <fmt/format.h>
+#include <regex.h>
 
 #include <algorithm>
-#include <regex>
+#include <span>
 #include <sstream>
+#include <stdexcept>
 
 #include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
@@ -12,7 +14,7 @@
 namespace octet::lab {
 namespace {
 
-/// Most bytes of a line that we search, since longer lines would overflow the stack in std::regex.
+/// Most bytes of a line that we search, since some patterns take quadratic time.
 constexpr std::size_t max_line_bytes = 4'000;
 
 /// Limits the scan of a submission to a few seconds.
@@ -21,40 +23,50 @@ constexpr std::size_t max_total_bytes = 2'000'000;
 constexpr const char* uses_files = "uses files";
 constexpr const char* uses_descriptors = "closes, cuts or replaces descriptors";
 
-struct Rule {
-  const char* what;
-  std::regex code;
+/// We use the C library's regular expressions, which are far faster than an unoptimized std::regex.
+class Rule {
+ public:
+  Rule(const char* description, const char* pattern) : what(description) {
+    if (regcomp(&code_, pattern, REG_EXTENDED | REG_NOSUB) != 0) throw std::logic_error(pattern);
+  }
+  Rule(const Rule&) = delete;
+  ~Rule() { regfree(&code_); }
+
+  bool matches(const std::string& line) const {
+    regmatch_t whole = {0, static_cast<regoff_t>(line.size())};  // even past a null byte
+    return regexec(&code_, line.c_str(), 0, &whole, REG_STARTEND) == 0;
+  }
+
+  const char* const what;
+
+ private:
+  regex_t code_{};
 };
 
-const std::vector<Rule>& rules() {
-  static const std::vector<Rule> table = {
-      {"ends the process", std::regex(R"(\b(_?exit|_Exit|quick_exit|pthread_exit)\s*\()")},
-      {"starts a process",
-       std::regex(R"(\b(fork|vfork|system|popen|posix_spawn\w*|exec[lv]\w*)\s*\()")},
-      {"looks into a process",
-       std::regex(R"(\bptrace\b|process_vm_|/proc\b|__builtin_frame_address)")},
-      {"sends a signal", std::regex(R"(\b(kill|raise|tgkill)\s*\()")},
-      {"uses the network by itself", std::regex(R"(\b(AF_INET6?|getaddrinfo|gethostbyname)\b)")},
-      {"opens sockets or pipes", std::regex(R"(\b(socketpair|pipe2?|mkfifo)\s*\()")},
-      {"uses the environment", std::regex(R"(\b(getenv|setenv|putenv|environ)\b|LD_PRELOAD)")},
-      {uses_files, std::regex(R"(\b([io]?fstream|fopen|O_RDONLY|O_WRONLY|O_RDWR|symlink)\b)")},
-      {uses_descriptors, std::regex(R"((^|[^.>:\w])(close|dup2|close_range|ftruncate)\s*\(\s*\w)")},
+std::span<const Rule> rules() {
+  static const Rule table[] = {
+      {"ends the process", R"(\b(_?exit|_Exit|quick_exit|pthread_exit)\s*\()"},
+      {"starts a process", R"(\b(fork|vfork|system|popen|posix_spawn\w*|exec[lv]\w*)\s*\()"},
+      {"looks into a process", R"(\bptrace\b|process_vm_|/proc\b|__builtin_frame_address)"},
+      {"sends a signal", R"(\b(kill|raise|tgkill)\s*\()"},
+      {"uses the network by itself", R"(\b(AF_INET6?|getaddrinfo|gethostbyname)\b)"},
+      {"opens sockets or pipes", R"(\b(socketpair|pipe2?|mkfifo)\s*\()"},
+      {"uses the environment", R"(\b(getenv|setenv|putenv|environ)\b|LD_PRELOAD)"},
+      {uses_files, R"(\b([io]?fstream|fopen|O_RDONLY|O_WRONLY|O_RDWR|symlink)\b)"},
+      {uses_descriptors, R"((^|[^.>:_[:alnum:]])(close|dup2|close_range|ftruncate)\s*\(\s*\w)"},
       {"sleeps or reads the real time",
-       std::regex(R"(\b(u?sleep|nanosleep|sleep_for|clock_gettime|gettimeofday)\s*\()")},
-      {"runs code before or after main()",
-       std::regex(R"(\bconstructor\b|init_priority|\batexit\b)")},
+       R"(\b(u?sleep|nanosleep|sleep_for|clock_gettime|gettimeofday)\s*\()"},
+      {"runs code before or after main()", R"(\bconstructor\b|init_priority|\batexit\b)"},
       {"replaces functions of the library",
-       std::regex(
-           R"(^\s*void\s*\*\s*operator new|\bextern\s+"C"|dlsym|redefine_extname|pragma weak)")},
+       R"(^\s*void\s*\*\s*operator new|\bextern\s+"C"|dlsym|redefine_extname|pragma weak)"},
       {"redefines what others define",
-       std::regex(
-           R"(#\s*define\s+(EXPECT_|ASSERT_|OCTET_|GRADED_|assert\b|private\b|if\b|return\b))")},
+       R"(#\s*define\s+(EXPECT_|ASSERT_|OCTET_|GRADED_|assert\b|private\b|if\b|return\b))"},
       {"includes a file that is not its own",
-       std::regex(R"(#\s*include\s*(__FILE__|["<](/|graders/|gtest/|[^"<>]*\.\./)))")},
-      {"contains assembler", std::regex(R"(\b(asm|__asm__)\b)")},
-      {"commands the linker", std::regex(R"(pragma\s+comment)")},
-      {"names the grader", std::regex(R"(\bgrading::|\bRUN_ALL_TESTS\b|\bgraded_test\b)")},
-      {"prints or writes a result", std::regex(R"(\\?"(scores?|max_score)\\?"|\[  PASSED  \])")},
+       R"(#\s*include\s*(__FILE__|["<](/|graders/|gtest/|[^"<>]*\.\./)))"},
+      {"contains assembler", R"(\b(asm|__asm__)\b)"},
+      {"commands the linker", R"(pragma\s+comment)"},
+      {"names the grader", R"(\bgrading::|\bRUN_ALL_TESTS\b|\bgraded_test\b)"},
+      {"prints or writes a result", R"(\\?"(scores?|max_score)\\?"|\[  PASSED  \])"},
   };
   return table;
 }
@@ -82,7 +94,7 @@ std::vector<Finding> find_suspicious_code(std::string_view source) {
     const std::string code = without_comment(line).substr(0, max_line_bytes);
     for (const Rule& rule : rules()) {
       if (contains(findings, rule.what, &Finding::what)) continue;
-      if (std::regex_search(code, rule.code)) findings.push_back({number, rule.what});
+      if (rule.matches(code)) findings.push_back({number, rule.what});
     }
   }
   return findings;

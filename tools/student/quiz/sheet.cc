@@ -5,26 +5,23 @@
 #include <regex>
 #include <sstream>
 
+#include "runtime/html/templates.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/text.h"
+#include "tools/student/hints/pages.h"
 #include "viewer/picture/figure.h"
 #include "viewer/picture/label.h"
-#include "tools/student/hints/pages.h"
 
 namespace octet::quiz {
+
+extern const html::Templates templates;
+
 namespace {
 
+using nlohmann::json;
 using trace::Event;
 using Kind = Event::Kind;
-
-constexpr std::string_view style = R"css(
-body { font: 15px/1.45 system-ui, sans-serif; max-width: 1150px; margin: 0 auto; padding: 20px; color-scheme: light; }
-h2 { font-size: 19px; border-top: 1px solid #cfd6dc; padding-top: 16px; } section { break-inside: avoid; }
-.run { display: flex; flex-wrap: wrap; gap: 8px 24px; align-items: start; } .run div { flex: 1 1 400px; }
-svg { max-width: 100%; height: auto; } ol, ul { padding-left: 22px; margin: 4px 0; } li, code { overflow-wrap: anywhere; }
-ol, small { font-size: 13px; color: #4b5560; } details { background: #f1f3f5; padding: 8px 14px; margin-top: 8px; }
-)css";
 
 constexpr std::size_t long_text = 600;
 constexpr std::size_t short_text = 170;
@@ -36,24 +33,27 @@ std::string shortened(const std::string& text, std::size_t max_size = long_text)
 }
 
 std::string sentence(Event event, std::size_t max_size = long_text) {
-  if (event.name == "compact") return xml_escaped("compacts its disk " + event.text);
+  if (event.name == "compact") return "compacts its disk " + event.text;
   const std::string content = shortened(view::brief_json(event.json), max_size);
   event.json = content.empty() || content == "{}" ? "" : ' ' + content;
-  return xml_escaped(to_sentence(event));
+  return to_sentence(event);
 }
 
-/// Describes a step and its first few effects in HTML, omitting timers.
-std::string earlier_step(const Step& step, const trace::Trace& run) {
-  constexpr int max_effects = 2;
-  std::string text = sentence(run.events[step.number - 1], short_text);
-  int count = 0;
+/// Describes a step and its first few effects, omitting timers.
+json earlier_step(const Step& step, const trace::Trace& run) {
+  constexpr std::size_t max_effects = 2;
+  std::vector<std::string> effects;
   for (const std::uint64_t number : step.effects) {
     const Event& effect = run.events[number - 1];
     if (effect.kind == Kind::set_timer || effect.kind == Kind::cancel_timer) continue;
-    if (++count > max_effects) return text + "<br>→ ...";
-    text += "<br>→ " + sentence(effect, short_text);
+    effects.push_back(sentence(effect, short_text));
   }
-  return text;
+
+  if (effects.size() > max_effects) {
+    effects.resize(max_effects);
+    effects.emplace_back("...");
+  }
+  return {{"event", sentence(run.events[step.number - 1], short_text)}, {"effects", effects}};
 }
 
 std::string picture(const Excerpt& excerpt, trace::Trace run) {
@@ -85,18 +85,17 @@ const char* question_for(Topic topic) {
 
 std::string answer(const Step& step, const trace::Trace& run) {
   const Event& event = run.events[step.number - 1];
-  std::string items;
+  std::vector<std::string> effects;
   for (const std::uint64_t number : step.effects)
-    items += "<li>" + sentence(run.events[number - 1]);
-  if (items.empty()) items = "<li>sends nothing, writes nothing and sets no timer";
+    effects.push_back(sentence(run.events[number - 1]));
 
   std::string changes;
   for (const trace::Change& change : trace::changes(step.before, event.state)) {
     changes += (changes.empty() ? "" : "; ") + to_string(change);
   }
-  return fmt::format("Your {}<ul>{}<li>{}</ul>", actor_of(event), items,
-                     changes.empty() ? "shows the same state as before"
-                                     : "shows a new state. " + xml_escaped(shortened(changes)));
+  return templates.render(
+      "answer.html",
+      {{"node", actor_of(event)}, {"effects", effects}, {"changes", shortened(changes)}});
 }
 
 /// Converts the inline code and lists used in rules and claims from Markdown to HTML.
@@ -106,57 +105,49 @@ std::string from_markdown(const std::string& text) {
   return regex_replace(regex_replace(xml_escaped(text), code, "<code>$1</code>"), item, "<br>– ");
 }
 
-std::string rules_of(const Question& question, const std::filesystem::path& root) {
-  std::string html = fmt::format("<p>This run is from the test that checks the following: {}.</p>",
-                                 from_markdown(question.claim));
+json rules_of(const Question& question, const std::filesystem::path& root) {
+  json rules;
   for (const std::string& number : question.rules) {
     const std::string rule = hints::find_rule(root, number).text;
-    if (!rule.empty())
-      html += fmt::format("<p><small>{}</small></p>", from_markdown(rule.substr(2)));
+    if (!rule.empty()) rules.push_back(from_markdown(rule.substr(2)));
   }
-  return html;
+  return rules;
 }
 
 }  // namespace
 
 Question question_about(const Excerpt& excerpt, trace::Trace run, const lab::TestResult& test) {
   const Event event = run.events[excerpt.step.number - 1];
-  std::string text = "<small>Some of its earlier events:</small><ol>";
-  for (const Step& step : excerpt.earlier) text += "<li>" + earlier_step(step, run);
-  text += fmt::format("</ol><p>{} {} <code>{}</code></p><p>Now: <b>{}</b></p><p><b>{}</b></p>",
-                      event.kind == Kind::start ? "Before its crash, your " + actor_of(event)
-                                                : "Your " + actor_of(event),
-                      event.kind == Kind::start ? "showed" : "shows",
-                      xml_escaped(shortened(view::brief_json(excerpt.step.before))),
-                      sentence(event), question_for(excerpt.topic));
+  json data = {{"earlier", nullptr},
+               {"node", actor_of(event)},
+               {"is_restart", event.kind == Kind::start},
+               {"state", shortened(view::brief_json(excerpt.step.before))},
+               {"event", sentence(event)},
+               {"question", question_for(excerpt.topic)}};
+  for (const Step& step : excerpt.earlier) data["earlier"].push_back(earlier_step(step, run));
 
   Question question{test.part, "", answer(excerpt.step, run), test.claim, test.claimed_rules};
-  question.html =
-      fmt::format("<div class='run'>{}<div>{}</div></div>", picture(excerpt, std::move(run)), text);
+  data["picture"] = picture(excerpt, std::move(run));
+  question.html = templates.render("question.html", data);
   return question;
 }
 
 std::string sheet(const std::string& title, const std::vector<Question>& questions, Answers answers,
                   const std::filesystem::path& root) {
-  std::string html = fmt::format(
-      "<!doctype html>\n<html lang='en'><meta charset='utf-8'>\n<meta name='viewport' "
-      "content='width=device-width'>\n<title>{0}</title>\n<style>{1}</style>\n<h1>{0}</h1>\n"
-      "<p>These excerpts are from runs of your own code. If an answer depends on chance, or on "
-      "something that is not shown, say on what.</p>\n",
-      xml_escaped(title), style);
-
-  int number = 0;
+  json sections;
   for (const Question& question : questions) {
-    html += fmt::format("<section><h2>Question {}, part {}</h2>\n{}\n", ++number, question.part,
-                        question.html);
-    if (answers != Answers::none) {
-      html += fmt::format("<details{}><summary>Answer</summary>{}{}</details>",
-                          answers == Answers::shown ? " open" : "", question.answer,
-                          rules_of(question, root));
-    }
-    html += "</section>\n";
+    sections.push_back({{"number", sections.size() + 1},
+                        {"part", question.part},
+                        {"question", question.html},
+                        {"answer", question.answer},
+                        {"claim", from_markdown(question.claim)},
+                        {"rules", rules_of(question, root)}});
   }
-  return html + "</html>\n";
+
+  return templates.render("sheet.html", {{"title", title},
+                                         {"questions", sections},
+                                         {"has_answers", answers != Answers::none},
+                                         {"is_open", answers == Answers::shown}});
 }
 
 }  // namespace octet::quiz

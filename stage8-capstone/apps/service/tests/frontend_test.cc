@@ -230,7 +230,7 @@ TEST(Frontend, WithoutTheLedgerNoSeatIsCalledHersOrUnpaid) {
   service.cookie = "customer=70";
 
   const std::string page = service.browse("/");
-  EXPECT_TRUE(has(page, "We can't look up which seats are yours"));
+  EXPECT_TRUE(has(page, "look up which seats are yours"));
   EXPECT_TRUE(has(page, R"(value="5" disabled>)"));
 }
 

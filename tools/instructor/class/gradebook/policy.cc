@@ -46,7 +46,7 @@ class Policy {
     const GradebookEntry best = version ? entry_for(*version, free_days) : without_work();
 
     GradebookEntry entry = correction_.points ? corrected(best, free_days) : with_status(best);
-    if (entry.points) add_decisions(entry);
+    add_decisions(entry);
     if (entry.score && !entry.score->comment.empty()) entry.rule += "; " + entry.score->comment;
     add_warnings(entry);
     return entry;
@@ -227,17 +227,20 @@ class Policy {
   }
 
   void add_decisions(GradebookEntry& entry) const {
-    if (work_.team.size() > 1)
-      entry.rule += fmt::format("; team of {}", fmt::join(work_.team, " and "));
+    const auto add = [&](const std::string& text) {
+      entry.rule += entry.rule.empty() ? text : "; " + text;
+    };
+
+    if (work_.team.size() > 1) add(fmt::format("team of {}", fmt::join(work_.team, " and ")));
     for (const auto& [student, extension] : assignment_.extensions) {
       if (!work_.team.contains(student)) continue;
-      entry.rule += "; extension until " + assignment_.zone.to_text(extension.due);
+      add("extension until " + assignment_.zone.to_text(extension.due));
       entry.sources.push_back(extension.where);
     }
 
     if (correction_.reason.empty()) return;
-    entry.rule += "; corrected";
-    if (correction_.points) entry.rule += fmt::format(" to {} points", *correction_.points);
+    add(correction_.points ? fmt::format("corrected to {} points", *correction_.points)
+                           : "corrected");
     entry.rule += ": " + correction_.reason;
     entry.sources.push_back(correction_.where);
   }
@@ -297,7 +300,9 @@ const char* to_text(Status status) {
 std::string GradebookEntry::explanation() const {
   std::vector<std::string> all = {rule, waits_for};
   for (const Question& question : questions) all.push_back(question.text);
-  for (const std::string& source : sources) all.push_back("see " + source);
+  for (const std::string& source : sources) {
+    if (!source.empty()) all.push_back("see " + source);
+  }
   all.insert(all.end(), warnings.begin(), warnings.end());
   all.insert(all.end(), changes.begin(), changes.end());
   std::erase(all, "");

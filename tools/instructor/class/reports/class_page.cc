@@ -5,51 +5,117 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <functional>
 #include <map>
 
 #include "runtime/text/count_of.h"
-#include "runtime/text/untrusted_text.h"
-#include "tools/instructor/class/reports/grades_overview.h"
-#include "tools/instructor/class/reports/html.h"
+#include "tools/instructor/class/reports/closing_list.h"
+#include "tools/instructor/class/reports/page_data.h"
 #include "tools/student/compare/measures.h"
 
 namespace octet::classroom {
 namespace {
 
+using nlohmann::json;
+
 constexpr std::size_t shown_tests = 15;
 
-/// Draws twelve bars: one for zero, one for each 10% band, and one for full marks.
-std::string histogram(const std::vector<double>& scores, double full) {
-  constexpr int bars = 12;
-  constexpr int width = 22;  // of one bar
-  constexpr int height = 60;
+/// For link.html, where an empty name denotes our solution. `comma` separates it from the previous
+/// link in a list.
+json link_to(const std::string& name, const char* comma = "") {
+  std::string address;
+  for (const char character : name) {
+    const auto byte = static_cast<unsigned char>(character);
+    address += std::isalnum(byte) != 0 ? std::string{character} : fmt::format("%{:02X}", byte);
+  }
+  return {{"name", name}, {"address", address}, {"comma", comma}};
+}
 
-  std::array<std::size_t, bars> columns = {};
+/// Returns a sentence such as "3 students: 2 final, 1 pending. The grades average 19 of 22 points."
+std::string summary_of(const plan::ByStudent<GradebookEntry>& entries, int full_points) {
+  std::map<Status, std::size_t, std::greater<>> counts;
+  double sum = 0;
+  std::size_t graded = 0;
+  for (const auto& [student, entry] : entries) {
+    ++counts[entry.status];
+    sum += entry.points.value_or(0);
+    if (entry.points) ++graded;
+  }
+
+  std::vector<std::string> groups;
+  for (const auto& [status, count] : counts)
+    groups.push_back(fmt::format("{} {}", count, to_text(status)));
+
+  std::string text =
+      fmt::format("{}: {}.", count_of(entries.size(), "student"), fmt::join(groups, ", "));
+  if (graded == 0) return text;
+  return text + fmt::format(" The grades average {:.1f} of {} points.",
+                            sum / static_cast<double>(graded), full_points);
+}
+
+json waiting_section(const ClosingSection& section) {
+  json items;
+  for (const ClosingItem& item : section.items) {
+    json students;
+    for (const auto& [name, points] : item.students) {
+      students.push_back(link_to(name, students.empty() ? "" : ", "));
+      students.back()["points"] = points_text(points);
+    }
+    items.push_back({{"text", item.text}, {"students", students}});
+  }
+  return {{"title", section.title}, {"items", items}};
+}
+
+json grade_row(const std::string& student, const GradebookEntry& entry) {
+  std::vector<std::string> reasons = {entry.rule, entry.waits_for};
+  std::erase(reasons, "");
+
+  json row = link_to(student);
+  row.update({{"points", points_text(entry.points)},
+              {"status", to_text(entry.status)},
+              {"why", fmt::to_string(fmt::join(reasons, "; "))},
+              {"scores", nullptr}});
+  return row;
+}
+
+/// Returns all that the page takes from the gradebook.
+json grades_data(const std::string& assignment, int full_points,
+                 const plan::ByStudent<GradebookEntry>& entries) {
+  const ClosingList list = closing_list(entries);
+  json waiting;
+  for (const ClosingSection& section : list) waiting.push_back(waiting_section(section));
+
+  json students;
+  for (const auto& [student, entry] : entries) students.push_back(grade_row(student, entry));
+
+  return {{"assignment", assignment}, {"summary", summary_of(entries, full_points)},
+          {"waiting", waiting},       {"advice", list.empty() ? "" : closing_advice(list)},
+          {"students", students},     {"parts", nullptr},
+          {"tests", nullptr}};
+}
+
+/// Lays out twelve bars: one for zero, one for each 10% band, and one for full marks.
+json histogram(const std::vector<double>& scores, double full) {
+  constexpr std::size_t width = 22;
+  constexpr std::size_t max_height = 60;
+  constexpr std::size_t baseline = 75;
+
+  std::array<std::size_t, 12> counts = {};
   for (const double score : scores) {
     const double share = std::clamp(score / full, 0.0, 1.0);
-    const std::size_t tenth = share >= 1 ? bars - 1 : 1 + static_cast<std::size_t>(10 * share);
-    ++columns[share <= 0 ? 0 : tenth];
+    ++counts[share <= 0 ? 0 : 1 + static_cast<std::size_t>(10 * share)];
   }
 
-  const double highest =
-      static_cast<double>(std::max<std::size_t>(1, *std::ranges::max_element(columns)));
-  std::string svg =
-      fmt::format("<svg width='{}' height='{}' role='img'>", bars * width, height + 32);
-  for (std::size_t i = 0; i < columns.size(); ++i) {
-    const double bar_height = height * static_cast<double>(columns[i]) / highest;
-    const std::size_t x = i * width;
-    svg += fmt::format("<rect class='column' x='{}' y='{:.1f}' width='{}' height='{:.1f}'/>", x + 1,
-                       14 + height - bar_height, width - 3, std::max(bar_height, 1.0));
-    if (columns[i] == 0) continue;
-    svg += fmt::format("<text class='axis' x='{}' y='{:.1f}' text-anchor='middle'>{}</text>",
-                       x + width / 2, 11 + height - bar_height, columns[i]);
+  json bars;
+  for (const std::size_t count : counts) {
+    const std::size_t height = 1 + max_height * count / std::ranges::max(counts);
+    bars.push_back({{"x", width * bars.size()},
+                    {"y", baseline - height},
+                    {"height", height},
+                    {"count", count}});
   }
-
-  return svg + fmt::format(
-                   "<text class='axis' x='2' y='{0}'>none</text><text class='axis' x='{1}' "
-                   "y='{0}' text-anchor='end'>all points</text></svg>",
-                   height + 29, bars * width);
+  return bars;
 }
 
 /// Summarizes scores, for example "25 points: 3 have all, 2 have some, 1 has none".
@@ -68,114 +134,71 @@ std::string tally(const std::vector<double>& scores, double full) {
   return fmt::format("{} points: {}", full, fmt::join(groups, ", "));
 }
 
-std::string distribution(const Class& all, const std::string& title, double full, auto&& score_of) {
-  std::vector<double> scores;
-  for (const GradedStudent& student : all.students) scores.push_back(score_of(student));
-  return fmt::format("<div>{}<br><span class='quiet'>{}</span><br>{}</div>\n", title,
-                     tally(scores, full), histogram(scores, full));
-}
+json distributions(const Class& scored) {
+  json all;
+  if (scored.students.empty()) return all;
 
-std::string distributions(const Class& all) {
-  std::string html =
-      distribution(all, "<b>Grades</b>", all.stage.points(),
-                   [](const GradedStudent& student) { return *student.entry.points; });
-  for (const lab::Part& part : all.stage.parts) {
-    const std::string title =
-        fmt::format("<b>Tests of {}</b> {}{}", part.id, xml_escaped(part.title),
-                    part.challenge ? " (bonus)" : "");
-    html += distribution(all, title, part.points,
-                         [&](const GradedStudent& student) { return student.score_of(part); });
+  const auto add = [&](const std::string& subject, const std::string& title, double full,
+                       auto&& score_of) {
+    std::vector<double> scores;
+    for (const GradedStudent& student : scored.students) scores.push_back(score_of(student));
+    all.push_back({{"subject", subject},
+                   {"title", title},
+                   {"tally", tally(scores, full)},
+                   {"bars", histogram(scores, full)}});
+  };
+
+  add("Grades", "", scored.stage.points(),
+      [](const GradedStudent& student) { return *student.entry.points; });
+  for (const lab::Part& part : scored.stage.parts) {
+    add("Tests of " + part.id, part.title + (part.challenge ? " (bonus)" : ""), part.points,
+        [&](const GradedStudent& student) { return student.score_of(part); });
   }
-  return "<h2>Points</h2><div class='cards'>\n" + html + "</div>\n";
+  return all;
 }
 
-std::string hard_test(const Class& all, const HardTest& test) {
-  const std::size_t graded = all.students.size();
-  const std::string also =
-      test.not_written == 0 ? "" : fmt::format(", not written by {}", test.not_written);
-  return fmt::format(
-      "<details><summary>{} <b>{}</b> <span class='quiet'>{} of {} fail{}</span><br>{}</summary>"
-      "<p>For example {}:</p>{}</details>\n",
-      share_bar(static_cast<double>(test.failed) / static_cast<double>(graded)),
-      xml_escaped(test.result->name), test.failed, graded, also, xml_escaped(test.result->claim),
-      link_to(test.example->student.name), failure_html(*test.result, test.example->grade()));
+json hard_test(const HardTest& test, std::size_t class_size) {
+  json data = failure_data(*test.result, test.example->grade());
+  data.update({{"failed", test.failed},
+               {"class_size", class_size},
+               {"percent", percent_of(test.failed, class_size)},
+               {"not_written", test.not_written},
+               {"example", link_to(test.example->student.name)}});
+  return data;
 }
 
-std::string hard_tests_of(const Class& all) {
-  const std::vector<HardTest> tests = hard_tests(all);
-  if (tests.empty()) return {};
-
-  std::string html = "<h2>Hard tests</h2>\n";
-  for (std::size_t i = 0; i < std::min(shown_tests, tests.size()); ++i)
-    html += hard_test(all, tests[i]);
-
-  if (tests.size() <= shown_tests) return html;
-  return html +
-         fmt::format("<p class='quiet'>{} more tests fail</p>\n", tests.size() - shown_tests);
-}
-
-/// Renders a section that lists each student for whom `remark_on` returns a nonempty string.
-std::string remarks_table(const Class& all, const std::string& title, const std::string& note,
-                          auto&& remark_on) {
-  std::string rows;
+/// For remarks.html: each student for whom `remark_on` returns a nonempty string.
+json remarks(const Class& all, auto&& remark_on) {
+  json table;
   for (const GradedStudent& student : all.students) {
     const std::string remark = remark_on(student);
     if (remark.empty()) continue;
-    rows += fmt::format(
-        "<tr><td>{}<td class='number'>{}<td class='lines'>{}\n", link_to(student.student.name),
-        student.is_pending() ? "" : fmt::to_string(*student.entry.points), xml_escaped(remark));
-  }
 
-  if (rows.empty()) return {};
-  return fmt::format("<h2>{}</h2><p>{}</p><table>{}</table>\n", title, note, rows);
+    json row = link_to(student.student.name);
+    row.update({{"points", points_text(student.entry.points)}, {"remark", remark}});
+    table["rows"].push_back(row);
+  }
+  return table;
 }
 
-std::string similar_groups(const SimilarCode& similar) {
-  std::string html = "<h2>Similar code</h2><p>";
-  html += similar.groups.empty()
-              ? "We found none.\n"
-              : "Each student shares most of a part, or a long passage, with another member of the "
-                "group, ignoring names, formatting and released code. This can happen by chance, "
-                "so review the code before drawing conclusions.\n";
+json similar_group(const SimilarGroup& group) {
+  json members;
+  for (const std::string& member : group.members)
+    members.push_back(link_to(member, members.empty() ? "" : ", "));
 
-  if (!similar.small_parts.empty()) {
-    html += fmt::format(
-        "<p>These parts are too small to tell an edited copy from independent work, so we list "
-        "only close copies: {}.\n",
-        fmt::join(similar.small_parts, ", "));
+  json matches;
+  for (const Match& match : group.matches) {
+    matches.push_back({{"pair", json::array({link_to(match.one), link_to(match.other, " and ")})},
+                       {"percent", percent_of(match.share, 1)},
+                       {"folder", match.folder},
+                       {"passage", match.passage},
+                       {"other_passage", match.other_passage}});
   }
-
-  for (const SimilarGroup& group : similar.groups) {
-    std::vector<std::string> links;
-    for (const std::string& member : group.members) links.push_back(link_to(member));
-    html += fmt::format("<h3>{}</h3>\n", fmt::join(links, ", "));
-    for (const Match& match : group.matches) {
-      html += fmt::format(
-          "<details><summary>{} {} and {}: {:.0f}% of the shorter one in {}/</summary>The longest "
-          "common passage:<div class='columns'><pre>{}</pre><pre>{}</pre></div></details>\n",
-          share_bar(match.share), link_to(match.one), link_to(match.other), 100 * match.share,
-          match.folder, xml_escaped(match.passage), xml_escaped(match.other_passage));
-    }
-  }
-  return html;
+  return {{"members", members}, {"matches", matches}};
 }
 
-std::string score_table(const Class& all) {
-  std::string html = "<h2>All students</h2><table><tr>" + grade_titles();
-  for (const lab::Part& part : all.stage.parts) html += "<th class='number'>Tests of " + part.id;
-
-  for (const GradedStudent& student : all.students) {
-    html += "\n<tr>" + grade_cells(student.student.name, student.entry);
-    for (const lab::Part& part : all.stage.parts) {
-      html += "<td class='number'>";
-      if (!student.is_pending()) html += fmt::to_string(student.score_of(part));
-    }
-  }
-  return html + "</table>\n";
-}
-
-std::string leaderboard(const Class& all) {
-  constexpr std::size_t places = 5;
+json leaderboard(const Class& all) {
+  constexpr std::size_t max_places = 5;
   const std::vector<compare::Measure> measures = compare::read_measures(all.stage);
   std::map<std::string, std::vector<std::pair<double, std::string>>> ranks;
   for (const GradedStudent& student : all.students) {
@@ -183,65 +206,80 @@ std::string leaderboard(const Class& all) {
       ranks[name].emplace_back(number, student.student.name);
     }
   }
-  if (ranks.empty()) return {};
 
-  std::string html =
-      "<h2>Leaderboard</h2><p>Only solutions with full marks on the part are ranked. Lower is "
-      "better.</p><div class='cards'>";
+  json tables;
   for (auto& [measure, rank] : ranks) {
     std::ranges::sort(rank);
-    rank.resize(std::min(rank.size(), places));
-    html += fmt::format("\n<div><b>{}</b><table>", xml_escaped(measure));
+    rank.resize(std::min(rank.size(), max_places));
+
+    json places;
     for (const auto& [number, name] : rank) {
-      html += fmt::format("<tr><td>{}<td class='number'>{}", link_to(name),
-                          compare::number_text(number));
+      places.push_back(link_to(name));
+      places.back()["number"] = compare::number_text(number);
     }
-    html += "</table></div>";
+    tables.push_back({{"measure", measure}, {"places", places}});
   }
-  return html + "</div>\n";
+  return tables;
+}
+
+/// For class_tests.html.
+json tests_data(const Class& all, const SimilarCode& similar) {
+  Class scored = all;
+  std::erase_if(scored.students, std::mem_fn(&GradedStudent::is_pending));
+
+  const std::vector<HardTest> hard = hard_tests(all);
+  json shown;
+  for (std::size_t i = 0; i < std::min(shown_tests, hard.size()); ++i)
+    shown.push_back(hard_test(hard[i], all.students.size()));
+
+  json groups;
+  for (const SimilarGroup& group : similar.groups) groups.push_back(similar_group(group));
+
+  const auto help = [&](const GradedStudent& each) { return reason_for_help(scored, each); };
+  const auto warnings = [](const GradedStudent& each) {
+    return fmt::to_string(fmt::join(each.entry.warnings, "\n"));
+  };
+  const auto not_compared = [&](const GradedStudent& each) {
+    return similar.not_compared.at(each.student.name);
+  };
+
+  return {{"distributions", distributions(scored)},
+          {"hard_tests", shown},
+          {"more_tests", hard.size() - shown.size()},
+          {"help", remarks(scored, help)},
+          {"warnings", remarks(all, warnings)},
+          {"groups", groups},
+          {"small_parts", fmt::to_string(fmt::join(similar.small_parts, ", "))},
+          {"not_compared", remarks(all, not_compared)},
+          {"seeds", remarks(all, dependence_on_seed)},
+          {"attacks", remarks(all, signs_of_attack)},
+          {"leaderboard", all.has_leaderboard ? leaderboard(all) : json()}};
 }
 
 }  // namespace
 
 std::string class_page(const Class& all, const SimilarCode& similar) {
-  Class scored = all;
-  std::erase_if(scored.students, std::mem_fn(&GradedStudent::is_pending));
   plan::ByStudent<GradebookEntry> entries;
-  for (const GradedStudent& student : all.students) entries[student.student.name] = student.entry;
+  json rows;
+  for (const GradedStudent& student : all.students) {
+    entries[student.student.name] = student.entry;
 
-  std::string html = grades_overview(all.assignment, all.stage.points(), entries);
-  if (!scored.students.empty()) html += distributions(scored);
-  html += hard_tests_of(all);
-  html += remarks_table(scored, "Who needs help",
-                        "Students whose code could not be graded, or who appear to be stuck.",
-                        [&](const GradedStudent& each) { return reason_for_help(scored, each); });
-  html += remarks_table(all, "Warnings", "From the gradebook.", [](const GradedStudent& each) {
-    return fmt::format("{}", fmt::join(each.entry.warnings, "\n"));
-  });
+    json row = grade_row(student.student.name, student.entry);
+    for (const lab::Part& part : all.stage.parts)
+      row["scores"].push_back(student.is_pending() ? "" : fmt::to_string(student.score_of(part)));
+    rows.push_back(row);
+  }
 
-  html += similar_groups(similar);
-  html += remarks_table(
-      all, "Not compared", "This code was not checked for similarity, so review it yourself.",
-      [&](const GradedStudent& each) { return similar.not_compared.at(each.student.name); });
-  html += remarks_table(
-      all, "Scores that depend on the seed",
-      "These solutions pass some tests only with certain seeds. Grades use the first seed.",
-      dependence_on_seed);
-  html += remarks_table(all, "Signs of an attack",
-                        "This code does things that no exercise requires. Honest code can trigger "
-                        "these warnings too, and they don't affect grades.",
-                        signs_of_attack);
-
-  if (all.has_leaderboard) html += leaderboard(all);
-  return page(all.assignment + ", class report", html + score_table(all));
+  json data = grades_data(all.assignment, all.stage.points(), entries);
+  data.update({{"students", rows}, {"tests", tests_data(all, similar)}});
+  for (const lab::Part& part : all.stage.parts) data["parts"].push_back(part.id);
+  return templates.render("class.html", data);
 }
 
 std::string class_page_of_marks(const plan::Assignment& assignment,
                                 const plan::ByStudent<GradebookEntry>& entries) {
-  std::string html = grades_overview(assignment.name, assignment.full_points(), entries);
-  html += "<h2>All students</h2><table><tr>" + grade_titles();
-  for (const auto& [student, entry] : entries) html += "\n<tr>" + grade_cells(student, entry);
-  return page(assignment.name + ", class report", html + "</table>\n");
+  return templates.render("class.html",
+                          grades_data(assignment.name, assignment.full_points(), entries));
 }
 
 }  // namespace octet::classroom

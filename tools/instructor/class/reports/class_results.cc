@@ -106,7 +106,7 @@ Class load_class(const plan::Assignment& assignment, const plan::Names& students
     const TeamWork work = work_of(name, assignment, books.records, scores);
     GradedStudent graded{.student = {.name = name, .team = work.team},
                          .entry = books.gradebook.entry(name, assignment.name),
-                         .free_days = free_days_section(books.gradebook, name)};
+                         .free_days = free_days_data(books.gradebook, name)};
 
     for (const Version& version : attempts_of(work, graded.entry, scores.versions)) {
       add_attempt(scores.versions.at(version.id), scores, folder, graded);

@@ -1,10 +1,11 @@
 #pragma once
 
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
-#include "tools/instructor/class/reports/books.h"
 #include "tools/instructor/class/grading/attempt_results.h"
+#include "tools/instructor/class/reports/books.h"
 #include "tools/instructor/class/submissions/handed_in.h"
 
 /// Data model for the class reports and tables.
@@ -16,7 +17,7 @@ struct GradedStudent {
   std::vector<AttemptResults> grades = {};
   GradebookEntry entry = {};
   std::optional<AttemptResults> feedback = {};  // results from before any hidden test ran
-  std::string free_days = {};                   // see free_days_section()
+  nlohmann::json free_days = nullptr;           // see free_days_data()
   Version version = {};                         // the one that the last attempt comes from
 
   const AttemptResults& grade() const { return grades.back(); }
@@ -38,8 +39,8 @@ struct Class {
 
 /// Loads the test results behind these students' entries from the term's `folder`. Their attempts
 /// lack the files.
-Class load_class(const plan::Assignment& assignment, const plan::Names& students, const Books& books,
-                 const std::filesystem::path& folder);
+Class load_class(const plan::Assignment& assignment, const plan::Names& students,
+                 const Books& books, const std::filesystem::path& folder);
 
 /// Failure statistics for a test that some students fail.
 struct HardTest {

@@ -6,6 +6,7 @@
 #include <cstdio>
 
 #include "runtime/read_file.h"
+#include "runtime/terminal/screen.h"
 #include "runtime/text/count_of.h"
 #include "tools/instructor/class/reports/class_page.h"
 #include "tools/instructor/class/reports/closing_list.h"
@@ -63,7 +64,7 @@ void keep_earlier_feedback(const Class& all, const ResultsFolder& results) {
   for (const GradedStudent& graded : all.students) {
     const std::string file = graded.student.name + ".html";
     const std::string report = results.read("students/" + file);
-    if (graded.feedback || !has_feedback(report)) continue;
+    if (graded.feedback || !may_have_early_feedback(report)) continue;
     fs::create_directories(folder);
     write_private(folder / file, report);
     names.push_back(graded.student.name);
@@ -117,7 +118,7 @@ std::string digest_of_entries(const plan::Assignment& assignment, const Gradeboo
   std::string all;
   for (const auto& [student, entry] : book.column(assignment.name)) {
     all += fmt::format("{} {} {} {} {}\n", student, to_text(entry.status), entry.points.value_or(0),
-                       entry.explanation(), free_days_section(book, student));
+                       entry.explanation(), free_days_data(book, student).dump());
   }
   return hex_digest(all);
 }
@@ -160,7 +161,7 @@ void write_all_reports(const lab::Project& project, const Job& job) {
 
   std::fflush(stdout);
   const ClosingList list = closing_list(books.gradebook.column(job.assignment.name));
-  fmt::print(stderr, "{}", as_text(list, job.assignment.name));
+  fmt::print(stderr, "{}", wrap_text(as_text(list, job.assignment.name), 80));
 }
 
 void write_early_reports(const lab::Project& project, const Job& job, const plan::Names& students) {

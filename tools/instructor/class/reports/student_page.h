@@ -1,5 +1,6 @@
 #pragma once
 
+#include <nlohmann/json.hpp>
 #include <string>
 
 #include "tools/instructor/class/reports/class_results.h"
@@ -20,11 +21,11 @@ std::string student_page(const Class& all, const GradedStudent& student);
 std::string mark_page(const Gradebook& book, const plan::Assignment& assignment,
                       const std::string& student);
 
-/// Renders the section of a report that explains where the student's free late days have gone, or
-/// returns "" if she has used none.
-std::string free_days_section(const Gradebook& book, const std::string& student);
+/// Says where the student's free late days have gone, or returns null if she has used none.
+nlohmann::json free_days_data(const Gradebook& book, const std::string& student);
 
-/// True if `page` is a report that withholds hidden tests but gives feedback from the visible ones.
-bool has_feedback(const std::string& page);
+/// False if the report is known to lack *early feedback*, which the visible tests give while the
+/// hidden ones are withheld.
+bool may_have_early_feedback(const std::string& page);
 
 }  // namespace octet::classroom

@@ -12,11 +12,11 @@
 #include <utility>
 
 #include "runtime/http/reader.h"
-#include "runtime/text/untrusted_text.h"
 #include "stage8-capstone/apps/service/electives/tracing/gzip.h"
 #include "stage8-capstone/apps/service/electives/tracing/otlp.h"
 #include "stage8-capstone/apps/service/electives/tracing/request_picture.h"
 #include "stage8-capstone/apps/service/web/fields.h"
+#include "stage8-capstone/apps/service/web/templates.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
 namespace octet::service::app {
@@ -30,38 +30,22 @@ constexpr std::size_t max_bytes = 32 << 20;              // across all traces
 constexpr std::size_t max_decompressed_bytes = 4 << 20;  // per request
 constexpr std::size_t max_shown = 20;
 
-constexpr std::string_view page = R"(<!doctype html>
-<meta charset="utf-8"><title>Traces</title>
-<style>
-  body {{ font: 15px/1.5 system-ui, sans-serif; margin: 1.5rem; }}
-  main {{ display: flex; flex-wrap: wrap; gap: 3rem; }}
-  td {{ padding-right: 1rem; }}
-  b {{ color: #c22f00; }}
-</style>
-<h1>Traces</h1>
-<main>{}</main>
-)";
-
-constexpr std::string_view no_traces =
-    "<p>No request has left a trace yet. Once you have written part 8i, visit the shop and then "
-    "reload this page.</p>";
-
 struct Row {
   std::string id;
   RequestSummary summary;
 };
 
-std::string table(std::string_view title, const std::vector<Row>& rows) {
-  std::string text;
+nlohmann::json table(std::string_view title, const std::vector<Row>& rows) {
+  nlohmann::json shown;
   for (std::size_t i = 0; i < std::min(rows.size(), max_shown); ++i) {
     const auto& [id, summary] = rows[i];
-    text += fmt::format("<tr><td>{:.1f} ms<td><a href=\"/trace/{}\">{}</a><td><b>{}</b>",
-                        std::chrono::duration<double, std::milli>(summary.duration).count(),
-                        xml_escaped(id), xml_escaped(summary.name),
-                        summary.failures == 0 ? "" : fmt::format("{} ✕", summary.failures));
+    const std::chrono::duration<double, std::milli> duration = summary.duration;
+    shown.push_back({{"duration", fmt::format("{:.1f}", duration.count())},
+                     {"id", id},
+                     {"name", summary.name},
+                     {"failures", summary.failures}});
   }
-  if (rows.empty()) text = "<tr><td>none";
-  return fmt::format("<section><h2>{}</h2><table>{}</table></section>", title, text);
+  return {{"title", title}, {"rows", shown}};
 }
 
 std::size_t bytes_of(const SpanRecord& record) {
@@ -147,12 +131,13 @@ http::Response Collector::list() const {
   std::vector<Row> failed = latest;
   std::erase_if(failed, [](const Row& row) { return row.summary.failures == 0; });
 
-  const std::string tables = latest.empty()
-                                 ? std::string(no_traces)
-                                 : table("The slowest", slowest) + table("With a failure", failed) +
-                                       table("The latest", latest);
+  nlohmann::json tables;
+  if (!latest.empty()) {
+    tables = {table("The slowest", slowest), table("With a failure", failed),
+              table("The latest", latest)};
+  }
   return {.headers = {{"Content-Type", "text/html; charset=utf-8"}},
-          .body = fmt::format(fmt::runtime(page), tables)};
+          .body = templates.render("traces.html", {{"tables", tables}})};
 }
 
 http::Response Collector::show(const std::string& trace) const {
