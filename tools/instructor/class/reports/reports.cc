@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
 #include <cstdio>
 
@@ -161,7 +162,8 @@ void write_all_reports(const lab::Project& project, const Job& job) {
 
   std::fflush(stdout);
   const ClosingList list = closing_list(books.gradebook.column(job.assignment.name));
-  fmt::print(stderr, "{}", wrap_text(as_text(list, job.assignment.name), 80));
+  const std::string text = as_text(list, job.assignment.name);
+  fmt::print(stderr, "{}", isatty(STDERR_FILENO) != 0 ? wrap_text(text, 80) : text);
 }
 
 void write_early_reports(const lab::Project& project, const Job& job, const plan::Names& students) {

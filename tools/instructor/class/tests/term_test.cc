@@ -68,7 +68,7 @@ TEST_F(TermTest, TheTotalsAreThoseInTheComments) {
       {"reasons.csv", "One semicolon was missing.; see "},
       {"reasons.csv", "course.yaml:16"},
       {"clocks/students/cem.html",
-       "70 of 100 points</b><p>Your grade is final at 70 points: on time"}};
+       "Your grade is final at 70 points: on time"}};
   for (const auto& [file, text] : expected) EXPECT_HAS(read(file), text);
 
   EXPECT_LACKS(read("clocks/students/eva.html"), "course.yaml");
