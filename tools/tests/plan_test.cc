@@ -119,17 +119,19 @@ TEST(Plan, ADateMustExist) {
 
 TEST(Plan, TheLinesOfACalendarAreShort) {
   const Tree tree;
-  const std::string calendar = as_calendar(schedule(tree.tasks({}), 13, read_date("2027-02-01")));
+  const std::string calendar =
+      as_calendar(schedule(tree.tasks({}), 13, read_date("2027-02-01")), "/a");
   for (const std::string& line : lab::lines_of(calendar)) EXPECT_LE(line.size(), 75U) << line;
 }
 
 TEST(Plan, TheWeeksOfAMovedTermKeepTheirUids) {
   const Tree tree;
-  const auto uids = [&](const char* from) {
-    return matches(as_calendar(schedule(tree.tasks({}), 13, read_date(from))), "UID:.*");
+  const auto uids = [&](const char* from, const char* course = "/a") {
+    return matches(as_calendar(schedule(tree.tasks({}), 13, read_date(from)), course), "UID:.*");
   };
   EXPECT_FALSE(uids("2027-02-01").empty());
   EXPECT_EQ(uids("2027-02-01"), uids("2027-02-02"));
+  EXPECT_NE(uids("2027-02-01"), uids("2027-02-01", "/b"));
 }
 
 TEST(Plan, ThePaceComparesPointsWithTheDate) {

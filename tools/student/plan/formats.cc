@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <regex>
 
+#include "runtime/random.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/utf8.h"
 #include "tools/shared/files/csv_cell.h"
@@ -105,15 +106,9 @@ std::string as_csv(const std::vector<Week>& weeks) {
   return text;
 }
 
-std::string as_calendar(const std::vector<Week>& weeks) {
+std::string as_calendar(const std::vector<Week>& weeks, const std::filesystem::path& tree) {
   const std::time_t now = std::time(nullptr);
-
-  // Importing a revised plan replaces its events, but not those of a course that begins otherwise.
-  std::string course;
-  for (const Week& week : weeks) {
-    if (course.empty() && !week.portions.empty())
-      course = calendar_date(week.first_day.value()) + "-" + week.portions.front().task.part.id;
-  }
+  const std::uint64_t course = mix(0, tree.string());
 
   std::string text = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Octet//lab plan//EN\r\n";
   for (const Week& week : weeks) {
@@ -126,7 +121,7 @@ std::string as_calendar(const std::vector<Week>& weeks) {
         fmt::format("Octet, week {}: {}", week.number, fmt::join(titles, ", "));
     const std::string lines[] = {
         "BEGIN:VEVENT",
-        fmt::format("UID:octet-{}-week-{}", course, week.number),
+        fmt::format("UID:octet-{:x}-week-{}", course, week.number),
         fmt::format("DTSTAMP:{:%Y%m%dT%H%M%SZ}", fmt::gmtime(now)),
         fmt::format("SEQUENCE:{}", now / 60),  // calendars keep the highest SEQUENCE
         "DTSTART;VALUE=DATE:" + first,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -14,7 +15,8 @@ std::string as_text(const std::vector<Week>& weeks);
 /// Produces one row for each part in each week.
 std::string as_csv(const std::vector<Week>& weeks);
 
-/// Produces one event per week (RFC 5545), which requires the weeks to have dates.
-std::string as_calendar(const std::vector<Week>& weeks);
+/// Produces one event per week (RFC 5545), which requires the weeks to have dates. Importing
+/// them replaces those of an earlier plan from the same `tree`, but not those of another course.
+std::string as_calendar(const std::vector<Week>& weeks, const std::filesystem::path& tree);
 
 }  // namespace octet::plan

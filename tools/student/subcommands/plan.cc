@@ -115,7 +115,8 @@ int run_plan(const Project& project, const Options& options) {
     return 0;
   }
   if (options.format != "text") {
-    fmt::print("{}", options.format == "csv" ? plan::as_csv(weeks) : plan::as_calendar(weeks));
+    fmt::print("{}", options.format == "csv" ? plan::as_csv(weeks)
+                                             : plan::as_calendar(weeks, project.root()));
     return 0;
   }
 

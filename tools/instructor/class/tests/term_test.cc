@@ -67,8 +67,7 @@ TEST_F(TermTest, TheTotalsAreThoseInTheComments) {
       {"clocks/students/cem.html", "<td>store<td>2 free days<td class='number'>54 of 60 points"},
       {"reasons.csv", "One semicolon was missing.; see "},
       {"reasons.csv", "course.yaml:16"},
-      {"clocks/students/cem.html",
-       "Your grade is final at 70 points: on time"}};
+      {"clocks/students/cem.html", "Your grade is final at 70 points: on time"}};
   for (const auto& [file, text] : expected) EXPECT_HAS(read(file), text);
 
   EXPECT_LACKS(read("clocks/students/eva.html"), "course.yaml");
