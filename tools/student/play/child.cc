@@ -18,6 +18,7 @@
 
 #include "graders/harness/sandbox/diagnostics/prints.h"
 #include "graders/harness/sandbox/diagnostics/stack_trace.h"
+#include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/signal_name.h"
 #include "runtime/descriptor.h"
