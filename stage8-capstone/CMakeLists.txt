@@ -24,8 +24,8 @@ else()  # only the parts whose tests ask for it fail to build
   add_stage(NUMBER 8 NAME capstone SOCKETS LIBRARIES octet_codec octet_net)
 endif()
 
-add_app(postgres USES 8g)
 add_app(service USES 8a 8b 8j 8k)  # and whichever electives are written
+add_app(postgres USES 8a 8b 8g 8j 8k)
 
 offer_demo(8a "up 8" SECTION "Steer around a slow server")
 offer_demo(8b "up 8" SECTION "Eject a server that hangs")

@@ -66,8 +66,8 @@ struct System {
 /// connections per server. The destructor stops all processes and removes their files.
 class PostgresSystems {
  public:
-  /// `service` is the program service.cc of stage 8. Throws std::runtime_error if a program is
-  /// missing or fails.
+  /// `service` is the program postgres_service.cc of stage 8. Throws std::runtime_error if a
+  /// program is missing or fails.
   explicit PostgresSystems(const std::string& service)
       : all_({{"primary", primary_port}, {"pgbouncer", free_port()}, {"octet", port}}) {
     // PostgreSQL won't run as root, so we have to make the folder accessible to another user.
@@ -184,7 +184,7 @@ void measure_analysis(const System& system, const std::string& file, Runs& runs)
 }  // namespace
 
 std::string compare_poolers(const Stage8& options) {
-  const PostgresSystems systems(options.service);
+  const PostgresSystems systems(options.postgres_service);
 
   std::map<std::pair<int, std::string>, Throughput> all;
   for (int round = 1; round <= options.rounds; ++round) {
@@ -213,7 +213,7 @@ std::string compare_poolers(const Stage8& options) {
 }
 
 std::string analyse_in_parallel(const Stage8& options) {
-  const PostgresSystems systems(options.service);
+  const PostgresSystems systems(options.postgres_service);
   const std::string file = write_file(systems.folder() / "analysis.sql", analysis);
 
   std::map<std::string, Runs> all;

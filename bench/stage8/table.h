@@ -9,10 +9,11 @@ namespace octet::bench {
 /// Options for the benchmarks of `./lab bench 8`.
 struct Stage8 {
   // Programs, in the release build.
-  std::string balancer;    // stage8-capstone/apps/demo/programs/balancer.cc
-  std::string service;     // stage8-capstone/apps/service/programs/service.cc
-  std::string kv_node;     // stage4-raft/apps/kv/programs/kv_node.cc, which the service needs
-  std::string kv_gateway;  // stage4-raft/apps/kv/programs/kv_gateway.cc
+  std::string balancer;          // stage8-capstone/apps/demo/programs/balancer.cc
+  std::string service;           // stage8-capstone/apps/service/programs/service.cc
+  std::string postgres_service;  // stage8-capstone/apps/postgres/programs/postgres_service.cc
+  std::string kv_node;           // stage4-raft/apps/kv/programs/kv_node.cc, which the service needs
+  std::string kv_gateway;        // stage4-raft/apps/kv/programs/kv_gateway.cc
   std::filesystem::path folder = ".";  // for temporary files, and pictures
   int rounds = 3;
   std::vector<int> clients = {50, 500};

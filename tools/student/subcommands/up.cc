@@ -107,8 +107,7 @@ Command stage_options(const Project& project, const Options& options) {
 /// Builds the service of a stage and everything that it runs on, and starts them.
 int up(const Project& project, const Options& options) {
   const StageFolder stage = resolve_stage(project, options.stage).stage;
-  const std::filesystem::path app = stage.folder / "apps/service";
-  if (!exists(app)) {
+  if (!exists(stage.folder / "apps/service")) {
     throw UsageError(fmt::format("stage {} has no service; ./lab run {} lists its demos",
                                  stage.number, stage.number));
   }
@@ -117,7 +116,11 @@ int up(const Project& project, const Options& options) {
     throw UsageError("--night needs the store of stage 4; leave out --database");
   }
 
-  install_packages(project, {app / ("packages-" + options.database + ".txt")});
+  const std::string program = options.database == "postgres" ? "postgres_service" : "service";
+  if (!contains(demos_of(stage), program)) {
+    throw UsageError("--database postgres needs part 8g, which this tree lacks");
+  }
+
   if (options.has_netns) install_packages(project, {"hosts.txt"});
   if (options.kind == SolutionKind::reference && options.database != "postgres") {
     check_reference(project, store_part(options));
@@ -126,7 +129,7 @@ int up(const Project& project, const Options& options) {
 
   const std::filesystem::path data = data_folder(project, options);
   Command command = {
-      build_borrowing_demo(project, stage, options.kind, options.on_reference, "service")};
+      build_borrowing_demo(project, stage, options.kind, options.on_reference, program)};
   add_words(command, {"--database", options.database});
   add_words(command, {"--data", options.database == "store" ? data : data / options.database});
   add_words(command, {"--receipts", project.state() / "receipts"});

@@ -10,7 +10,6 @@
 #include "runtime/contains.h"
 #include "runtime/storage/file_format.h"
 #include "runtime/storage/replace_file.h"
-#include "stage8-capstone/apps/postgres/layout.h"
 
 namespace octet::service::app {
 namespace {
@@ -62,8 +61,7 @@ void open_data_folder(const FleetConfig& config) {
   if (config.database != "postgres") return;
 
   std::vector<std::string> names = {"password", "primary"};
-  for (std::uint32_t id = 1; id <= postgres::Layout::servers; ++id) {
-    const std::string server = postgres::Layout().name_of(id);
+  for (const std::string server : {"database-1", "database-2", "database-3"}) {
     names.insert(names.end(), {server, server + ".log"});
   }
 

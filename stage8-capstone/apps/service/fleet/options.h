@@ -11,7 +11,7 @@
 
 namespace octet::service::app {
 
-/// The command line of programs/service.cc, whose `--help` describes each option.
+/// The result of command_line.cc. The program's `--help` describes each option.
 struct Options {
   // For the whole service.
   FleetConfig fleet;

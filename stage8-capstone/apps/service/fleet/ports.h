@@ -21,6 +21,7 @@ constexpr std::uint16_t inner_balancer = 18'020;  // shared by both
 constexpr Range providers{18'001}, frontends{18'011}, caches{18'091}, collectors{18'095};
 constexpr Range gateways{18'021}, gateway_peers{18'025};
 constexpr Range servers{18'031}, server_peers{18'035};
+constexpr std::uint16_t sql_balancer = 18'040;  // its tier takes the ports of the store
 constexpr Range store_clients{18'041}, store_client_peers{18'061}, store_client_controls{18'081};
 constexpr Range store_peers{18'051}, store_controls{18'071};
 constexpr Range shard_peers{18'141}, shard_controls{18'161};

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "runtime/tls/certificates.h"
-#include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
 #include "stage8-capstone/apps/service/fleet/ports.h"
+#include "stage8-capstone/apps/service/fleet/sql_database.h"
 
 namespace octet::service::app {
 namespace {
@@ -153,10 +153,7 @@ Server cache(const FleetConfig& config, int number) {
 /// leader on behalf of the application servers.
 Servers database(const FleetConfig& config) {
   if (config.database == "postgres") {
-    postgres::Layout layout;
-    layout.port = config.port(layout.port);
-    layout.prepare(config.data);
-    return postgres::members(layout);
+    return config.sql->prepare(config.data, config.port(ports::sql_balancer));
   }
 
   Servers all = replicas_of(config, 0);
@@ -202,7 +199,7 @@ Server box_office_node(const FleetConfig& config, const Tier& tier, int number) 
 /// Where an application server finds the database, in order of preference.
 Words databases_of(const FleetConfig& config, int server) {
   if (config.database == "postgres")
-    return {"--next", std::to_string(config.port(postgres::Layout().port))};
+    return {"--next", std::to_string(config.port(ports::sql_balancer))};
   Words words = {"--next"};
   for (int i = 0; i < store_clients.count; ++i) {
     const int client = 1 + (server - 1 + i) % store_clients.count;

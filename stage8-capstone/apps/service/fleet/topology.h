@@ -10,6 +10,8 @@
 /// runs it or a container does (container.h).
 namespace octet::service::app {
 
+class SqlDatabase;
+
 /// Maximum number of groups in the sharded store, limited by the space on the dashboard.
 constexpr std::uint32_t max_groups = 4;
 
@@ -32,7 +34,8 @@ struct FleetConfig {
   net::Address listen = net::loopback(8080);  // for browsers
   std::string secret;                         // for links beyond the loopback
   std::string algorithm;                      // of all balancers, or empty for their defaults
-  std::string database = "store";  // or "shards" or "postgres" (ignores kv_node and kv_gateway)
+  std::string database = "store";    // or "shards" or "postgres" (ignores kv_node and kv_gateway)
+  const SqlDatabase* sql = nullptr;  // required for "postgres"
 
   bool starts_servers = true;  // false if they are managed externally, as by Docker
   bool is_night_only = false;  // the servers never open the usual hall

@@ -10,6 +10,7 @@
 #include "runtime/text/untrusted_text.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/fleet/helper_process.h"
+#include "stage8-capstone/apps/service/fleet/sql_database.h"
 #include "stage8-capstone/apps/service/stages/4-raft/store.h"
 
 namespace octet::service::app {
@@ -85,11 +86,11 @@ asio::awaitable<StoreContents> read_store(asio::io_context& io, const Fleet& fle
   co_return contents;
 }
 
-void run_audit(const AuditOptions& options, const std::string& database) try {
+void run_audit(const AuditOptions& options, const FleetConfig& config) try {
   asio::io_context io(1);
   const auto keeps_running = asio::make_work_guard(io);
-  const std::unique_ptr<Store> store = database == "postgres"
-                                           ? make_sql_store(io, options.store.front())
+  const std::unique_ptr<Store> store = config.database == "postgres"
+                                           ? config.sql->connect(io, options.store.front())
                                            : make_raft_store(options.store);
   const auto read_key = [&](const std::string& key) {
     return block_on(io, get_with_retries(*store, key, std::chrono::seconds(options.timeout_s)));

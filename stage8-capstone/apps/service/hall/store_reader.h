@@ -24,7 +24,7 @@ struct AuditOptions {
   unsigned timeout_s = 0;  // for each key
 };
 
-/// The other side of read_store(). `database` is as in FleetConfig.
-void run_audit(const AuditOptions& options, const std::string& database);
+/// The other side of read_store().
+void run_audit(const AuditOptions& options, const FleetConfig& config);
 
 }  // namespace octet::service::app

@@ -8,6 +8,7 @@
 #include "runtime/http/server.h"
 #include "runtime/net/resolve.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/service/fleet/sql_database.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
 #include "stage8-capstone/apps/service/servers/frontend.h"
 #include "stage8-capstone/apps/service/servers/orderly_stop.h"
@@ -192,7 +193,8 @@ void run_application_server(const Options& options) {
   OrderLog log(io, log_options(options));
 
   const bool is_sql = options.fleet.database == "postgres";
-  auto store = is_sql ? make_sql_store(io, options.next.front()) : make_raft_store(options.next);
+  auto store =
+      is_sql ? options.fleet.sql->connect(io, options.next.front()) : make_raft_store(options.next);
   Tracer tracer(io, options.name, options.dashboard);
   ServerHost server(io, options.node, cores, std::move(store), options.payments, log, tracer);
 

@@ -4,17 +4,11 @@ find_package(ZLIB REQUIRED)
 add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc frontend_test.cc
   alerts_test.cc logs_test.cc store_test.cc tls_test.cc routing_test.cc order_log_test.cc view_counts_test.cc
   books_test.cc verdict_test.cc tracing_test.cc
-  LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json ZLIB::ZLIB
+  LIBRARIES app_service stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json ZLIB::ZLIB
   LABELS reference)
 
-add_unit_tests(stored_data_test stored_data_test.cc LIBRARIES app_service app_postgres stage8_reference LABELS reference)
+add_unit_tests(stored_data_test stored_data_test.cc LIBRARIES app_service stage8_reference LABELS reference)
 target_compile_definitions(stored_data_test PRIVATE OCTET_FIXTURES="${CMAKE_CURRENT_SOURCE_DIR}/fixtures")
-
-add_executable(databases_test databases_test.cc)
-target_link_libraries(databases_test PRIVATE app_service app_postgres stage8_reference octet_process octet_strict fmt::fmt GTest::gtest)
-target_compile_definitions(databases_test PRIVATE OCTET_DRIVERS="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/postgres/tests/drivers.py")
-add_dependencies(databases_test demo_8_service_reference)
-add_program_test(Databases COMMAND databases_test $<TARGET_FILE:demo_8_service_reference> LABELS reference)
 
 # Built by ./lab test service, since it requires a browser.
 add_executable(visit_service EXCLUDE_FROM_ALL visit.cc)
@@ -23,7 +17,7 @@ target_link_libraries(visit_service PRIVATE octet_http octet_process octet_stric
 # Also built by ./lab test service, since it needs exclusive use of the service's ports.
 add_executable(shards_trial EXCLUDE_FROM_ALL shards_trial.cc)
 target_link_libraries(shards_trial
-  PRIVATE app_service app_postgres stage8_reference octet_strict fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE app_service stage8_reference octet_strict fmt::fmt nlohmann_json::nlohmann_json)
 add_dependencies(shards_trial demo_8_service_reference demo_5_shards_node_reference demo_5_shards_gateway_reference)
 target_compile_definitions(shards_trial PRIVATE
   OCTET_SERVICE="$<TARGET_FILE:demo_8_service_reference>"
@@ -40,7 +34,7 @@ set(service_programs
 function(add_service_trial name)
   add_executable(${name} EXCLUDE_FROM_ALL ${name}.cc running_service.cc)
   target_link_libraries(${name} PRIVATE
-    app_service app_postgres stage8_reference octet_strict fmt::fmt nlohmann_json::nlohmann_json GTest::gtest_main)
+    app_service stage8_reference octet_strict fmt::fmt nlohmann_json::nlohmann_json GTest::gtest_main)
   define_programs(${name} ${service_programs} ${ARGN})
 endfunction()
 

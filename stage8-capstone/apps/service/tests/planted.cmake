@@ -71,15 +71,15 @@ add_planted(audience MUTANT 740_adds_when_it_merges PARTS 7a 7b HEADER nodes SOU
 
 # The clock runs inside the servers.
 add_planted(clock MUTANT 961_lazy_clocks_ignore_messages PARTS 2a HEADER nodes
-  SOURCE ../programs/service.cc LIBRARIES service_clock app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
+  SOURCE ../programs/service.cc LIBRARIES service_clock app_service stage8_reference CLI11::CLI11 fmt::fmt)
 
 add_executable(planted_exception EXCLUDE_FROM_ALL ../programs/service.cc throwing_clock.cc)
 set_target_properties(planted_exception PROPERTIES UNITY_BUILD OFF)
-target_link_libraries(planted_exception PRIVATE app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
+target_link_libraries(planted_exception PRIVATE app_service stage8_reference CLI11::CLI11 fmt::fmt)
 
 # The ring and the box office run inside the servers too.
 set(in_the_service HEADER nodes
-  SOURCE ../programs/service.cc LIBRARIES app_service app_postgres stage8_reference CLI11::CLI11 fmt::fmt)
+  SOURCE ../programs/service.cc LIBRARIES app_service stage8_reference CLI11::CLI11 fmt::fmt)
 add_planted(ring MUTANT 127_tokens_on_half_of_the_ring PARTS 3a OVERRIDES placement ${in_the_service})
 add_planted(office MUTANT 1109_a_key_for_each_request 1129_assumes_that_its_claim_wins PARTS 8k OVERRIDES box-office
   ${in_the_service} demo_8_service_reference.earlier)

@@ -9,7 +9,6 @@
 #include "runtime/storage/file_disk.h"
 #include "runtime/storage/first_members.h"
 #include "runtime/temporary_folder.h"
-#include "stage8-capstone/apps/postgres/layout.h"
 #include "stage8-capstone/apps/service/fleet/data_folder.h"
 #include "stage8-capstone/apps/service/stages/1-sockets/log_file.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/ledger.h"
@@ -94,11 +93,10 @@ TEST(StoredData, ThePostgresFolderOf52IsFoundAgain) {
   create_directories(data.config.data / "database-2/base");
 
   open_data_folder(data.config);
-  postgres::Layout layout;
-  layout.folder = data.config.data / "postgres";
-  EXPECT_EQ(layout.password() + "\n", password);
-  EXPECT_EQ(layout.primary(), NodeId{2});
-  EXPECT_TRUE(exists(layout.folder / "database-2/base"));
+  const std::filesystem::path folder = data.config.data / "postgres";
+  EXPECT_EQ(read_file(folder / "password"), password);
+  EXPECT_EQ(read_file(folder / "primary"), "2\n");
+  EXPECT_TRUE(exists(folder / "database-2/base"));
 }
 
 TEST(StoredData, BothHalvesOfALogOf53AreKept) {

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <asio/awaitable.hpp>
-#include <asio/io_context.hpp>
 #include <memory>
 #include <vector>
 
@@ -21,8 +20,5 @@ class Store {
 
 /// Accesses the store of stage 4 or part 5h through the Redis port of any of its clients.
 std::unique_ptr<Store> make_raft_store(const std::vector<net::Address>& clients);
-
-/// Uses the table `store` in the PostgreSQL database at `at`, creating the table on first use.
-std::unique_ptr<Store> make_sql_store(asio::io_context& io, const net::Address& at);
 
 }  // namespace octet::service::app

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/service/electives/postgres/database_tier.h"
+#include "stage8-capstone/apps/postgres/database_tier.h"
 
 #include <CLI/CLI.hpp>
 #include <asio/io_context.hpp>
@@ -41,19 +41,6 @@ http::Response page_of_databases(const std::vector<ServerStatus>& servers) {
   return metrics_page(all);
 }
 
-void run_tier(const std::filesystem::path& data, Layout layout) {
-  layout.prepare(data);
-  std::list<ChildProcess> processes;
-  for (const Server& member : members(layout)) processes.emplace_back(Launch{member.command});
-
-  asio::io_context io;
-  run_until_stopped(io);
-
-  for (const auto& process : processes) signal_children(process.pid(), SIGKILL);
-}
-
-}  // namespace
-
 std::vector<Server> members(const Layout& layout) {
   std::vector<Server> all;
   for (std::uint32_t id = 1; id <= Layout::servers; ++id) {
@@ -77,7 +64,28 @@ std::vector<Server> members(const Layout& layout) {
   return all;
 }
 
-std::function<bool()> add_commands(CLI::App& app) {
+void run_tier(const std::filesystem::path& data, Layout layout) {
+  layout.prepare(data);
+  std::list<ChildProcess> processes;
+  for (const Server& member : members(layout)) processes.emplace_back(Launch{member.command});
+
+  asio::io_context io;
+  run_until_stopped(io);
+
+  for (const auto& process : processes) signal_children(process.pid(), SIGKILL);
+}
+
+}  // namespace
+
+std::vector<Server> DatabaseTier::prepare(const std::filesystem::path& data,
+                                          std::uint16_t port) const {
+  Layout layout;
+  layout.port = port;
+  layout.prepare(data);
+  return members(layout);
+}
+
+std::function<bool()> DatabaseTier::add_commands(CLI::App& app) const {
   struct Options {
     Layout layout;
     net::Address listen = net::loopback(layout.port);

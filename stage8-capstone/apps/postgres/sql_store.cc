@@ -3,9 +3,9 @@
 #include <string>
 
 #include "stage8-capstone/apps/postgres/client.h"
-#include "stage8-capstone/apps/service/stages/4-raft/store.h"
+#include "stage8-capstone/apps/postgres/database_tier.h"
 
-namespace octet::service::app {
+namespace octet::service::app::postgres {
 namespace {
 
 /// The advisory lock prevents two servers from creating the table concurrently.
@@ -30,7 +30,7 @@ std::string from_bytea(const std::string& text) {
 
 struct Query {
   std::string sql;
-  postgres::Values values;
+  Values values;
 };
 
 struct ToQuery {
@@ -61,13 +61,13 @@ class SqlStore final : public Store {
       : database_(io, fmt::format("host={} port={} user=notes dbname=notes", at.host, at.port)) {}
 
   asio::awaitable<kv::Result> execute(kv::Operation operation) override {
-    const postgres::Values none;
+    const Values none;
     if (!has_table_) co_await database_.query(create_table, none);
     has_table_ = true;
 
     Query query = std::visit(ToQuery(), operation);
     for (std::string& value : query.values) value = to_bytea(value);
-    const postgres::Rows rows = co_await database_.query(query.sql.c_str(), query.values);
+    const Rows rows = co_await database_.query(query.sql.c_str(), query.values);
 
     if (std::holds_alternative<kv::Cas>(operation)) co_return kv::Swapped{!rows.empty()};
     if (!std::holds_alternative<kv::Get>(operation)) co_return kv::Stored{};
@@ -75,14 +75,14 @@ class SqlStore final : public Store {
   }
 
  private:
-  postgres::Client database_;
+  Client database_;
   bool has_table_ = false;
 };
 
 }  // namespace
 
-std::unique_ptr<Store> make_sql_store(asio::io_context& io, const net::Address& at) {
+std::unique_ptr<Store> DatabaseTier::connect(asio::io_context& io, const net::Address& at) const {
   return std::make_unique<SqlStore>(io, at);
 }
 
-}  // namespace octet::service::app
+}  // namespace octet::service::app::postgres

@@ -15,8 +15,8 @@
 #include "runtime/process/child_process.h"
 #include "runtime/temporary_folder.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/postgres/database_tier.h"
 #include "stage8-capstone/apps/postgres/layout.h"
-#include "stage8-capstone/apps/service/stages/4-raft/store.h"
 
 namespace octet::service {
 namespace {
@@ -115,7 +115,7 @@ TEST(Databases, SettingsStayInTheirSession) {
 TEST(Databases, ATableBehavesLikeTheReplicatedStore) {
   using namespace std::string_literals;
   asio::io_context io(1);
-  const auto store = app::make_sql_store(io, net::loopback(port));
+  const auto store = app::postgres::DatabaseTier().connect(io, net::loopback(port));
 
   const std::string key = "\0\xff"s;
   const std::vector<std::pair<kv::Operation, kv::Result>> history = {
