@@ -1,5 +1,5 @@
 # ./lab hint only reads the catalogs, so it doesn't wait for the rest.
-add_library(octet_catalog_reader STATIC catalog.cc)
+add_library(octet_catalog_reader STATIC catalog.cc entries.cc)
 target_include_directories(octet_catalog_reader PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_catalog_reader PRIVATE octet_strict fmt::fmt)
 

@@ -146,9 +146,11 @@ std::string without_assertions(std::string_view source) {
   return fmt::to_string(fmt::join(lines_without_assertions(source), "\n"));
 }
 
-Sources apply_variant(const Variant& variant, const Sources& sources, Comments comments) {
+Sources apply_variant(const Variant& variant, const Sources& sources, EditOptions options) {
   std::map<std::string, Lines> files;
-  for (const auto& [name, text] : sources) files[name] = lines_without_assertions(text);
+  for (const auto& [name, text] : sources) {
+    files[name] = options.keeps_assertions ? split(text, '\n') : lines_without_assertions(text);
+  }
 
   std::string includes;
   std::map<std::string, Changes> changes;
@@ -163,7 +165,7 @@ Sources apply_variant(const Variant& variant, const Sources& sources, Comments c
 
   Sources result;
   for (auto& [file, changed] : changes) {
-    if (comments == Comments::removed) changed.remove_comments_above(files[file]);
+    if (options.removes_comments) changed.remove_comments_above(files[file]);
     result[file] = fmt::format("{}{}", includes, fmt::join(changed.applied_to(files[file]), "\n"));
   }
   return result;

@@ -16,35 +16,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using Kind = EditLine::Kind;
-
-constexpr std::string_view heading = "## ";
 constexpr std::string_view must_fail = "Must fail:";
 constexpr std::string_view capped = "Capped:";
 constexpr int first_alternative_number = 10'000;  // above the number of every mutant
-
-EditLine parse_edit_line(const std::string& line) {
-  if (line == "...") return {Kind::skip, {}};
-  if (line == "-...") return {Kind::cut, {}};
-  const std::string text(code_of(line.empty() ? line : line.substr(1)));
-  if (line.empty() || line[0] == ' ') return {Kind::keep, text, indentation_of(line)};
-  if (line[0] == '-') return {Kind::remove, text, indentation_of(line.substr(1)) + 1};
-  if (line[0] == '+') return {Kind::add, line.substr(1)};
-
-  throw std::runtime_error("each line of a diff must begin with a space, '-', '+' or \"...\"");
-}
-
-/// Parses one line inside a fenced diff block.
-void read_diff(const std::string& line, Variant& variant) {
-  if (line == "@@") {
-    variant.edits.emplace_back();
-  } else {
-    EditLine parsed = parse_edit_line(line);
-    const bool is_blank =
-        (parsed.kind == Kind::keep || parsed.kind == Kind::remove) && parsed.text.empty();
-    if (!is_blank) variant.edits.back().push_back(std::move(parsed));
-  }
-}
 
 /// Parses one line of a variant's description or claims.
 void read_text(std::string_view line, Variant& variant) {
@@ -81,31 +55,23 @@ int Variant::number() const {
   return std::stoi(name) + (is_alternative ? first_alternative_number : 0);
 }
 
+Variant variant_of(const Entry& entry) {
+  Variant variant{.name = entry.heading, .edits = entry.edits};
+  for (const std::string& line : entry.text) read_text(line, variant);
+  return variant;
+}
+
 std::vector<Variant> parse_catalog(std::string_view text) {
+  const CatalogPage page = parse_page(text);
   std::vector<Variant> variants;
-  bool in_diff = false;
-  int number = 0;
-  for (const std::string& line : split(text, '\n')) {
-    ++number;
+  for (const Entry& entry : page.entries) {
     try {
-      if (in_diff) {
-        in_diff = line != "```";
-        if (in_diff) read_diff(line, variants.back());
-      } else if (line.starts_with(heading)) {
-        variants.push_back({.name = std::string(trim(line.substr(heading.size())))});
-        if (!std::isdigit(static_cast<unsigned char>(variants.back().name[0]))) {
-          throw std::runtime_error("a variant's name must begin with its number");
-        }
-      } else if (variants.empty()) {
-        continue;  // skip the introduction
-      } else if (line == "```diff") {
-        in_diff = true;
-        variants.back().edits.emplace_back();
-      } else {
-        read_text(trim(line), variants.back());
+      if (!std::isdigit(static_cast<unsigned char>(entry.heading[0]))) {
+        throw std::runtime_error("a variant's name must begin with its number");
       }
-    } catch (const std::exception& problem) {
-      throw std::runtime_error(fmt::format("line {}: {}", number, problem.what()));
+      variants.push_back(variant_of(entry));
+    } catch (const std::runtime_error& problem) {
+      throw std::runtime_error(fmt::format("line {}: {}", entry.line, problem.what()));
     }
   }
   return variants;

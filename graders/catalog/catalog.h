@@ -1,12 +1,13 @@
 #pragma once
 
-#include <cstddef>
 #include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "graders/catalog/entries.h"
 
 /// Parses the catalogs of variants that we use to test a stage's graders. A mutant adds a bug to
 /// the reference that the tests must catch, whereas an alternative is a correct design that they
@@ -27,16 +28,6 @@ namespace octet::variants {
 /// File contents, keyed by the path relative to the reference ("election/raft.cc").
 using Sources = std::map<std::string, std::string>;
 
-struct EditLine {
-  enum class Kind { keep, remove, add, skip, cut };  // ' ', '-', '+', "..." and "-..."
-  Kind kind = Kind::keep;
-  std::string text;
-  std::ptrdiff_t indentation = 0;
-};
-
-/// One hunk of a diff against the reference.
-using Edit = std::vector<EditLine>;
-
 struct Variant {
   std::string name;                         // "112_one_heartbeat"
   std::string description = {};             // what is wrong, or unusual
@@ -54,6 +45,10 @@ struct Variant {
   int number() const;
 };
 
+/// Reads an entry's description, claims and diff, leaving `part` empty. Throws std::runtime_error
+/// if a claim is malformed.
+Variant variant_of(const Entry& entry);
+
 /// Throws std::runtime_error with a line number if the catalog is malformed.
 std::vector<Variant> parse_catalog(std::string_view text);
 
@@ -68,13 +63,14 @@ std::vector<Variant> read_catalogs(const std::filesystem::path& grader);
 /// hide a gap in the grader.
 std::string without_assertions(std::string_view source);
 
-/// What happens to the comment directly above a line that an edit removes.
-enum class Comments { kept, removed };
+struct EditOptions {
+  bool removes_comments = false;  // a comment directly above a removed line goes with that line
+  bool keeps_assertions = false;  // otherwise we match and return files without_assertions()
+};
 
-/// Applies the variant's edits and returns the changed files, with assertions removed. Matching
-/// ignores comments and indentation (except that of closing braces), and prefers the folder of the
-/// variant's part. Throws std::runtime_error unless each edit matches exactly one location.
-Sources apply_variant(const Variant& variant, const Sources& sources,
-                      Comments comments = Comments::kept);
+/// Applies the variant's edits and returns the changed files. Matching ignores comments and
+/// indentation (except that of closing braces), and prefers the folder of the variant's part.
+/// Throws std::runtime_error unless each edit matches exactly one location.
+Sources apply_variant(const Variant& variant, const Sources& sources, EditOptions options = {});
 
 }  // namespace octet::variants

@@ -15,81 +15,46 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The lines under one heading, or those before the first heading.
-struct Section {
-  std::string heading = {};
-  Lines lines = {};
+CatalogPage read_page(const fs::path& folder) try {
+  return parse_page(read_file(folder / checkpoints_file));
+} catch (const std::runtime_error& problem) {
+  throw std::runtime_error(
+      fmt::format("{}/{}: {}", folder.filename().string(), checkpoints_file, problem.what()));
+}
 
-  /// Returns the items after each `label`. A list continues below a line that ends with a comma.
-  Lines list(std::string_view label) const {
-    Lines items;
-    bool continues = false;
-    for (std::string_view line : lines) {
-      if (line.starts_with(label)) {
-        line.remove_prefix(label.size());
-      } else if (!continues) {
-        continue;
-      }
-
-      continues = trim(line).ends_with(',');
-      for (const std::string& item : split(line, ',')) {
-        if (!trim(item).empty()) items.emplace_back(trim(item));
-      }
-    }
-    return items;
-  }
-
-  /// Reads the section as an entry of an ordinary catalog.
-  Variant variant(const fs::path& folder) const {
-    std::string text = "## 0\n";
-    for (const std::string& line : lines) text += line + '\n';
-
-    Variant variant = parse_catalog(text).front();
-    variant.part = folder.filename();
-    return variant;
-  }
-};
-
-std::vector<Section> read_sections(const fs::path& folder) {
-  constexpr std::string_view heading = "## ";
-  std::vector<Section> sections(1);
-  for (const std::string& line : split(read_file(folder / checkpoints_file), '\n')) {
-    if (line.starts_with(heading)) {
-      sections.push_back({.heading = line.substr(heading.size())});
-    } else {
-      sections.back().lines.push_back(line);
-    }
-  }
-  return sections;
+Variant variant_in(const fs::path& folder, const Entry& entry) {
+  Variant variant = variant_of(entry);
+  variant.part = folder.filename();
+  return variant;
 }
 
 /// Returns the folder of the part that continues this part's code, or an empty path.
 fs::path successor_of(const fs::path& folder) {
-  const Lines named = read_sections(folder).front().list("Followed by:");
+  const Lines named = read_page(folder).introduction.list("Followed by:");
   return named.empty() ? fs::path() : folder.parent_path() / named.front();
 }
 
 /// Takes one step back from the checkpoint `next`.
-Checkpoint checkpoint_before(const Checkpoint& next, int step, const Section& section,
+Checkpoint checkpoint_before(const Checkpoint& next, int step, const Entry& entry,
                              const fs::path& folder) {
   Checkpoint checkpoint{
       .step = step,
-      .sources = with_variant(section.variant(folder), next.sources, Comments::removed),
+      .sources = with_variant(variant_in(folder, entry), next.sources, {.removes_comments = true}),
       .unwritten = next.unwritten,
-      .catches = section.list("Catches:")};
-  for (const std::string& name : section.list("Unwritten:")) {
+      .catches = entry.list("Catches:")};
+  for (const std::string& name : entry.list("Unwritten:")) {
     leave_unwritten(name, checkpoint.sources);
     checkpoint.unwritten.push_back(name);
   }
   return checkpoint;
 }
 
-/// Adds a section to the checkpoints that have been read so far, which end with the earliest step.
-void add_section(const Section& section, const fs::path& folder, const Checkpoint& after_all,
-                 std::vector<Checkpoint>& checkpoints) {
+/// Adds an entry to the checkpoints that have been read so far, which end with the earliest step.
+void add_entry(const Entry& entry, const fs::path& folder, const Checkpoint& after_all,
+               std::vector<Checkpoint>& checkpoints) {
   static const std::regex heading(R"(Step ([1-9])(?:: (\w+))?)");
   std::smatch found;
-  if (!std::regex_match(section.heading, found, heading)) {
+  if (!std::regex_match(entry.heading, found, heading)) {
     throw std::runtime_error(R"(a heading must look like "Step 3" or "Step 3: name_of_a_mistake")");
   }
   const int step = std::stoi(found[1]);
@@ -98,7 +63,7 @@ void add_section(const Section& section, const fs::path& folder, const Checkpoin
     if (checkpoints.empty() || checkpoints.back().step != step) {
       throw std::runtime_error("a mistake must follow the checkpoint of its step");
     }
-    checkpoints.back().mistakes.push_back(section.variant(folder));
+    checkpoints.back().mistakes.push_back(variant_in(folder, entry));
     checkpoints.back().mistakes.back().name = found[2];
     return;
   }
@@ -107,20 +72,20 @@ void add_section(const Section& section, const fs::path& folder, const Checkpoin
     throw std::runtime_error("the steps must count down, from the last one to step 1");
   }
   const Checkpoint& next = checkpoints.empty() ? after_all : checkpoints.back();
-  checkpoints.push_back(checkpoint_before(next, step, section, folder));
+  checkpoints.push_back(checkpoint_before(next, step, entry, folder));
 }
 
 /// Returns a part's own checkpoints, starting with the last step. `after_all` is the code that its
 /// first entry applies to.
 std::vector<Checkpoint> count_down(const fs::path& folder, const Checkpoint& after_all) {
   std::vector<Checkpoint> checkpoints;
-  for (const Section& section : read_sections(folder)) {
-    if (section.heading.empty()) continue;
+  const CatalogPage page = read_page(folder);
+  for (const Entry& entry : page.entries) {
     try {
-      add_section(section, folder, after_all, checkpoints);
+      add_entry(entry, folder, after_all, checkpoints);
     } catch (const std::runtime_error& problem) {
       throw std::runtime_error(fmt::format("{}/{}, {}: {}", folder.filename().string(),
-                                           checkpoints_file, section.heading, problem.what()));
+                                           checkpoints_file, entry.heading, problem.what()));
     }
   }
 
@@ -153,8 +118,8 @@ std::vector<Checkpoint> read_checkpoints(const fs::path& folder, const Sources& 
   return checkpoints;
 }
 
-Sources with_variant(const Variant& variant, const Sources& sources, Comments comments) {
-  Sources all = apply_variant(variant, sources, comments);
+Sources with_variant(const Variant& variant, const Sources& sources, EditOptions options) {
+  Sources all = apply_variant(variant, sources, options);
   all.insert(sources.begin(), sources.end());
   return all;
 }

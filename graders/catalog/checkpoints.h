@@ -41,7 +41,6 @@ std::vector<Checkpoint> read_checkpoints(const std::filesystem::path& folder,
                                          const Sources& finished);
 
 /// Like apply_variant(), but also returns the files that stay the same.
-Sources with_variant(const Variant& variant, const Sources& sources,
-                     Comments comments = Comments::kept);
+Sources with_variant(const Variant& variant, const Sources& sources, EditOptions options = {});
 
 }  // namespace octet::variants

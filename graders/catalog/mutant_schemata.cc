@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <optional>
 #include <regex>
 #include <set>
 #include <stdexcept>
@@ -19,6 +20,13 @@ namespace {
 using source::Declaration;
 using source::Tokens;
 
+/// The alternatives of an alias such as `std::variant<Ping, Pong>`, or a constructor's
+/// initializers.
+struct List {
+  std::string owner;  // the rest of the declaration, qualified by the enclosing scopes
+  std::set<std::string> items;
+};
+
 /// A declaration, or the opening or closing of a namespace or class.
 struct Piece {
   Declaration::Kind kind = Declaration::Kind::other;
@@ -28,6 +36,7 @@ struct Piece {
   std::string body = {};
   std::map<int, std::string> bodies = {};  // replacement bodies, by variant number
   bool can_be_unwritten = false;
+  std::optional<List> list = {};
 };
 
 /// Removes whitespace and parameter names, so that "on(const Vote& vote, Context& ctx)" becomes
@@ -44,7 +53,32 @@ std::string signature(Tokens code) {
   return text;
 }
 
-Piece function_piece(const Declaration& function) {
+/// Splits `code` at the commas outside of brackets.
+std::set<std::string> items_of(Tokens code) {
+  std::set<std::string> items;
+  while (!code.empty()) {
+    const std::size_t comma = source::find(code, ",");
+    items.insert(signature(code.first(comma)));
+    code = code.subspan(std::min(comma + 1, code.size()));
+  }
+  return items;
+}
+
+/// Every function has this list, but only that of a constructor can have items.
+List initializers_of(Tokens head, const std::string& scope) {
+  const std::size_t colon = source::find(head, ":");
+  return {scope + signature(head.first(colon)),
+          items_of(head.subspan(std::min(colon + 1, head.size())))};
+}
+
+std::optional<List> alternatives_of(Tokens head, const std::string& scope) {
+  const std::size_t opening = source::find(head, "<");
+  if (opening == head.size() || head.front().text != "using") return std::nullopt;
+  return List{scope + signature(head.first(opening)),
+              items_of(head.first(head.size() - 1).subspan(opening + 1))};
+}
+
+Piece function_piece(const Declaration& function, const std::string& scope) {
   const auto name = static_cast<std::size_t>(function.name.data() - function.head.data());
   const Tokens rest = function.head.subspan(name);
   return {.kind = Declaration::Kind::function,
@@ -52,15 +86,16 @@ Piece function_piece(const Declaration& function) {
           .key = signature(function.head) + "{",
           .name = signature(rest.first(after(rest, function.name.size()))),
           .body = std::string(spelling(function.body)),
-          .can_be_unwritten = can_be_unwritten(function)};
+          .can_be_unwritten = can_be_unwritten(function),
+          .list = initializers_of(function.head, scope)};
 }
 
-void split_pieces(Tokens code, std::vector<Piece>& pieces) {
+void split_pieces(Tokens code, const std::string& scope, std::vector<Piece>& pieces) {
   for (const Declaration& each : source::declarations_of(code)) {
     const std::string head(spelling(each.head));
     const std::string name(spelling(each.name));
     if (each.kind == Declaration::Kind::function) {
-      pieces.push_back(function_piece(each));
+      pieces.push_back(function_piece(each, scope));
     } else if (each.kind == Declaration::Kind::value) {
       pieces.push_back({.kind = Declaration::Kind::value,
                         .text = head,
@@ -69,19 +104,20 @@ void split_pieces(Tokens code, std::vector<Piece>& pieces) {
                         .body = std::string(spelling(each.body))});
     } else if (each.kind == Declaration::Kind::name_space || each.kind == Declaration::Kind::type) {
       pieces.push_back({.text = head + " {", .key = head});
-      split_pieces(each.body, pieces);
+      split_pieces(each.body, scope + name + "::", pieces);
       const std::string end = each.kind == Declaration::Kind::type ? "};" : "}";
       pieces.push_back({.text = end, .key = end});
     } else {
       const std::string all(spelling(each.all));
-      pieces.push_back({.text = all, .key = all, .name = name});
+      pieces.push_back(
+          {.text = all, .key = all, .name = name, .list = alternatives_of(each.head, scope)});
     }
   }
 }
 
 std::vector<Piece> split_pieces(std::string_view source) {
   std::vector<Piece> pieces;
-  split_pieces(source::tokens_of(source), pieces);
+  split_pieces(source::tokens_of(source), "", pieces);
   return pieces;
 }
 
@@ -142,23 +178,14 @@ std::string value(const Piece& piece) {
   return text + fmt::format("({});\n", piece.body);
 }
 
-bool is_subsequence(std::string_view part, std::string_view whole) {
-  for (const char each : whole) {
-    if (part.starts_with(each)) part.remove_prefix(1);
-  }
-  return part.empty();
-}
-
 /// Restores the original's version of each alias or initializer list from which `changed` has only
-/// dropped something. The extra message types or members do no harm, as no one uses them.
+/// dropped items. The extra message types or members do no harm, as no one uses them.
 void restore_shortened(const std::vector<Piece>& original, std::vector<Piece>& changed) {
   for (Piece& piece : changed) {
-    const bool is_list =
-        piece.kind == Declaration::Kind::function || piece.key.starts_with("using");
-    if (!is_list || std::ranges::find(original, piece.key, &Piece::key) != original.end()) continue;
-
+    if (!piece.list) continue;
     const auto longer = std::ranges::find_if(original, [&](const Piece& each) {
-      return each.name == piece.name && is_subsequence(piece.key, each.key);
+      return each.list && each.list->owner == piece.list->owner && each.key != piece.key &&
+             std::ranges::includes(each.list->items, piece.list->items);
     });
     if (longer == original.end()) continue;
     piece.key = longer->key;

@@ -15,7 +15,7 @@
 #include "graders/catalog/mutant_schemata.h"
 #include "runtime/read_file.h"
 
-// write_schemata [--only=NUMBER,...] STAGE OUT CATALOG... merges the variants from the catalogs
+// write_schemata [--only=VARIANT,...] STAGE OUT CATALOG... merges the variants from the catalogs
 // into a copy of the stage's reference in OUT, leaving unchanged files untouched to avoid
 // recompiling them.
 
@@ -68,14 +68,15 @@ int write_schemata(const fs::path& stage, const fs::path& into,
   return failures;
 }
 
-/// Returns the variants whose numbers are in a comma-separated list, which can be empty.
-std::vector<Variant> with_numbers(const std::vector<Variant>& variants,
-                                  const std::string& numbers) {
+/// Returns the variants whose numbers or names are in a comma-separated list, which can be empty.
+std::vector<Variant> listed_in(const std::vector<Variant>& variants, const std::string& words) {
   std::vector<Variant> selected;
-  std::istringstream list(numbers);
-  for (std::string number; std::getline(list, number, ',');) {
-    const auto found = std::ranges::find(variants, std::stoi(number), &Variant::number);
-    if (found == variants.end()) throw std::runtime_error("there is no variant " + number);
+  std::istringstream list(words);
+  for (std::string word; std::getline(list, word, ',');) {
+    const auto found = std::ranges::find_if(variants, [&](const Variant& variant) {
+      return word == variant.name || word == std::to_string(variant.number());
+    });
+    if (found == variants.end()) throw std::runtime_error("there is no variant " + word);
     selected.push_back(*found);
   }
   return selected;
@@ -89,14 +90,14 @@ int run(std::span<const std::string> arguments) {
     arguments = arguments.subspan(1);
   }
   if (arguments.size() < 3) {
-    throw std::runtime_error("usage: write_schemata [--only=NUMBER,...] STAGE OUT CATALOG...");
+    throw std::runtime_error("usage: write_schemata [--only=VARIANT,...] STAGE OUT CATALOG...");
   }
 
   std::vector<Variant> variants;
   for (const std::string& catalog : arguments.subspan(2)) {
     std::ranges::move(read_catalog(catalog), std::back_inserter(variants));
   }
-  if (only) variants = with_numbers(variants, *only);
+  if (only) variants = listed_in(variants, *only);
   return write_schemata(arguments[0], arguments[1], variants) == 0 ? 0 : 1;
 }
 

@@ -44,6 +44,13 @@ TEST(Catalog, HasANameASentenceAndTestsForEachVariant) {
   EXPECT_EQ(variants[1].number(), 113);
 }
 
+TEST(Catalog, CanKeepAssertionsAndEditThem) {
+  const Sources checked = {{"a.cc", "OCTET_CHECK(x, \"one\");\nOCTET_CHECK(y, \"two\");\nb();"}};
+  const Variant variant = with("- OCTET_CHECK(y, \"two\");\n");
+  EXPECT_EQ(apply_variant(variant, checked, {.keeps_assertions = true}).at("a.cc"),
+            "OCTET_CHECK(x, \"one\");\nb();");
+}
+
 TEST(Catalog, NamesTheLineThatItCannotRead) {
   const std::string error =
       error_of<std::runtime_error>([&] { parse_catalog("## 1_a\n```diff\n?\n```\n"); });

@@ -89,6 +89,15 @@ TEST(Checkpoints, CanShortenAnAliasButNotChangeIt) {
       make_schema_of_unfinished(finished, {{1, "using Message = std::variant<Ping>;\n"}}));
   EXPECT_THROW(make_schema_of_unfinished(finished, {{1, "using Message = Quit;\n"}}),
                std::runtime_error);
+  EXPECT_THROW(make_schema_of_unfinished(finished, {{1, "using Message = std::variant<Pin>;\n"}}),
+               std::runtime_error);
+}
+
+TEST(Checkpoints, CanDropAnInitializerButNotChangeIt) {
+  const std::string finished = "Log::Log(int n) : size_(n + 1), end_(n) {}\n";
+  EXPECT_NO_THROW(make_schema_of_unfinished(finished, {{1, "Log::Log(int n) : end_(n) {}\n"}}));
+  EXPECT_THROW(make_schema_of_unfinished(finished, {{1, "Log::Log(int n) : size_(n) {}\n"}}),
+               std::runtime_error);
 }
 
 }  // namespace

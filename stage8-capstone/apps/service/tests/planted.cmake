@@ -11,23 +11,8 @@ function(add_planted name)
   read_part(${id} STAGE FOLDER)
   get_filename_component(stage_name ${part_stage} NAME)
   set(schemata ${CMAKE_CURRENT_BINARY_DIR}/planted/${name})
-
-  # Copy the mutants into a catalog of their own, since compiling all of the others would take minutes.
   set(catalog ${CMAKE_SOURCE_DIR}/graders/${stage_name}/${part_folder}/mutants.md)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${catalog})
-  file(READ ${catalog} entries)
-  set(chosen)
-  foreach(mutant IN LISTS PLANTED_MUTANT)
-    string(FIND "${entries}" "## ${mutant}\n" begin)
-    if(begin EQUAL -1)
-      message(FATAL_ERROR "${catalog} no longer has the mutant ${mutant}")
-    endif()
-    string(SUBSTRING "${entries}" ${begin} -1 entry)
-    string(FIND "${entry}" "\n## " length)
-    string(SUBSTRING "${entry}" 0 ${length} entry)
-    string(APPEND chosen "${entry}\n")
-  endforeach()
-  file(CONFIGURE OUTPUT ${schemata}-catalog/mutants.md CONTENT "@chosen@" @ONLY)
+  list(JOIN PLANTED_MUTANT , mutants)
 
   set(originals)
   set(adapters)
@@ -44,8 +29,8 @@ function(add_planted name)
   string(REPLACE ${part_stage}/reference ${schemata} copies "${originals}")
   add_custom_command(
     OUTPUT ${copies}
-    COMMAND write_schemata ${part_stage} ${schemata} ${schemata}-catalog/mutants.md
-    DEPENDS write_schemata ${originals} ${schemata}-catalog/mutants.md
+    COMMAND write_schemata --only=${mutants} ${part_stage} ${schemata} ${catalog}
+    DEPENDS write_schemata ${originals} ${catalog}
     COMMENT "Planting ${PLANTED_MUTANT}"
     VERBATIM)
 
