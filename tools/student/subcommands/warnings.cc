@@ -8,13 +8,13 @@
 #include <regex>
 #include <set>
 
-#include "graders/harness/source/moves.h"
 #include "runtime/read_file.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/project/sources.h"
 #include "tools/shared/submission/classes.h"
+#include "tools/student/subcommands/moves.h"
 
 namespace octet::lab {
 namespace {

@@ -1,4 +1,4 @@
-#include "graders/harness/source/moves.h"
+#include "tools/student/subcommands/moves.h"
 
 #include <algorithm>
 #include <set>

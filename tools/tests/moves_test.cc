@@ -1,6 +1,10 @@
-#include "graders/harness/source/moves.h"
+#include "tools/student/subcommands/moves.h"
 
 #include <gtest/gtest.h>
+
+#include <filesystem>
+
+#include "runtime/read_file.h"
 
 namespace octet::source {
 namespace {
@@ -26,6 +30,17 @@ TEST(Moves, AreFineIfTheyCannotRepeat) {
            "for (",
        }) {
     EXPECT_EQ(repeated_moves(correct), Moves()) << correct;
+  }
+}
+
+TEST(Moves, NoneRepeatsInOurSolutions) {
+  namespace fs = std::filesystem;
+  for (const fs::path& stage : fs::directory_iterator(OCTET_ROOT)) {
+    if (!stage.filename().string().starts_with("stage")) continue;
+    for (const fs::path& file : fs::recursive_directory_iterator(stage / "reference")) {
+      if (file.extension() != ".cc") continue;
+      EXPECT_TRUE(repeated_moves(read_file(file)).empty()) << file;
+    }
   }
 }
 
