@@ -1,7 +1,6 @@
 #include "tools/maintainer/selftest/code_rules.h"
 
 #include <algorithm>
-#include <array>
 #include <regex>
 
 #include "graders/harness/source/tokens.h"
@@ -11,8 +10,6 @@ namespace octet::selftest {
 namespace {
 
 using source::Tokens;
-
-constexpr std::string_view harness = "graders/harness/";
 
 bool is_draw(const source::Token& token) {
   return token.text == "choose" || token.text == "random" || token.text == "random_";
@@ -63,30 +60,6 @@ void find_draws(Tokens code, std::vector<std::string_view>& found) {
   }
 }
 
-/// Returns the layer index of a file in tools/. Tests rank last and can therefore include any
-/// layer.
-auto layer_of(const std::string& file) {
-  constexpr std::array layers = {"tools/shared/", "tools/student/", "tools/instructor/",
-                                 "tools/maintainer/"};
-  return std::ranges::find_if(layers, [&](const char* layer) { return file.starts_with(layer); }) -
-         layers.begin();
-}
-
-/// Returns the layer index of a harness file, where "" represents the top-level folder.
-auto harness_layer_of(const std::string& file) {
-  constexpr std::array layers = {"kernel", "sandbox", "",        "results", "net",
-                                 "sealed", "runner",  "nemesis", "world",   "processes"};
-  const std::string name = file.substr(harness.size());
-  std::string folder = name.find('/') == name.npos ? "" : name.substr(0, name.find('/'));
-  if (name.starts_with("text.")) folder = "sandbox";
-  if (name.find("tests/") != name.npos) return std::ssize(layers);
-  return std::ranges::find(layers, folder) - layers.begin();
-}
-
-bool is_in_app(const std::string& file) {
-  return file.find("/apps/") != std::string::npos;
-}
-
 /// Matches the start or end of a namespace, or the start of a class.
 const std::regex scope_pattern(
     R"(^(?:namespace ([\w:]*) ?\{$|(\})  // namespace|(?:class|struct) (\w+)))",
@@ -127,29 +100,6 @@ std::vector<std::string_view> unsequenced_draws(std::string_view code) {
   std::vector<std::string_view> found;
   find_draws(source::tokens_of(code), found);
   return found;
-}
-
-bool violates_layering(const std::string& file, const std::string& included) {
-  if (file.starts_with("tools/") && included.starts_with("tools/"))
-    return layer_of(included) > layer_of(file);
-  if (file.starts_with(harness) && included.starts_with(harness))
-    return harness_layer_of(included) > harness_layer_of(file);
-  for (const char* top : {"bench/", "tools/"}) {
-    if (included.starts_with(top)) return !file.starts_with(top);
-  }
-
-  if (is_in_app(included)) {
-    const bool is_test_of_stage = file.starts_with("stage") && file.find("/tests/") != file.npos;
-    return !is_in_app(file) && !is_test_of_stage && !file.starts_with("bench/");
-  }
-  if (included.starts_with("checker/")) return file.starts_with("runtime/");
-
-  const bool is_below_graders = file.starts_with("runtime/") || file.starts_with("checker/");
-  const bool is_test = file.find("tests/") != file.npos;
-  if (included.starts_with("graders/") && file.starts_with("stage")) return !is_test;
-  if (included.starts_with(harness)) return is_below_graders;
-  const bool is_of_stage = included.starts_with("stage") || included.starts_with("graders/");
-  return is_of_stage && (is_below_graders || file.starts_with(harness));
 }
 
 std::set<std::string> opened_namespaces(std::string_view source) {

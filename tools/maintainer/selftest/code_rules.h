@@ -20,16 +20,6 @@ std::vector<std::string_view> citations_in_text(std::string_view code);
 /// hidden inside other functions.
 std::vector<std::string_view> unsequenced_draws(std::string_view code);
 
-/// Returns true if `file` is not allowed to include `included`. Paths are relative to the tree.
-///
-/// - bench/ and tools/ can't be included from outside.
-/// - Layers of tools/ and of the harness can't include later layers.
-/// - The runtime can't include the checker, and neither can include a grader.
-/// - The harness can't include stage-specific code.
-/// - Parts and graders can't include demos or applications.
-/// - Within a stage's folder, only tests can include a grader.
-bool violates_layering(const std::string& file, const std::string& included);
-
 /// Returns the names of the namespaces that `source` opens, such as "octet::raft".
 std::set<std::string> opened_namespaces(std::string_view source);
 

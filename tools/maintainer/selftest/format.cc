@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -9,7 +10,9 @@
 #include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/code_rules.h"
+#include "tools/maintainer/selftest/imports.h"
 #include "tools/maintainer/selftest/incremental/shell_scripts.h"
+#include "tools/maintainer/selftest/layers.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/tree_files.h"
@@ -24,8 +27,16 @@ namespace fs = std::filesystem;
 /// Pinned because formatting differs between versions.
 constexpr const char* clang_format = "clang-format-19";
 
-/// Maps the relative path of each C++ file to the source text.
+/// Maps the relative path of each file to the source text.
 using CodeFiles = std::map<std::string, std::string>;
+
+CodeFiles read_code(const fs::path& root, std::initializer_list<std::string_view> extensions) {
+  CodeFiles files;
+  for (const fs::path& file : lab::tree_files(root, extensions)) {
+    files[file.lexically_relative(root)] = read_file(file);
+  }
+  return files;
+}
 
 /// Checks that graders and demos define no classes in the namespaces that student code uses.
 Check check_names(const CodeFiles& files) {
@@ -44,17 +55,24 @@ Check check_names(const CodeFiles& files) {
   return {"no class name can collide with a student's", problems};
 }
 
-Check check_includes(const CodeFiles& files) {
-  constexpr std::string_view include = "#include \"";
+Check check_layers(const CodeFiles& files) {
   std::string problems;
-  for (const auto& [name, code] : files) {
-    for (const std::string& line : lab::lines_of(code)) {
-      if (!line.starts_with(include) || !violates_layering(name, line.substr(include.size())))
-        continue;
-      problems += fmt::format("{}: {}\n", name, line);
+  for (const auto& [file, imports] : imports_among(files, TypeImports::included)) {
+    for (const std::string& imported : imports) {
+      if (violates_layering(file, imported))
+        problems += fmt::format("{} imports {}\n", file, imported);
     }
   }
-  return {"every include respects the layers", problems};
+  return {"every import respects tools/maintainer/selftest/layers.cc", problems};
+}
+
+Check check_cycles(const CodeFiles& files) {
+  std::string problems;
+  for (const std::vector<std::string>& cycle :
+       cycles_in(imports_among(files, TypeImports::ignored))) {
+    problems += fmt::format("{}\n", fmt::join(cycle, " -> "));
+  }
+  return {"no imports form a cycle", problems};
 }
 
 /// Checks that no expression draws two random numbers in an unspecified order, which would make a
@@ -153,16 +171,20 @@ Check check_javascript(const fs::path& root) {
       ran.status == 0 ? "" : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
 }
 
-/// Checks the C++ and the shell scripts.
+/// Checks the C++, the shell scripts, and the imports of all languages.
 Checks check_sources(const Request& request) {
   const fs::path& root = request.project.root();
-  CodeFiles files;
-  for (const fs::path& file : lab::tree_files(root, {".cc", ".h"}))
-    files[file.lexically_relative(root)] = read_file(file);
+  const CodeFiles files = read_code(root, {".cc", ".h"});
+  CodeFiles with_pages = read_code(root, {".js", ".mjs", ".css", ".html"});
+  with_pages.insert(files.begin(), files.end());
 
-  Checks checks = {check_names(files),       check_includes(files),
-                   check_draws(files),       check_assertions(files),
-                   check_citations(files),   check_test_files(request.project),
+  Checks checks = {check_names(files),
+                   check_layers(with_pages),
+                   check_cycles(with_pages),
+                   check_draws(files),
+                   check_assertions(files),
+                   check_citations(files),
+                   check_test_files(request.project),
                    check_shell_scripts(root)};
   if (!lab::is_installed(clang_format)) {
     checks.push_back(skipped(fmt::format("{} is missing", clang_format)));

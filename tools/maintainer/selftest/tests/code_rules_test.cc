@@ -39,39 +39,6 @@ TEST(Draws, StatementsBracesAndNestedCallsHaveOne) {
   }
 }
 
-TEST(Layers, AToolIncludesOnlyItsOwnLayerAndEarlierOnes) {
-  const std::string files[] = {"tools/shared/a/a.h", "tools/student/b/b.h",
-                               "tools/instructor/c/c.h", "tools/maintainer/d/d.h",
-                               "tools/tests/e.h"};
-  for (const std::string& file : files) {
-    for (const std::string& included : files) {
-      EXPECT_EQ(violates_layering(file, included), &included > &file) << file << " " << included;
-    }
-  }
-}
-
-TEST(Layers, TheHarnessIncludesOnlyDownward) {
-  const std::string top = "graders/harness/";
-  const std::vector<std::string> files = {
-      "sandbox/a.h", "a.h",         "results/a.h", "net/a.h",       "sealed/a.h",
-      "runner/a.h",  "nemesis/a.h", "world/a.h",   "processes/a.h", "net/tests/a.h"};
-  for (const std::string& file : files) {
-    for (const std::string& included : files) {
-      EXPECT_EQ(violates_layering(top + file, top + included), &included > &file)
-          << file << " " << included;
-    }
-  }
-}
-
-TEST(Layers, AUnitTestBelongsToTheLayerOfItsFolder) {
-  EXPECT_TRUE(violates_layering("viewer/tests/a_test.cc", "tools/student/play/game.h"));
-}
-
-TEST(Layers, NoOtherFolderIncludesATool) {
-  EXPECT_TRUE(
-      violates_layering("graders/harness/runner/grade.cc", "tools/shared/grading/grades.h"));
-}
-
 constexpr std::string_view source = R"(
 namespace octet::raft {
 namespace {
