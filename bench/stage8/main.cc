@@ -30,7 +30,8 @@ int main(int argc, char** argv) {
   CLI::App app("Benchmark the load balancer and the box office service.", "bench_8");
   app.add_option("--balancer", options.balancer, "Load balancer executable")->required();
   app.add_option("--service", options.service, "Service executable")->required();
-  app.add_option("--postgres-service", options.postgres_service, "The service with PostgreSQL");
+  app.add_option("--postgres-service", options.postgres_service, "The service with PostgreSQL")
+      ->required();
   app.add_option("--kv-node", options.kv_node, "Server executable of the store")->required();
   app.add_option("--kv-gateway", options.kv_gateway, "Gateway executable of the store")->required();
   app.add_option("--folder", options.folder, "For temporary files")->capture_default_str();

@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 
-#include "runtime/contains.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
 #include "tools/student/service/pieces.h"
@@ -63,13 +62,11 @@ Command subjects(const Project& project, const StageFolder& stage, const Options
   provide_pieces(project, wants_ours, options.preset());
 
   const StageFolder store = project.stage("4");
-  Command words = {
-      "--balancer", demo(stage, "balancer"), "--service",    demo(stage, "service"),
-      "--kv-node",  demo(store, "kv_node"),  "--kv-gateway", demo(store, "kv_gateway")};
-  if (contains(demos_of(stage), "postgres_service")) {
-    add_words(words, {"--postgres-service", demo(stage, "postgres_service")});
-  }
-  return words;
+  return {"--balancer",         demo(stage, "balancer"),
+          "--service",          demo(stage, "service"),
+          "--kv-node",          demo(store, "kv_node"),
+          "--kv-gateway",       demo(store, "kv_gateway"),
+          "--postgres-service", demo(stage, "postgres_service")};
 }
 
 /// Builds a benchmark that belongs to no stage, and returns its path.

@@ -116,11 +116,6 @@ int up(const Project& project, const Options& options) {
     throw UsageError("--night needs the store of stage 4; leave out --database");
   }
 
-  const std::string program = options.database == "postgres" ? "postgres_service" : "service";
-  if (!contains(demos_of(stage), program)) {
-    throw UsageError("--database postgres needs part 8g, which this tree lacks");
-  }
-
   if (options.has_netns) install_packages(project, {"hosts.txt"});
   if (options.kind == SolutionKind::reference && options.database != "postgres") {
     check_reference(project, store_part(options));
@@ -128,6 +123,7 @@ int up(const Project& project, const Options& options) {
   if (options.on_reference) check_earlier_references(project, stage);
 
   const std::filesystem::path data = data_folder(project, options);
+  const std::string program = options.database == "postgres" ? "postgres_service" : "service";
   Command command = {
       build_borrowing_demo(project, stage, options.kind, options.on_reference, program)};
   add_words(command, {"--database", options.database});
