@@ -161,17 +161,28 @@ Check check_shell_scripts(const fs::path& root) {
       ran.status == 0 ? "" : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
 }
 
-Check check_javascript(const fs::path& root) {
+/// Runs a script that checks `claim`, provided that the tools which it needs are installed.
+Check check_with(const lab::Command& script, const std::string& tools, const std::string& claim) {
   constexpr int tools_are_missing = 77;
-  const lab::Captured ran = lab::capture({root / "tools/maintainer/check-javascript"});
-  if (ran.status == tools_are_missing) return skipped("Biome and TypeScript are missing");
+  const lab::Captured ran = lab::capture(script);
+  if (ran.status == tools_are_missing) return skipped(tools + " is missing");
 
-  return {
-      "the JavaScript passes the formatter, the linter and the type checker",
-      ran.status == 0 ? "" : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
+  return {claim, ran.status == 0
+                     ? ""
+                     : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
 }
 
-/// Checks the C++, the shell scripts, and the imports of all languages.
+Check check_javascript(const fs::path& root) {
+  return check_with({root / "tools/maintainer/check-javascript"}, "Biome or TypeScript",
+                    "the JavaScript passes the formatter, the linter and the type checker");
+}
+
+Check check_python(const fs::path& root, const std::string& tool) {
+  return check_with({root / "tools/maintainer/check-python", tool}, tool,
+                    "the Python passes " + tool);
+}
+
+/// Checks the C++, the shell scripts, the Python, and the imports of all languages.
 Checks check_sources(const Request& request) {
   const fs::path& root = request.project.root();
   const CodeFiles files = read_code(root, {".cc", ".h"});
@@ -186,6 +197,8 @@ Checks check_sources(const Request& request) {
                    check_citations(files),
                    check_test_files(request.project),
                    check_shell_scripts(root)};
+  for (const char* tool : {"ruff", "mypy"}) checks.push_back(check_python(root, tool));
+
   if (!lab::is_installed(clang_format)) {
     checks.push_back(skipped(fmt::format("{} is missing", clang_format)));
     return checks;

@@ -1,7 +1,7 @@
 # The suites that are about the whole tree, or need a browser. cmake/tests.cmake has those of each stage.
 # The label format installs the tools for JavaScript, which a plain ./lab test does without.
 add_suite(format format --only sources ENV OCTET_NO_INSTALL=1 SUITE quick
-          READS *.cc *.h *.js *.mjs *.css *.html *CMakeLists.txt .clang-format)
+          READS *.cc *.h *.js *.mjs *.css *.html *.py *.sh *CMakeLists.txt .clang-format pyproject.toml)
 register_test(format.javascript COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/check-javascript LABELS format
               READS *.js *.mjs *.css biome.json *jsconfig*.json */check-javascript)
 add_suite(docs docs READS * LABELS quick)

@@ -10,7 +10,6 @@
 #include <regex>
 
 #include "runtime/read_file.h"
-#include "tools/maintainer/selftest/incremental/shell_scripts.h"
 #include "tools/maintainer/selftest/texts/shown_commands.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"
@@ -195,7 +194,9 @@ std::vector<Task> list_tasks(const lab::Project& project) {
 
     // Most scripts have no extension, so no pattern in READS could select them.
     if (task.name == "format") {
-      std::ranges::copy(shell_scripts(project.root()), std::back_inserter(task.reads));
+      for (const auto& file : lab::tree_files(project.root(), {""})) {
+        task.reads.push_back("." / file.lexically_relative(project.root()));
+      }
     }
 
     for (const lab::StageFolder& stage : stages) {
