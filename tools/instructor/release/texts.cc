@@ -113,7 +113,9 @@ Lines visible_lines(const Lines& lines, const fs::path& tree, const Stages& stag
     } else if (line == "<!-- staff -->") {
       hidden_until = "<!-- /staff -->";
     } else if (line.starts_with(needs_mark)) {
-      if (const auto notice = notice_for(line, tree, stages)) kept.push_back(*notice);
+      if (const auto notice = notice_for(line, tree, stages)) {
+        kept.insert(kept.end(), {"<!-- left out -->", *notice});
+      }
     } else if (line.starts_with(stage_mark)) {
       const int number = std::stoi(line.substr(stage_mark.size()));
       if (!released_stage(tree, stages, number)) hidden_until = "<!-- /stage -->";
@@ -180,9 +182,10 @@ void write_for_students(const fs::path& tree, const Stages& stages) {
            });
   };
   const auto is_missing_subcommand = [&](const std::string& line) {
-    if (line.starts_with("For instructors")) return true;  // lists all of the staff's subcommands
-    return line.starts_with("  ") &&
-           !can_run("./lab " + line.substr(2, line.find(' ', 2) - 2), tree, stages);
+    // A line either describes one subcommand, or lists several after a label.
+    static const std::regex entry(R"((?:  |\S.*: )([a-z-]+)[ ,].*)");
+    std::smatch found;
+    return std::regex_match(line, found, entry) && !can_run("./lab " + found.str(1), tree, stages);
   };
 
   Targets shown = {(tree / "tools/student/book/icon.svg").lexically_normal()};

@@ -20,6 +20,7 @@ namespace octet::release {
 /// - images that no page uses.
 ///
 /// The line "<!-- needs 1c, which this demo runs. -->" becomes a notice if that part is left out.
+/// The marker "<!-- left out -->" above the notice tells our tests to skip the commands below it.
 void write_for_students(const std::filesystem::path& tree,
                         const std::vector<lab::StageFolder>& stages);
 

@@ -121,12 +121,12 @@ Checks check_tours(const Request& request) {
       jobs.emplace_back(
           "the tour of " + part.id + " shows a run of the reference",
           [=, &request, &stage, id = part.id, tour = *runs.tour] {
-            const std::string command = "./lab view " + id;
             const std::string problem = request.update(
                 lesson / "tour.js", record_tour(tour, stage.number, grader, logs / (id + ".log")),
                 "tours " + id);
-            const bool is_named = read_file(lesson / "README.md").find(command) != command.npos;
-            return is_named ? problem : "its lesson does not mention " + command;
+            const std::string marker = "<!-- tour -->";
+            const bool is_marked = read_file(lesson / "README.md").find(marker) != marker.npos;
+            return is_marked ? problem : "its chapter has no paragraph marked with " + marker;
           });
     }
   }

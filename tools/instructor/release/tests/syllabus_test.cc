@@ -158,7 +158,7 @@ TEST(LeftOut, APartIsSolvedOnlyOnRequest) {
   EXPECT_FALSE(fixture.has("stage1-first/reference/products"));
   const std::string walkthrough = fixture.text("stage1-first/reference/README.md");
   EXPECT_EQ(walkthrough.substr(walkthrough.find("## ")),
-            "## 1a S\n> **Your course leaves out part 1b**.\n");
+            "## 1a S\n<!-- left out -->\n> **Your course leaves out part 1b**.\n");
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "1b P", walkthrough);
 
   merge(fixture.course(), fixture.draft({.through = 1, .solved_parts = {"1b"}}));

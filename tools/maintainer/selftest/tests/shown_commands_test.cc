@@ -30,7 +30,7 @@ TEST(ShownCommands, AreExamplesOfAHelpText) {
 }
 
 TEST(ShownCommands, DoNotFollowANoticeOfALeftOutPart) {
-  const std::string text = "> **Your course leaves out part 1c**\n\n  $ no\n## B\n\n  $ yes\n";
+  const std::string text = "<!-- left out -->\n\n  $ no\n## B\n\n  $ yes\n";
   EXPECT_EQ(shown_commands("## A\n" + text), (Shown{{7, "yes"}}));
   EXPECT_EQ(shown_commands(text), Shown());
 }

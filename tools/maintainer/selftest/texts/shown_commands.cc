@@ -51,7 +51,7 @@ std::vector<ShownCommand> shown_commands(const std::string& text) {
       if (is_in_section) is_left_out = false;
       is_in_section = true;
     }
-    is_left_out |= lines[i].text.starts_with("> **Your course leaves out");
+    is_left_out |= lines[i].text == "<!-- left out -->";
     if (is_left_out && !is_in_section) break;
     if (is_left_out) continue;
 

@@ -15,8 +15,8 @@ struct ShownCommand {
 
 /// Extracts commands from Markdown code blocks or help examples. We recognize a command by a "$ "
 /// prompt, or by a paragraph that starts with a known program such as ./lab. Text after two spaces
-/// is treated as a remark. After a notice that a part is left out, we skip the rest of the section,
-/// or the whole page if the notice precedes all sections.
+/// is treated as a remark. After a release's marker "<!-- left out -->", we skip the rest of the
+/// section, or the whole page if the marker precedes all sections.
 std::vector<ShownCommand> shown_commands(const std::string& text);
 
 struct PageCommands {
