@@ -11,6 +11,7 @@ dependencies:
   - clangxx=19
   - cli11
   - cmake
+  - cmark-gfm
   - compiler-rt=19
   - expat
   - fmt=9

@@ -1,3 +1,4 @@
+import_library(Cmark::cmark cmark-gfm.h cmark-gfm)
 import_library(Magic::magic magic.h magic)
 import_library(Yaml::yaml yaml-cpp/yaml.h yaml-cpp)
 

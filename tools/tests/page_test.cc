@@ -26,5 +26,29 @@ TEST(Page, QuotesListItemsWithoutMarkup) {
   EXPECT_EQ(page.first_reading(), "- D and\n  e.\n");
 }
 
+TEST(Page, FindsNoStructureInCode) {
+  const Page page(
+      "## Step 1: Real\n\n`[a](b.md)`\n\n"
+      "````markdown\n```\n## Step 2: Example\n\n**Tests:** `A.B`\n\n- **1a.1 A.** B\n````\n");
+
+  EXPECT_EQ(page.headings(), Found{"Step 1: Real"});
+  ASSERT_EQ(page.steps().size(), 1U);
+  EXPECT_EQ(page.steps().front().tests, Found());
+  EXPECT_EQ(page.rule("1a.1"), "");
+  EXPECT_EQ(page.links(), Found());
+}
+
+TEST(Page, KeepsTheCodeOfAHint) {
+  const Page page(
+      "## Step 1: Add\n\n<details><summary><b>Hint:</b> How?</summary>\n\n"
+      "**Call** [the\nlambda](a.md) `[f](**x)`:\n\n    [f](**x);\n\n</details>\n");
+
+  EXPECT_EQ(page.steps().at(0).hints.at(0).text, "Call the\nlambda `[f](**x)`:\n\n    [f](**x);\n");
+}
+
+TEST(Page, HasTheLinksThatOnlyStudentsSee) {
+  EXPECT_EQ(Page("<!-- students\n[a](b.md)\n\nstudents -->\n").links(), Found{"b.md"});
+}
+
 }  // namespace
 }  // namespace octet::lab

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "tools/shared/lessons/markdown.h"
+
 namespace octet::lab {
 
 /// The failures that a hint is about, as listed in a line like "<!-- for Echo.Large, 1a.3 -->".
@@ -35,7 +37,7 @@ struct Step {
   std::vector<StepHint> hints = {};     // the gentlest comes first
 };
 
-/// Minimal Markdown parser for the structure that our tools need.
+/// A Markdown page, and the structure that our tools look for in it.
 class Page {
  public:
   struct Line {
@@ -54,6 +56,9 @@ class Page {
 
   const std::string& text() const { return text_; }
   const std::vector<Line>& lines() const { return lines_; }
+
+  /// The titles of the headings of all levels.
+  std::vector<std::string> headings() const;
 
   /// Returns the content under a second-level heading, or an empty page if there is none.
   Page section(const std::string& heading) const;
@@ -77,13 +82,22 @@ class Page {
   /// without markup. Returns "" if the page doesn't define the rule.
   std::string rule(const std::string& number) const;
 
-  /// The first list item under "Reading", in the same form.
-  std::string first_reading() const { return section("Reading").item("- "); }
+  /// The bold words that begin list items, such as "4a.2 Terms." for a rule and "4a.2:" for its
+  /// tolerances.
+  std::vector<std::string> item_titles() const;
+
+  /// The first list item under "Reading", in the same form as a rule.
+  std::string first_reading() const;
 
  private:
-  std::string item(const std::string& beginning) const;
+  std::string title_of(const markdown::Node& heading) const;
+  std::string plain_text(std::size_t first_line, std::size_t end_line) const;
+  std::string plain_item(const markdown::Node& item) const;
+  std::string item_titled(const std::string& beginning) const;
+  std::optional<StepHint> hint_at(std::size_t first_line) const;
 
   std::string text_;
+  markdown::Node document_;
   std::vector<Line> lines_;
 };
 

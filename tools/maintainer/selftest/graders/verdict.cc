@@ -153,7 +153,13 @@ Check check_scores(const GradedSolution& graded) {
 
 Check check_rules(const std::string& part, const lab::Page& lesson,
                   const std::vector<GradedSolution>& all) {
-  std::vector<std::string> untested = lesson.find_all(R"(- \*\*()" + part + R"(\.\d+) )");
+  std::vector<std::string> untested;
+  for (const std::string& title : lesson.item_titles()) {
+    const std::string number = title.substr(0, title.find(' '));
+    const bool is_tolerance = number.ends_with(':');
+    if (number.starts_with(part + '.') && !is_tolerance) untested.push_back(number);
+  }
+
   for (const GradedSolution& graded : all) {
     if (graded.part != part) continue;
     std::erase_if(untested,

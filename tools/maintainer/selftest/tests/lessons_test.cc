@@ -13,7 +13,7 @@ std::string lesson(const std::string& last_step) {
          "\n### Step 1: One\n\n**Tests:** `A.One`,\n`A.Two`\n\nNot `A.Four`.\n"
          "\n### Step 2: Two\n\n**Tests:** `A.Three`\n\n" +
          last_step +
-         "\n\n## Check your understanding\n<details>\n## Specification\n\n## Reading\n\n";
+         "\n\n## Check your understanding\n<details>\n\n## Specification\n\n## Reading\n\n";
 }
 
 const std::set<std::string> four_tests = {"A.One", "A.Two", "A.Three", "A.Four"};

@@ -120,16 +120,20 @@ void check_headings(const lab::Page& page, std::vector<std::string>& problems) {
     expected.push_back(fmt::format("Step {}: {}", expected.size() + 1, step.title));
   }
 
-  for (const std::string& heading : page.find_all(R"(\n###? (Step \d+: .*))")) {
-    if (contains(expected, heading)) continue;
+  static const std::regex step(R"(Step \d+: .*)");
+  for (const std::string& heading : page.headings()) {
+    if (!std::regex_match(heading, step) || contains(expected, heading)) continue;
     problems.push_back(fmt::format("\"{}\" is not the number and title of a step", heading));
   }
 }
 
 /// Checks that each tolerance belongs to a rule, since ./lab hint would never print it otherwise.
 void check_tolerances(const lab::Page& page, std::vector<std::string>& problems) {
-  for (const std::string& rule : page.find_all(R"(\n- \*\*(\d[a-z]\.\d+):)")) {
-    if (page.rule(rule).empty()) problems.push_back(rule + " has a tolerance, but no definition");
+  static const std::regex tolerance(R"((\d[a-z]\.\d+):.*)");
+  for (const std::string& title : page.item_titles()) {
+    std::smatch rule;
+    if (!std::regex_match(title, rule, tolerance) || !page.rule(rule[1]).empty()) continue;
+    problems.push_back(rule.str(1) + " has a tolerance, but no definition");
   }
 }
 
