@@ -113,6 +113,7 @@ add_solution_headers("" $<$<BOOL:${OCTET_DEBUG}>:-O0>)
 foreach(sanitizer IN LISTS sanitizers ITEMS debug)
   add_solution_headers(_${sanitizer} ${${sanitizer}_flags})
 endforeach()
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS
+   AND NOT OCTET_LINT)
   add_common_code()
 endif()

@@ -149,7 +149,7 @@ function(add_demo_test id command)
 
   add_lab_test(demo.${id} COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/demo ${ids} ${own} ${others} "${command}"
                LABELS demos ${id} stage${stage_number} READS whole-lab whole-stage-${stage_number} */selftest/demo
-               PROPERTIES COST 20 RUN_SERIAL ON TIMEOUT 900)
+               PROPERTIES COST 20 RESOURCE_LOCK ports TIMEOUT 900)
 endfunction()
 
 # add_graded_tests(NUMBER PARTS...): has CTest discover the graded tests of these parts each time it starts.
@@ -196,7 +196,8 @@ endfunction()
 # SHARES      more targets, of which it uses only the pieces that READS names. Targets declared on demand belong here.
 # READS       what else can affect its verdict: targets, and patterns for files (tools/maintainer/selftest/incremental/)
 # ENV         variables, as NAME=value
-# PROPERTIES  those of CTest; ./lab test observes COST (in seconds), RUN_SERIAL, TIMEOUT and WORKING_DIRECTORY
+# PROPERTIES  those of CTest; ./lab test observes COST (in seconds), RUN_SERIAL, TIMEOUT and WORKING_DIRECTORY.
+#             With RESOURCE_LOCK ports, it gives the test a network namespace.
 # SKIP        a reason to skip it. It is also skipped if its command ends with status 77.
 function(register_test name)
   cmake_parse_arguments(NEW "" "SKIP" "COMMAND;BUILDS;SHARES;READS;ENV;LABELS;PROPERTIES" ${ARGN})

@@ -99,7 +99,7 @@ endif()
 target_compile_options(octet_warnings INTERFACE $<IF:$<CXX_COMPILER_ID:GNU>,-Wno-subobject-linkage,-Wno-shadow>)
 add_library(octet_strict INTERFACE)
 target_link_libraries(octet_strict INTERFACE octet_warnings)
-# Limit -Werror to Clang 19 so that a newer compiler's warnings can't prevent grading.
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION MATCHES "^19[.]")
+# Limit -Werror to Clang 19 and the linter, so that a newer compiler's warnings can't prevent grading.
+if(OCTET_LINT OR (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION MATCHES "^19[.]"))
   target_compile_options(octet_strict INTERFACE -Werror)
 endif()

@@ -1,10 +1,12 @@
 #include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
+#include <regex>
 #include <set>
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
+#include "tools/maintainer/selftest/incremental/tasks.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/files/files.h"
@@ -16,7 +18,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Pinned because checks differ between versions, and older ones are slow on system headers.
+/// Pinned because checks differ between versions, and older ones are slow on system headers. The
+/// preset `lint` names the compiler of the same version.
 constexpr const char* clang_tidy = "clang-tidy-22";
 
 /// True if we lint the file that `command` compiles. We skip student code, as well as generated
@@ -32,6 +35,17 @@ std::vector<std::string> files_of(const nlohmann::json& command) {
   return lab::Page::load(file).find_all("#include \"(.*)\"");
 }
 
+/// Returns the compiler and the options of `command`, with a smaller precompiled header than
+/// common.h. Since clang-tidy loads all of such a header, it saves time only if the code needs most
+/// of it. Doing without also exposes a missing #include, which would break the preset `release`.
+std::string compiler_for(const std::string& file, const std::string& command) {
+  static const std::regex common(R"(( -Xclang -include\S* -Xclang \S*/header_)common(\S*))");
+
+  const std::string compiler = command.substr(0, command.rfind(" -c "));
+  if (!file.ends_with("_test.cc")) return regex_replace(compiler, common, "");
+  return regex_replace(compiler, common, " -O1$1optimized$2");  // it has GoogleTest
+}
+
 /// Returns clang-tidy's diagnostics for `files` and the project headers they include. We combine
 /// the files into one translation unit to avoid parsing library headers repeatedly.
 std::string run_clang_tidy(const fs::path& root, nlohmann::json command,
@@ -45,8 +59,7 @@ std::string run_clang_tidy(const fs::path& root, nlohmann::json command,
     includes += fmt::format("#include \"{}\"  // NOLINT\n", (root / file).string());
   lab::write_file(group, includes);
 
-  const std::string line = command.at("command");
-  command["command"] = line.substr(0, line.rfind(" -c ")) + " -c " + group;
+  command["command"] = compiler_for(files.front(), command.at("command")) + " -c " + group;
   command["file"] = group;
   lab::write_file(folder.path() / "compile_commands.json", "[" + command.dump() + "]");
 
@@ -61,7 +74,10 @@ std::string run_clang_tidy(const fs::path& root, nlohmann::json command,
 
 Checks check_lint(const Request& request) {
   if (!lab::is_installed(clang_tidy)) return {skipped(fmt::format("{} is missing", clang_tidy))};
-  lab::build(request.project, {.preset = "lint", .target = "build.ninja", .owner = "the tree"});
+  lab::build(request.project, {.preset = "lint",
+                               .files = {"header_optimized", "header_nodes", "header_sockets"},
+                               .owner = "the tree",
+                               .title = "the headers for clang-tidy"});
   const fs::path& root = request.project.root();
   const fs::path build = lab::build_folder(request.project, "lint");
 
@@ -72,7 +88,7 @@ Checks check_lint(const Request& request) {
     std::vector<std::string> files;
     for (const fs::path path : files_of(entry)) {
       const fs::path file = path.lexically_normal().lexically_relative(root);
-      const bool is_wanted = request.has_name(file) || request.has_name(file.parent_path());
+      const bool is_wanted = request.has_name(file) || request.has_name(lint_folder_of(root, file));
       if (is_wanted && *file.begin() != "build" && seen.insert(file).second) files.push_back(file);
     }
     if (files.empty()) continue;

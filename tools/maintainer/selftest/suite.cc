@@ -74,7 +74,6 @@ std::span<const Suite> suites() {
        .run = check_puzzles},
       {.name = "commands",
        .summary = "every command that a page shows works",
-       .is_exclusive = true,
        .run = check_commands},
       {.name = "demos", .summary = "the demos offered in stages 1 and 2 run the student's code"},
       {.name = "term", .summary = "each assignment can be released, solved and graded in class"},

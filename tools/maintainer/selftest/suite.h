@@ -62,7 +62,7 @@ struct Request : Settings {
 struct Suite {
   std::string_view name;
   std::string_view summary;
-  /// Whether only one instance can run at a time, because it uses fixed files or ports.
+  /// Whether only one instance can run at a time, because it uses fixed files.
   bool is_exclusive = false;
   Checks (*run)(const Request& request) = nullptr;  // null if the name is only a CTest label
 };

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "runtime/contains.h"
+#include "tools/maintainer/selftest/incremental/durations.h"
 #include "tools/maintainer/selftest/incremental/schedule.h"
 #include "tools/maintainer/selftest/incremental/shards.h"
 #include "tools/maintainer/selftest/suite.h"
@@ -52,14 +53,19 @@ void install_for_apps(const selftest::Request& request) {
   install_packages(request.project, lists);
 }
 
-/// Installs up front the packages that the documented commands would otherwise install midway
-/// through a complete run. An installation can upgrade other packages, which would invalidate all
-/// passes cached so far.
+/// Installs up front whatever demos and documented commands would install by themselves, since they
+/// can't reach a mirror from their network namespaces. Besides, an installation midway could
+/// upgrade other packages, which would invalidate all passes cached so far.
 void install_for_commands(const Project& project) {
   std::vector<std::filesystem::path> lists;
   for (const auto& list : std::filesystem::directory_iterator(project.root() / "tools/packages")) {
     const std::string name = list.path().filename();
     if (name.ends_with(".txt") && !name.starts_with("test")) lists.push_back(list);
+  }
+  for (const StageFolder& stage : project.stages()) {
+    for (const std::filesystem::path& list : tree_files(stage.folder, {".txt"})) {
+      if (list.filename().string().starts_with("packages")) lists.push_back(list);
+    }
   }
   install_packages(project, lists);
 }
@@ -152,41 +158,6 @@ void print_summary(const Project& project, const selftest::Outcomes& outcomes) {
              skipped.size());
 }
 
-/// Prints the recorded time of each suite. Tasks without a record count as the suite's average.
-int print_durations(const Project& project, const std::vector<selftest::Task>& tasks) {
-  struct Sum : selftest::Timing {
-    int tasks = 0;
-    int timed = 0;
-  };
-
-  const auto cache = selftest::PassCache::of_machine(project);
-  std::map<std::string, Sum> suites;
-  for (const selftest::Task& task : tasks) {
-    Sum& sum = suites[task.name.substr(0, task.name.find('.'))];
-    ++sum.tasks;
-    if (const auto timing = cache.timing(task.name)) {
-      ++sum.timed;
-      sum.elapsed += timing->elapsed;
-      sum.cpu += timing->cpu;
-    }
-  }
-
-  fmt::print("{:<16}{:>6}{:>7}{:>13}{:>9}\n", "suite", "tasks", "timed", "elapsed min", "CPU min");
-  double total = 0;
-  for (const auto& [suite, sum] : suites) {
-    fmt::print("{:<16}{:>6}{:>7}", suite, sum.tasks, sum.timed);
-    if (sum.timed > 0) {
-      const double scale = sum.tasks / 60.0 / sum.timed;
-      fmt::print("{:>13.1f}{:>9.1f}", sum.elapsed * scale, sum.cpu * scale);
-      total += sum.cpu * scale;
-    }
-    fmt::print("\n");
-  }
-  fmt::print("\n{:.0f} CPU minutes, excluding builds and suites that have never been timed\n",
-             total);
-  return 0;
-}
-
 /// Narrows `tasks` down to those of a shard, if one is named.
 std::vector<selftest::Task> in_shard(const Project& project, const std::string& name,
                                      const std::vector<selftest::Task>& tasks) {
@@ -203,10 +174,13 @@ int run_tasks(const selftest::Request& request, const Labels& suites, const Labe
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(options.minutes);
   const Project& project = request.project;
   if (suites != Labels{"quick"}) install_for_apps(request);
-  if (suites.empty() && subjects.empty()) install_for_commands(project);
+
+  const std::vector<selftest::Task> selected = select_tasks(project, suites, subjects);
+  if (std::ranges::any_of(selected, &selftest::Task::has_fixed_ports))
+    install_for_commands(project);
 
   std::set<std::filesystem::path> lists;
-  for (const selftest::Task& task : select_tasks(project, suites, subjects)) {
+  for (const selftest::Task& task : selected) {
     for (const std::string& label : task.labels) lists.insert("test-" + label + ".txt");
   }
   // Installing packages can enable more tests, so we select the tasks again afterward.
@@ -253,7 +227,10 @@ int test(const Project& project, const Options& options) {
   }
   if (options.durations) {
     const auto tasks = select_tasks(project, suites, subjects);
-    return print_durations(project, in_shard(project, options.shard, tasks));
+    fmt::print("{}",
+               durations_of(in_shard(project, options.shard, tasks),
+                            selftest::PassCache::of_machine(project), project.root() / "build"));
+    return 0;
   }
 
   install_packages(project, {"test.txt"});

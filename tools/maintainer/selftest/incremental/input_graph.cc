@@ -170,6 +170,7 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
   } else if (statements_.contains(name)) {
     contents = statements_.at(name);
     next = named_in(contents);
+    if (name.ends_with(".o") && !exists(path)) input.missing_object = name;
   } else if (name.ends_with('%')) {
     const std::string prefix = name.substr(0, name.size() - 1);
     for (const auto& [target, statement] : statements_) {

@@ -16,7 +16,8 @@ class InputGraph {
     /// Hash of the name and the contents or commands; identical across clones.
     std::string digest = {};
     std::vector<const Input*> edges = {};
-    std::string file = {};  // relative path, for source files only
+    std::string file = {};            // relative path, for source files only
+    std::string missing_object = {};  // the name, for an object file that has yet to be compiled
   };
   using Inputs = std::vector<const Input*>;
 
@@ -30,6 +31,9 @@ class InputGraph {
   /// Append "#structure" to a path or pattern to ignore the prose paragraphs of Markdown files.
   /// Append "#product" to a pattern to omit READMEs and unit tests.
   Inputs closure(const std::vector<std::string>& names);
+
+  /// False for a target that is declared on demand, until it has been requested.
+  bool has_target(const std::string& name) const { return statements_.contains(name); }
 
   /// Whether one of these files has changed, or its folder has gained a file, since construction.
   bool has_changed(const Inputs& inputs) const;

@@ -30,7 +30,7 @@ class PassCache {
   bool contains(const std::string& key) const;
   void add(const std::string& key) const;
 
-  /// The timing of the task's most recent pass, whatever its inputs were.
+  /// The timing of the task's most recent verdict, whatever its inputs were.
   std::optional<Timing> timing(const std::string& task) const;
   void set_timing(const std::string& task, Timing timing) const;
 

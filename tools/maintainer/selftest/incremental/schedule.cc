@@ -5,14 +5,15 @@
 #include <algorithm>
 #include <atomic>
 #include <future>
+#include <map>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <sstream>
-#include <unordered_map>
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
-#include "tools/maintainer/selftest/incremental/input_graph.h"
+#include "tools/maintainer/selftest/incremental/urgency.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/process/parallel.h"
@@ -23,52 +24,8 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 /// We build the targets for a batch of tasks at once, because cores sit idle at the end of each
-/// build. This is roughly the total running time of one batch's tasks, in seconds.
+/// build. This is roughly the time to build and run one batch's tasks, in seconds.
 constexpr double batch_cost = 400;
-
-struct StaleTask : Task {
-  InputGraph::Inputs inputs = {};
-  std::string key = {};
-  double relevance = 0;
-};
-
-/// Returns a weight for each recently changed file. The weight decays with every commit since the
-/// file last changed.
-std::map<std::string, double> recent_changes(const lab::Project& project) {
-  std::map<std::string, double> weights;
-  // Uncommitted changes weigh 1. In the log, a line with just "/" begins each commit.
-  double weight = 1;
-  lab::run_lines({"env", "-C", project.root(), "sh", "-c",
-                  "git diff --name-only HEAD; git log -30 --name-only --format=tformat:/"},
-                 [&](std::string_view line) {
-                   if (line == "/") weight *= 0.8;
-                   if (!line.empty()) weights.emplace(line, weight);
-                 });
-  return weights;
-}
-
-/// Sorts the tasks so that those affected by recent changes come first, starting with the quick
-/// ones. Each changed file's weight is divided among the tasks that read it, so an edit to one
-/// reference isn't drowned out by an edit to the simulator.
-void sort_by_urgency(std::vector<StaleTask>& tasks, const std::map<std::string, double>& changes) {
-  std::unordered_map<const InputGraph::Input*, int> readers;
-  for (const StaleTask& task : tasks) {
-    for (const auto* input : task.inputs) ++readers[input];
-  }
-
-  for (StaleTask& task : tasks) {
-    for (const auto* input : task.inputs) {
-      if (changes.contains(input->file)) task.relevance += changes.at(input->file) / readers[input];
-    }
-  }
-
-  // Affected tasks come first, then quick ones, then the most relevance per second, then the
-  // cheapest.
-  std::ranges::stable_sort(tasks, std::greater(), [](const StaleTask& task) {
-    return std::tuple(task.relevance > 0, task.labels.contains("quick"), task.relevance / task.cost,
-                      -task.cost);
-  });
-}
 
 /// Runs a command under the shell's `time`, because getrusage() would add up concurrent tasks.
 std::pair<lab::Captured, Timing> capture_timed(lab::Command command) {
@@ -87,6 +44,19 @@ std::pair<lab::Captured, Timing> capture_timed(lab::Command command) {
   return {ran, {elapsed, user + system}};
 }
 
+/// Gives the command a network namespace with nothing but a loopback interface.
+lab::Command in_own_network(lab::Command command) {
+  command.insert(command.begin(),
+                 {"bwrap", "--dev-bind", "/", "/", "--unshare-net", "--die-with-parent"});
+  return command;
+}
+
+/// Some commands create namespaces of their own, so we also need to be able to nest them.
+bool has_network_namespaces() {
+  return lab::is_installed("bwrap") &&
+         lab::capture(in_own_network(in_own_network({"true"}))).status == 0;
+}
+
 class Scheduler {
  public:
   Scheduler(const lab::Project& project, const PassCache& cache, const RunOptions& options)
@@ -98,6 +68,7 @@ class Scheduler {
       task.key = graph_.portable(fmt::format("{}", task.command));
       for (const auto* input : task.inputs) task.key += input->digest;
       if (const auto timing = cache_.timing(task.name)) task.cost = std::max(timing->elapsed, 1.0);
+      if (task.has_fixed_ports && !has_namespaces_) task.is_serial = true;
       if (!options_.is_fresh && cache_.contains(task.key)) {
         outcomes_.cached.push_back(task.name);
       } else {
@@ -105,15 +76,14 @@ class Scheduler {
       }
     }
 
-    sort_by_urgency(stale_, recent_changes(project_));
+    stale_ = by_urgency(project_, graph_, std::move(stale_));
     for (const Task& task : stale_) outcomes_.owed.push_back(task.name);
 
     // Background tasks run alongside the batches, on whichever cores are idle.
     const std::span<StaleTask> background =
         std::ranges::stable_partition(stale_, std::not_fn(&Task::is_background));
-    auto filler = std::async(std::launch::async, [&] {
-      lab::parallel_for(background.size(), [&](std::size_t i) { execute(background[i]); });
-    });
+    auto filler =
+        std::async(std::launch::async, [&] { execute_in_parallel(background, /*per_core=*/1); });
 
     try {
       run_in_batches(std::span(stale_).first(stale_.size() - background.size()));
@@ -137,17 +107,24 @@ class Scheduler {
   void run_in_batches(std::span<StaleTask> tasks) {
     const lab::Command targets = targets_of(tasks);
     if (!targets.empty() && has_time()) lab::request_targets(project_, "dev", targets);
+
     for (auto end = tasks.begin(); end != tasks.end() && has_time();) {
       const auto begin = end;
       for (double cost = 0; end != tasks.end() && cost < batch_cost; ++end) cost += end->cost;
       build({begin, end});
 
       const auto serial = std::stable_partition(begin, end, std::not_fn(&Task::is_serial));
-      constexpr unsigned per_core = 2;  // tasks per core, since many tests mostly wait
-      lab::parallel_for(
-          serial - begin, [&](std::size_t i) { execute(std::span(begin, serial)[i]); }, per_core);
+      const auto servers =
+          std::stable_partition(begin, serial, std::not_fn(&Task::has_fixed_ports));
+      execute_in_parallel({begin, servers}, /*per_core=*/2);  // many tests mostly wait
+      // These run ./lab, which repairs the build folder and mustn't meet a file that a test writes.
+      execute_in_parallel({servers, serial}, /*per_core=*/1);
       std::for_each(serial, end, [&](const StaleTask& task) { execute(task); });
     }
+  }
+
+  void execute_in_parallel(std::span<const StaleTask> tasks, unsigned per_core) {
+    lab::parallel_for(tasks.size(), [&](std::size_t i) { execute(tasks[i]); }, per_core);
   }
 
   lab::Command until_deadline(lab::Command command) const {
@@ -162,22 +139,43 @@ class Scheduler {
     return command;
   }
 
-  void build(std::span<const StaleTask> batch) const {
-    const lab::Command targets = targets_of(batch);
-    if (targets.empty()) return;
-    try {
-      lab::build(project_, {.files = targets,
-                            .owner = "the tree",
-                            .title = fmt::format("{} tests", batch.size()),
-                            .wrapper = until_deadline({})});
-    } catch (const lab::Failure&) {
-      if (has_time()) throw;
+  /// Builds what the batch needs. After an error, we try each target to find out which are broken.
+  void build(std::span<const StaleTask> batch) {
+    lab::Command targets = targets_of(batch);
+    std::erase_if(targets, [&](const std::string& target) { return broken_.contains(target); });
+    if (targets.empty() || !build_error(targets, fmt::format("{} tests", batch.size()))) return;
+
+    for (const std::string& target : targets) {
+      if (!has_time()) return;
+      if (const auto error = build_error({target}, target)) broken_.emplace(target, *error);
     }
+  }
+
+  std::optional<std::string> build_error(const lab::Command& targets,
+                                         const std::string& title) const try {
+    lab::build(project_, {.files = targets,
+                          .owner = "the tree",
+                          .title = title,
+                          .keeps_going = targets.size() > 1,
+                          .wrapper = until_deadline({})});
+    return std::nullopt;
+  } catch (const lab::Failure& failure) {
+    return failure.what();
   }
 
   void execute(const StaleTask& task) {
     if (!has_time()) return;
-    const auto [ran, timing] = capture_timed(until_deadline(task.command));
+    for (const std::string& target : task.builds) {
+      if (!broken_.contains(target)) continue;
+      report(task, {1, fmt::format("cannot build {}: {}\n", target, broken_.at(target))}, {});
+      return;
+    }
+
+    // The deadline belongs inside the namespace, because bwrap doesn't forward signals.
+    lab::Command command = until_deadline(task.command);
+    if (task.has_fixed_ports && has_namespaces_) command = in_own_network(command);
+
+    const auto [ran, timing] = capture_timed(command);
     if (!has_time()) {
       fmt::print("time ran out during {}\n", task.name);
       return;
@@ -186,11 +184,13 @@ class Scheduler {
       fmt::print("an input of {} has changed during this run\n", task.name);
       return;
     }
-    if (ran.status == 0) {
-      cache_.add(task.key);
-      cache_.set_timing(task.name, timing);
-    }
 
+    if (ran.status == 0) cache_.add(task.key);
+    if (ran.status != skipped_status) cache_.set_timing(task.name, timing);
+    report(task, ran, timing);
+  }
+
+  void report(const Task& task, const lab::Captured& ran, Timing timing) {
     const std::lock_guard lock(reporting_);
     const auto [verdict, names] = ran.status == 0 ? std::pair("passed", &outcomes_.passed)
                                   : ran.status == skipped_status
@@ -206,9 +206,11 @@ class Scheduler {
   const lab::Project& project_;
   const PassCache& cache_;
   const RunOptions options_;
+  const bool has_namespaces_ = has_network_namespaces();
   std::atomic<bool> is_aborted_ = false;
   InputGraph graph_;
   std::vector<StaleTask> stale_;
+  std::map<std::string, std::string> broken_;  // the error of each target that can't be built
   std::mutex reporting_;
   Outcomes outcomes_;
 };

@@ -23,9 +23,10 @@ struct RunOptions {
 
 /// Builds and runs the tasks that haven't passed with their current inputs, starting with those
 /// that recent changes affect. Prints progress and failures, and records each pass at once. Stops
-/// whatever is still running at the deadline. Throws lab::Failure if a build fails.
+/// whatever is still running at the deadline. A target that can't be built fails just the tasks
+/// that need it.
 ///
-/// Many tasks have to run alone, and leave cores idle while they wait for servers. Background
+/// Some tasks have to run alone, and leave cores idle while they wait for servers. Background
 /// tasks fill those gaps at the lowest priority.
 Outcomes run_stale(const lab::Project& project, const std::vector<Task>& tasks,
                    const PassCache& cache, const RunOptions& options);

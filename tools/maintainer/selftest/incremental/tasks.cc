@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <regex>
 
+#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/texts/shown_commands.h"
 #include "tools/shared/building/build.h"
@@ -68,12 +69,14 @@ Task registered_task(const nlohmann::json& test) {
   for (const auto& each : test.at("properties")) {
     properties[each.at("name").get<std::string>()] = each.at("value");
   }
-  Task task{.name = test.at("name"),
-            .command = {"env", "-C", properties.at("WORKING_DIRECTORY"), "timeout", "--verbose",
-                        "-k10", fmt::to_string(properties.value("TIMEOUT", 0))},
-            .labels = properties.at("LABELS"),
-            .builds = properties.value("FIXTURES_REQUIRED", lab::Command()),
-            .is_serial = properties.value("RUN_SERIAL", false)};
+  Task task{
+      .name = test.at("name"),
+      .command = {"env", "-C", properties.at("WORKING_DIRECTORY"), "timeout", "--verbose", "-k10",
+                  fmt::to_string(properties.value("TIMEOUT", 0))},
+      .labels = properties.at("LABELS"),
+      .builds = properties.value("FIXTURES_REQUIRED", lab::Command()),
+      .is_serial = properties.value("RUN_SERIAL", false),
+      .has_fixed_ports = contains(properties.value("RESOURCE_LOCK", lab::Command()), "ports")};
 
   task.cost = properties.value("COST", task.cost);
   for (const auto& word : test.at("command")) task.command.push_back(word);
@@ -100,14 +103,17 @@ Task commands_task(const lab::Project& project, const PageCommands& page) {
   static const std::regex one_step(R"(\./lab grade ((\d)[a-z]) --step \d+)");
   static const std::regex stage(R"((?:\./lab (?!test)\S+ |stage|--through )([1-8]))");
   static const std::regex part(R"(\b\d[a-z]\b)");
+  // A tree has only one open drill and one book, and a night has no result on a busy machine.
+  static const std::regex runs_alone(R"(\./lab (drill|book)|--night)");
 
   Task task = task_for_path(project, "commands", page.name);
-  task.is_serial = true;  // commands use fixed ports, install packages and build
-  task.cost = 5;          // in seconds; a guess until the task has been timed
+  task.has_fixed_ports = true;
+  task.cost = 5;  // in seconds; a guess until the task has been timed
   task.reads = {page.name};
   add_read(task, "whole-lab");
 
   for (const auto& [line, text] : page.commands) {
+    task.is_serial |= regex_search(text, runs_alone);
     for (std::sregex_iterator id(text.begin(), text.end(), part), end; id != end; ++id) {
       task.reads.push_back(id->format("*/lessons/$&-*"));
     }
@@ -137,11 +143,11 @@ std::map<fs::path, Task> lint_tasks(const lab::Project& project) {
   for (const fs::path& path : lab::tree_files(project.root(), {".cc"})) {
     const fs::path file = path.lexically_relative(project.root());
     if (regex_search(file.string(), not_linted)) continue;
-    const fs::path folder = file.parent_path();
+    const fs::path folder = lint_folder_of(project.root(), file);
     Task& task = tasks.emplace(folder, task_for_path(project, "lint", folder)).first->second;
     task.is_background = true;
-    // We guess 20 seconds for the headers, plus 3 for each file.
-    task.cost = std::max(task.cost, 20.0) + 3;
+    // We add a second for each file to the default cost.
+    task.cost += 1;
     task.reads.insert(task.reads.end(), {file, ".clang-tidy", "tools/maintainer/selftest/lint.cc"});
     for (fs::path above = folder; !above.empty(); above = above.parent_path()) {
       task.reads.push_back(above / "CMakeLists.*");
@@ -166,6 +172,23 @@ void add_parts_of_catalog(Task& task, const lab::StageFolder& stage, const lab::
 
 bool Task::matches(const std::string& word) const {
   return labels.contains(word) || fnmatch(word.c_str(), name.c_str(), 0) == 0;
+}
+
+fs::path lint_folder_of(const fs::path& root, const fs::path& file) {
+  // A part's adapters are compiled with its reference.
+  static const std::regex adapter(R"(([^/]*)/api/adapters/([^/.]*).*)");
+  const std::string name = file;
+  if (std::smatch found; regex_match(name, found, adapter)) {
+    const fs::path reference = found.format("$1/reference/$2");
+    if (exists(root / reference)) return reference;
+  }
+
+  // The CMakeLists.txt of a top-level folder, such as a stage, declares too much for one task.
+  for (fs::path folder = file.parent_path(); folder.has_parent_path();
+       folder = folder.parent_path()) {
+    if (exists(root / folder / "CMakeLists.txt")) return folder;
+  }
+  return file.parent_path();
 }
 
 std::vector<Task> list_tasks(const lab::Project& project) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <filesystem>
 #include <set>
 #include <string>
 #include <vector>
@@ -18,7 +19,8 @@ struct Task {
   std::vector<std::string> reads = {};   // what can affect its verdict; see InputGraph::closure()
   double cost = 5;                       // in seconds, very roughly
   bool is_serial = false;
-  bool is_background = false;  // builds nothing and runs at low priority, alongside any task
+  bool has_fixed_ports = false;  // needs a network namespace, or else has to run alone
+  bool is_background = false;    // builds nothing and runs at low priority, alongside any task
 
   /// Returns true if `word` is a label of this task or a glob matching the name, such as "asan.4*".
   bool matches(const std::string& word) const;
@@ -26,6 +28,11 @@ struct Task {
 
 /// The exit status of a task that could not check everything on this machine.
 constexpr int skipped_status = 77;
+
+/// Returns the folder whose task lints `file`. Both paths are relative to `root`. Files that may be
+/// in the same unity group get the same task, so that we parse their headers only once.
+std::filesystem::path lint_folder_of(const std::filesystem::path& root,
+                                     const std::filesystem::path& file);
 
 /// The tests that CMake has registered, plus a task for each page that shows commands and for each
 /// folder to lint. Throws lab::Failure if the tree isn't configured.

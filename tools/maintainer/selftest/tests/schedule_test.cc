@@ -5,8 +5,11 @@
 #include <unistd.h>
 
 #include <csignal>
+#include <cstdlib>
 
+#include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
+#include "tools/maintainer/selftest/incremental/durations.h"
 #include "tools/shared/files/files.h"
 
 namespace octet::selftest {
@@ -109,6 +112,82 @@ TEST_F(Schedule, ABackgroundTaskOverlapsASerialOne) {
   EXPECT_EQ(run({reader, task("echo >../pipe")}).passed.size(), 2U);
 }
 
+TEST_F(Schedule, TheDurationsCountEachStepOfTheBuildOnce) {
+  lab::write_file(root / "build/dev/.ninja_log",
+                  "# ninja log v5\n"
+                  "0\t600000\t1\truntime/rebuilt.o\taa\n"
+                  "0\t60000\t2\truntime/rebuilt.o\tbb\n"
+                  "0\t120000\t2\truntime/generated.h\tcc\n"
+                  "0\t120000\t2\truntime/generated.cc\tcc\n");
+
+  const std::string text =
+      durations_of({}, PassCache(folder.path() / "cache", packages), root / "build");
+  EXPECT_NE(text.find(" 3.0  runtime\n"), text.npos) << text;
+}
+
+TEST_F(Schedule, ATaskWithFixedPortsGetsANetworkOfItsOwn) {
+  const std::string isolated = "bwrap --dev-bind / / --unshare-net ";
+  if (lab::capture({"sh", "-c", isolated + isolated + "true"}).status != 0) {
+    GTEST_SKIP() << "this machine has no network namespaces";
+  }
+
+  Task server = task("readlink -n /proc/self/ns/net >../network");
+  server.has_fixed_ports = true;
+  ASSERT_EQ(run({server}).passed.size(), 1U);
+  EXPECT_NE(read_file(folder.path() / "network"),
+            std::filesystem::read_symlink("/proc/self/ns/net").string());
+}
+
+TEST_F(Schedule, WithoutNamespacesATaskWithFixedPortsRunsAlone) {
+  const auto refusing = folder.path() / "bin/bwrap";
+  lab::write_with_folders(refusing, "#!/bin/sh\nexit 1\n");
+  permissions(refusing, std::filesystem::perms::owner_all);
+  const std::string path = std::getenv("PATH");
+  setenv("PATH", (refusing.parent_path().string() + ':' + path).c_str(), /*replace=*/1);
+
+  // Parallel tasks come first, so the server finds the file only if it has become serial, too.
+  Task server = task("test -e ../serial");
+  server.is_serial = false;
+  server.has_fixed_ports = true;
+  const Outcomes outcomes = run({task("touch ../serial"), server});
+
+  setenv("PATH", path.c_str(), /*replace=*/1);
+  EXPECT_EQ(outcomes.passed.size(), 2U);
+}
+
+TEST_F(Schedule, ACompileErrorFailsOnlyTheTasksThatNeedTheProgram) {
+  for (const char* script : {"cmake/request", "tools/repair-build"}) {
+    create_directories((root / script).parent_path());
+    std::filesystem::copy_file(std::filesystem::path(OCTET_ROOT) / script, root / script);
+  }
+  lab::write_file(root / "broken.cc", "int x = ;\n");
+  lab::write_file(root / "build/dev/build.ninja",
+                  "rule compile\n  command = c++ -c $in -o $out\n\n"
+                  "build broken.o: compile ../../broken.cc\n\n"
+                  "build good.o: compile ../../a.cc\n");
+
+  const Outcomes outcomes =
+      run({{.name = "broken", .command = {"true"}, .builds = {"broken.o", "good.o"}},
+           {.name = "good",
+            .command = {"test", "-f", root / "build/dev/good.o"},
+            .builds = {"good.o"}}});
+  EXPECT_EQ(outcomes.failed, std::vector<std::string>{"broken"});
+  EXPECT_EQ(outcomes.passed, std::vector<std::string>{"good"});
+}
+
+TEST_F(Schedule, ATaskCostsWhatNoEarlierTaskHasCompiled) {
+  lab::write_file(root / "build/dev/build.ninja",
+                  "\nbuild shared.o: CXX\n\nbuild own.o: CXX\n\nbuild built.o: CXX\n");
+  lab::write_file(root / "build/dev/built.o", "");
+
+  const std::vector<Task> tasks = {{.name = "alone", .builds = {"own.o"}, .cost = 2},
+                                   {.name = "second", .builds = {"shared.o"}, .cost = 3},
+                                   {.name = "first", .builds = {"shared.o"}, .cost = 1},
+                                   {.name = "built", .builds = {"built.o"}, .cost = 3}};
+  EXPECT_EQ(run(tasks, /*seconds=*/0).owed,
+            (std::vector<std::string>{"built", "first", "second", "alone"}));
+}
+
 TEST_F(Schedule, OnlyAPassIsCached) {
   EXPECT_TRUE(runs_again_after([] {}, "exit 1"));
   EXPECT_TRUE(runs_again_after([] {}, "exit 77"));  // skipped
@@ -132,15 +211,19 @@ TEST_F(Schedule, WhatTheDeadlineStopsIsOwed) {
 }
 
 TEST_F(Schedule, AnInterruptedRunLeavesNoTaskRunning) {
-  const auto interrupt_and_linger = [&] {
-    std::signal(SIGINT, SIG_DFL);
-    run({task("exec 3>../lock; flock 3; kill -INT " + std::to_string(getpid()) +
-              "; sleep 60; touch ../survived")});
-  };
-  EXPECT_EXIT(interrupt_and_linger(), testing::KilledBySignal(SIGINT), "");
+  for (const bool has_fixed_ports : {false, true}) {
+    const auto interrupt_and_linger = [&] {
+      std::signal(SIGINT, SIG_DFL);
+      Task lingers = task("exec 3>../lock; flock 3; kill -INT " + std::to_string(getpid()) +
+                          "; sleep 60; touch ../survived");
+      lingers.has_fixed_ports = has_fixed_ports;
+      run({lingers});
+    };
+    EXPECT_EXIT(interrupt_and_linger(), testing::KilledBySignal(SIGINT), "");
 
-  lab::must_run(task("flock ../lock true").command);  // waits until the task has ended
-  EXPECT_FALSE(std::filesystem::exists(folder.path() / "survived"));
+    lab::must_run(task("flock ../lock true").command);  // waits until the task has ended
+    EXPECT_FALSE(std::filesystem::exists(folder.path() / "survived")) << has_fixed_ports;
+  }
 }
 
 TEST_F(Schedule, TheLatestChangeIsTestedFirst) {

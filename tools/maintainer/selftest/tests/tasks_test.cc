@@ -42,6 +42,14 @@ TEST(Task, IsSelectedByALabelOrItsWholeName) {
   for (const char* word : {"stage5", "asan.4", "tsan.*"}) EXPECT_FALSE(task.matches(word)) << word;
 }
 
+TEST(Lint, FilesThatAreCompiledTogetherShareATask) {
+  EXPECT_EQ(lint_folder_of(OCTET_ROOT, "graders/harness/runner/runner.cc"), "graders/harness");
+  EXPECT_EQ(lint_folder_of(OCTET_ROOT, "stage1-sockets/api/adapters/echo.cc"),
+            "stage1-sockets/reference/echo");
+  EXPECT_EQ(lint_folder_of(OCTET_ROOT, "graders/stage1-sockets/echo/a_test.cc"),
+            "graders/stage1-sockets/echo");
+}
+
 TEST(Editing, TheSimulator) {
   expect_edit("runtime/sim/world.cc", R"(.*\.([2-7][a-z]|8k))", "reference.1a");
 }
@@ -79,7 +87,7 @@ TEST(Editing, AnyReadmeOrUnitTestAffectsFewTasks) {
   for (const auto& [file, count] : readers) {
     const bool is_unit_test = file.find("/tests/") != file.npos && file.ends_with("_test.cc");
     if (!is_unit_test && !file.ends_with("README.md")) continue;
-    EXPECT_LE(count, 20) << file;
+    EXPECT_LE(count, 25) << file;
   }
 }
 
