@@ -1,5 +1,4 @@
-// Helpers for finding and creating elements. Each page has its own, because cmake/inline-page
-// embeds only the modules in the page's folder.
+// Helpers for finding and creating elements.
 
 /**
  * Like querySelector(), but for an element that has to exist.

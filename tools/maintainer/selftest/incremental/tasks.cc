@@ -33,8 +33,6 @@ void add_read(Task& task, const std::string& name) {
                 "runtime/*#product",
                 "checker/*#product",
                 "viewer/*#product",
-                "cmake/inline-page",
-                "viewer/*#product",
                 "graders/catalog/*#product",
                 "graders/harness/*#product",
                 "bench/[!s]*#product",
