@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "runtime/net/resolve.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/tcp/accept.h"
 #include "runtime/tcp/connections.h"
 #include "runtime/tcp/endpoints.h"
@@ -107,7 +108,7 @@ int run_operator(
     return 0;
   } catch (const std::exception& error) {
     std::fprintf(stderr, "operator: %s\n", error.what());
-    return 1;
+    return exit_status::after(error);
   }
 }
 

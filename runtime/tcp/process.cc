@@ -17,6 +17,7 @@
 #include "runtime/process/watchdog.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/storage/first_members.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/tcp/view_port.h"
@@ -226,7 +227,7 @@ int run_process(int argc, char** argv, const Program& program) {
   } catch (const std::exception& error) {
     std::fprintf(stderr, "node %u: %s\n", arguments.id, explain(error, program).c_str());
     const bool is_usage_error = dynamic_cast<const std::invalid_argument*>(&error) != nullptr;
-    return is_usage_error ? 2 : 1;
+    return is_usage_error ? exit_status::invalid_input : exit_status::after(error);
   }
 }
 

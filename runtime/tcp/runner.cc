@@ -269,15 +269,15 @@ void Runner::write_batch() {
   std::vector<AnyEffect> batch = backlog_.take_batch();
   if (batch.empty()) return;
   asio::post(disk_thread_, [this, batch = std::move(batch)] {
-    std::string failure;
+    std::exception_ptr failure;
     try {
       disk_->write(batch);
-    } catch (const std::exception& error) {
-      failure = error.what();
+    } catch (const std::exception&) {
+      failure = std::current_exception();
     }
-    asio::post(io_, [this, failure, position = disk_->position()] {
+    asio::post(io_, [this, failure = std::move(failure), position = disk_->position()] {
       // Stop the node, which can't safely make promises once the disk's contents are unknown.
-      if (!failure.empty()) throw DiskError(failure);
+      rethrow(failure);
       finish_batch(position);
     });
   });

@@ -12,6 +12,7 @@
 
 #include "runtime/process/child_process.h"
 #include "runtime/storage/file_disk.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/temporary_folder.h"
 
@@ -302,7 +303,7 @@ TEST(TcpProcess, AFullDiskEndsTheNodeWithOneLine) {
   pair.control(1).ask("input append " + std::string(10'000, 'x'));
   EXPECT_EQ(node.read_line(), "node 1: write to " + pair.records(1).string() + ": File too large");
   EXPECT_EQ(node.read_line(), std::nullopt);
-  EXPECT_EQ(node.wait(), ExitStatus{.exit_code = 1});
+  EXPECT_EQ(node.wait(), ExitStatus{.exit_code = exit_status::no_result});
 }
 
 TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {

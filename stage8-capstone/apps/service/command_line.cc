@@ -10,6 +10,7 @@
 #include "runtime/crash/reporter.h"
 #include "runtime/net/options.h"
 #include "runtime/process/descriptor_limit.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/support/run_main.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/fleet/container.h"
@@ -233,9 +234,11 @@ int run_service(int argc, char** argv, const SqlDatabase* sql) {
   try {
     return run(argc, argv, options);
   } catch (const std::exception& error) {
-    fmt::print(stderr, "{}\n", octet::report_exception(error).value_or(error.what()));
+    fmt::print(stderr, "{}\n",
+               octet::report_exception(error).value_or(exit_status::cause_of(error)));
     if (dynamic_cast<const std::invalid_argument*>(&error) != nullptr) return 2;
-    return options.night.is_from_terminal ? static_cast<int>(night::Outcome::no_result) : 1;
+    if (options.night.is_from_terminal) return static_cast<int>(night::Outcome::no_result);
+    return exit_status::after(error);
   }
 }
 

@@ -7,6 +7,7 @@
 #include <sstream>
 #include <string>
 
+#include "runtime/support/exit_status.h"
 #include "runtime/terminal/screen.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/replay/record.h"
@@ -52,5 +53,5 @@ int main(int argc, char** argv) try {
   return 0;
 } catch (const std::exception& error) {
   fmt::print(stderr, "lab: {}\n", error.what());
-  return 1;
+  return octet::exit_status::after(error);
 }

@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <string>
 
+#include "runtime/support/exit_status.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/compare/step_diffs.h"
 
@@ -20,6 +21,6 @@ int main(int argc, char** argv) {
     return 0;
   } catch (const std::exception& problem) {
     fmt::print(stderr, "{}\n", problem.what());
-    return 1;
+    return octet::exit_status::after(problem);
   }
 }

@@ -20,6 +20,7 @@
 #include "runtime/descriptor.h"
 #include "runtime/http/server.h"
 #include "runtime/read_file.h"
+#include "runtime/support/exit_status.h"
 #include "tools/student/play/child.h"
 #include "tools/student/play/session.h"
 
@@ -145,5 +146,5 @@ int main(int argc, char** argv) try {
   serve(site);
 } catch (const std::exception& error) {
   fmt::print(stderr, "lab: {}\n", error.what());
-  return 1;
+  return octet::exit_status::after(error);
 }

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "runtime/minimize/minimize.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/support/run_main.h"
 #include "runtime/trace/excerpt.h"
 #include "runtime/trace/json_lines.h"
@@ -101,6 +102,6 @@ int main(int argc, char** argv) {
     run(protocol, file);
   } catch (const std::exception& error) {
     fmt::print(stderr, "{}: {}\n", protocol, error.what());
-    return 1;
+    return octet::exit_status::after(error);
   }
 }

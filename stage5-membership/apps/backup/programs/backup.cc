@@ -7,6 +7,7 @@
 #include "runtime/net/options.h"
 #include "runtime/resp/redis_client.h"
 #include "runtime/storage/replace_file.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/text/count_of.h"
 #include "stage5-membership/apps/backup/backup_file.h"
 
@@ -79,5 +80,5 @@ int main(int argc, char** argv) try {
   return 2;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
-  return 1;
+  return octet::exit_status::after(error);
 }

@@ -6,6 +6,7 @@
 
 #include "runtime/resp/calls.h"
 #include "runtime/resp/server.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/tcp/process.h"
 #include "runtime/type_erasure/erased_node.h"
 #include "snapshots/election/raft.h"
@@ -66,5 +67,5 @@ int main(int argc, char** argv) try {
   return tcp::run_process(argc, argv, program);
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
-  return 1;
+  return octet::exit_status::after(error);
 }

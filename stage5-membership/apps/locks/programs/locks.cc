@@ -13,6 +13,7 @@
 
 #include "locks/lock_table.h"
 #include "runtime/resp/redis_client.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/support/run_main.h"
 #include "runtime/tcp/process.h"
 #include "runtime/tcp/spawn.h"
@@ -132,5 +133,5 @@ int main(int argc, char** argv) try {
   return run(worker.service, !has_no_fence) ? 0 : 1;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
-  return 1;
+  return octet::exit_status::after(error);
 }

@@ -17,6 +17,7 @@
 #include "runtime/http/server.h"
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/support/run_main.h"
 #include "stage7-crdt-bft/apps/editor/document.h"
 #include "stage7-crdt-bft/apps/editor/page.h"
@@ -99,8 +100,9 @@ int main(int argc, char** argv) try {
              missing.what());
   return 1;
 } catch (const std::system_error& error) {
-  fmt::print(stderr, "{}; choose other ports with --port\n", error.what());
-  return 1;
+  const bool is_in_use = error.code() == asio::error::address_in_use;
+  fmt::print(stderr, "{}{}\n", error.what(), is_in_use ? "; choose other ports with --port" : "");
+  return octet::exit_status::after(error);
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\nTest your Text first: ./lab grade 7c\n", error.what());
   return 1;

@@ -11,6 +11,7 @@
 
 #include "runtime/http/server.h"
 #include "runtime/net/options.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/support/run_main.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
@@ -100,5 +101,5 @@ int main(int argc, char** argv) try {
   return 2;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
-  return 1;
+  return octet::exit_status::after(error);
 }
