@@ -17,3 +17,5 @@ add_unit_tests(store_test
   tests/public/maps_test.cc
   tests/public/report_test.cc
   LIBRARIES app_store LABELS reference)
+
+add_folders(fuzz)

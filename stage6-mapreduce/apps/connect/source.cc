@@ -17,7 +17,14 @@ namespace {
 
 const FileFormat offsets_format{.name = "offsets", .version = 2};
 
-/// Returns nullopt if the file doesn't exist, and throws std::runtime_error if it is malformed.
+/// Returns a random ID of about 46 bits, which leaves room for the epoch that brokers append.
+std::int64_t new_producer_id() {
+  std::random_device random;
+  return static_cast<std::int64_t>((static_cast<std::uint64_t>(random()) << 14) + random());
+}
+
+}  // namespace
+
 std::optional<Intent> load_intent(const std::filesystem::path& file) try {
   if (!std::filesystem::exists(file)) return std::nullopt;
   const std::string content = read_file(file);
@@ -32,14 +39,6 @@ std::optional<Intent> load_intent(const std::filesystem::path& file) try {
 } catch (const DecodeError&) {
   throw std::runtime_error(file.string() + " is not a valid offsets file");
 }
-
-/// Returns a random ID of about 46 bits, which leaves room for the epoch that brokers append.
-std::int64_t new_producer_id() {
-  std::random_device random;
-  return static_cast<std::int64_t>((static_cast<std::uint64_t>(random()) << 14) + random());
-}
-
-}  // namespace
 
 Source::Source(const Settings& settings, Logger log)
     : settings_(settings),

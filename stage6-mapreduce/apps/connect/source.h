@@ -22,6 +22,10 @@ struct Intent {
   std::optional<std::size_t> key_column;
 };
 
+/// Reads an offsets file. Returns nullopt if it doesn't exist, and throws std::runtime_error if it
+/// is malformed or newer.
+std::optional<Intent> load_intent(const std::filesystem::path& file);
+
 /// Writes each record of a CSV file to a topic exactly once, even if this process is killed.
 ///
 /// We persist an Intent before sending, so that after a crash we can resend the same records with

@@ -1,6 +1,7 @@
-add_unit_tests(connect_test csv_file_test.cc
+add_unit_tests(connect_test csv_file_test.cc offsets_test.cc
   LIBRARIES app_connect stage6_reference
   LABELS reference)
+target_compile_definitions(connect_test PRIVATE OCTET_STORED="${CMAKE_CURRENT_SOURCE_DIR}/stored")
 
 find_program(KCAT kcat)
 if(KCAT)
