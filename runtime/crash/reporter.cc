@@ -16,6 +16,7 @@
 #include "runtime/crash/channel.h"
 #include "runtime/crash/symbolizer.h"
 #include "runtime/crash/throw_hook.h"
+#include "runtime/support/exit_status.h"
 #include "runtime/support/missing_code.h"
 
 namespace octet {
@@ -129,6 +130,11 @@ std::optional<Crash> crash_of_solution(const std::exception& error) {
   if (const auto* const unwritten = dynamic_cast<const NotWritten*>(&error)) {
     return with_message(crash_of_unwritten(*unwritten), error);
   }
+
+  // A full disk isn't the solution's fault, even if its code was the one to notice.
+  const auto* const of_system = dynamic_cast<const std::system_error*>(&error);
+  if (of_system != nullptr && exit_status::is_machine_fault(of_system->code())) return std::nullopt;
+
   const std::optional<CallStack> stack = stack_of(error);
   if (!stack) return std::nullopt;
 

@@ -18,8 +18,9 @@ void report_crashes();
 void limit_processor_time(std::chrono::seconds limit);
 
 /// If a solution threw the exception that this thread has just caught, sends it to the parent as a
-/// Crash and returns its sentence for the caller to print. Otherwise, returns nullopt. Requires
-/// report_crashes(), and can take a second for a line that hasn't thrown before.
+/// Crash and returns its sentence for the caller to print. Returns nullopt for our own exceptions
+/// and for faults of the machine. Requires report_crashes(), and can take a second for a line that
+/// hasn't thrown before.
 std::optional<std::string> report_exception(const std::exception& error);
 
 }  // namespace octet

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdio>
 #include <stdexcept>
+#include <system_error>
 
 #include "runtime/check.h"
 #include "runtime/crash/channel.h"
@@ -22,6 +23,7 @@ void crash_in_solution();
 void throw_in_solution();
 void loop_in_solution();
 void leave_unwritten();
+void fill_disk_in_solution();
 
 /// GoogleTest would catch an exception that leaves a death test's statement.
 void run_reporting(void (*solution)()) noexcept {
@@ -64,6 +66,11 @@ TEST(CrashReport, NamesTheFileOfACaughtException) {
 TEST(CrashReport, DoesNotBlameTheSolutionForOurException) {
   EXPECT_EXIT(catch_and_report([] { throw std::runtime_error("the disk is full"); }),
               testing::ExitedWithCode(0), "not the solution's");
+}
+
+TEST(CrashReport, DoesNotBlameTheSolutionForAFullDisk) {
+  EXPECT_EXIT(catch_and_report(fill_disk_in_solution), testing::ExitedWithCode(0),
+              "not the solution's");
 }
 
 TEST(CrashReport, EndsAnInfiniteLoop) {
@@ -144,6 +151,10 @@ TEST(Crash, HasAStageOnlyInASolution) {
 
 void leave_unwritten() {
   YOUR_CODE_HERE;
+}
+
+[[gnu::noinline]] void fill_disk_in_solution() {
+  throw std::system_error(ENOSPC, std::generic_category(), "write");
 }
 
 }  // namespace
