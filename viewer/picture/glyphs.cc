@@ -90,8 +90,7 @@ std::string_view color_of_label(Event::Kind kind) {
 }
 
 std::string glyphs_for_page() {
-  std::string all =
-      "// Generated from viewer/picture/glyphs.cc.\nexport const glyphs = {\n";
+  std::string all = "// Generated from viewer/picture/glyphs.cc.\nexport const glyphs = {\n";
   for (const auto& [name, color, label, outline, area, lines, width] : glyphs) {
     all += fmt::format(
         "  {}: {{color: '{}', labelColor: '{}', outline: '{}', area: '{}', lines: '{}', lineWidth: "
