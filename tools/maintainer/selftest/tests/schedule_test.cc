@@ -142,7 +142,8 @@ TEST_F(Schedule, WithoutNamespacesATaskWithFixedPortsRunsAlone) {
   const auto refusing = folder.path() / "bin/bwrap";
   lab::write_with_folders(refusing, "#!/bin/sh\nexit 1\n");
   permissions(refusing, std::filesystem::perms::owner_all);
-  const std::string path = std::getenv("PATH");
+  const char* const inherited = std::getenv("PATH");
+  const std::string path = inherited != nullptr ? inherited : "/usr/bin:/bin";
   setenv("PATH", (refusing.parent_path().string() + ':' + path).c_str(), /*replace=*/1);
 
   // Parallel tasks come first, so the server finds the file only if it has become serial, too.
