@@ -1,5 +1,5 @@
 // The functions through which a page runs our solutions inside the browser, in place of the server
-// in tools/student/play/main.cc. viewer/page/game/live/engine.js calls them, and
+// in tools/student/play/main.cc. viewer/page/game/sandbox/engine.mjs calls them, and
 // discards the instance if one of them throws.
 
 #include <memory>

@@ -150,17 +150,6 @@ Check check_test_files(const lab::Project& project) {
   return {"every test file can be hidden on its own", problems};
 }
 
-Check check_shell_scripts(const fs::path& root) {
-  if (!lab::is_installed("shellcheck")) return skipped("shellcheck is missing");
-
-  lab::Command command = {"env", "-C", root, "shellcheck", "--norc", "--format=gcc"};
-  lab::add_words(command, shell_scripts(root));
-  const lab::Captured ran = lab::capture(command);
-  return {
-      "every shell script passes ShellCheck",
-      ran.status == 0 ? "" : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
-}
-
 /// Runs a script that checks `claim`, provided that the tools which it needs are installed.
 Check check_with(const lab::Command& script, const std::string& tools, const std::string& claim) {
   constexpr int tools_are_missing = 77;
@@ -170,6 +159,14 @@ Check check_with(const lab::Command& script, const std::string& tools, const std
   return {claim, ran.status == 0
                      ? ""
                      : fmt::format("it exited with status {}\n{}", ran.status, ran.output)};
+}
+
+Check check_shell_scripts(const fs::path& root) {
+  if (!lab::is_installed("shellcheck")) return skipped("shellcheck is missing");
+
+  lab::Command command = {"env", "-C", root, "shellcheck", "--norc", "--format=gcc"};
+  lab::add_words(command, shell_scripts(root));
+  return check_with(command, "shellcheck", "every shell script passes ShellCheck");
 }
 
 Check check_javascript(const fs::path& root) {
