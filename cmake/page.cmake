@@ -1,11 +1,13 @@
 # embed_page(FOLDER [OTHERS...]): generates embedded_page.cc by substituting a web page for @page@ in FOLDER/page.cc.in.
-# The page is FOLDER/page/page.html, with its style sheets and modules inlined. It may also use those in OTHERS/page/.
+# The page is FOLDER/page/page.html, with its style sheets and modules inlined. It may also use those in OTHERS/page/, and
+# the viewer's experiment/dom.js.
 function(embed_page folder)
   set(inline_page ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/inline-page)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${CMAKE_SOURCE_DIR}/viewer/experiment/dom.js)
   foreach(source IN ITEMS ${folder} ${ARGN})
     get_filename_component(page_folder ${source}/page ABSOLUTE)  # Ninja rejects two spellings of one file
     find_files(files RECURSE ${page_folder}/*.html ${page_folder}/*.css ${page_folder}/*.js ${page_folder}/*.mjs)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${files})
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
   endforeach()
 
   execute_process(COMMAND bash ${inline_page} ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/page/page.html

@@ -1,7 +1,7 @@
 // Shows a card for each broker, partition and worker. We update the cards in place, since replacing
 // one could swallow a click.
 
-import { find, findAll, instantiate } from './dom.js';
+import { find, findAll, instantiate } from '../../../../viewer/experiment/dom.js';
 import { formatPartitions } from './format.js';
 import { killProcess } from './server.js';
 

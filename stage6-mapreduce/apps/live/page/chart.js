@@ -1,6 +1,6 @@
 // Draws one bar per minute. The outline shows the lines sent, and the fill the lines counted.
 
-import { find, findAll, instantiate } from './dom.js';
+import { find, findAll, instantiate } from '../../../../viewer/experiment/dom.js';
 import { formatCount } from './format.js';
 
 /** @import {Counts, Minute, State} from './server.js' */

@@ -1,7 +1,7 @@
 // Links each partition to its leader and to its worker, with dots that move while lines flow.
 
+import { find } from '../../../../viewer/experiment/dom.js';
 import { cardOf } from './cards.js';
-import { find } from './dom.js';
 
 /** @import {State} from './server.js' */
 

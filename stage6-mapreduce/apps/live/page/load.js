@@ -1,6 +1,6 @@
 // The slider that sets the load, and the plots that show how the lag and the workers respond.
 
-import { find } from './dom.js';
+import { find } from '../../../../viewer/experiment/dom.js';
 import { formatCount } from './format.js';
 import { setRate } from './server.js';
 

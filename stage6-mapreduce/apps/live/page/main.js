@@ -1,8 +1,8 @@
 // Polls the job's state several times per second and updates the page.
 
+import { find } from '../../../../viewer/experiment/dom.js';
 import { showBrokers, showPartitions, showWorkers } from './cards.js';
 import { showChart } from './chart.js';
-import { find } from './dom.js';
 import { drawLinks } from './links.js';
 import { connectSlider, showLoad } from './load.js';
 import { fetchState } from './server.js';

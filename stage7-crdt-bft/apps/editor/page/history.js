@@ -1,6 +1,6 @@
 // The slider that takes the paper back to any earlier version of the text.
 
-import { find } from './dom.js';
+import { find } from '../../../../viewer/experiment/dom.js';
 import { drawPaper } from './paper.js';
 import { fetchHistory } from './server.js';
 import { applyEdit, editOf } from './text.js';

@@ -1,6 +1,6 @@
 // Assembles one user's editor. README.md describes how it talks to its server.
 
-import { find } from './dom.js';
+import { find } from '../../../../viewer/experiment/dom.js';
 import { Draft } from './draft.js';
 import { Editor } from './editor.js';
 import { HistorySlider } from './history.js';

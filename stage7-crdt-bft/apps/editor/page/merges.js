@@ -1,7 +1,7 @@
 // Lists the merges of concurrent changes. A click on one compares the text before it, the two
 // sides, and the result.
 
-import { element, find } from './dom.js';
+import { element, find } from '../../../../viewer/experiment/dom.js';
 import { renderCharacters } from './paper.js';
 import { fetchMerge } from './server.js';
 import { charactersOf } from './text.js';

@@ -1,6 +1,6 @@
 // The layer behind the text area, which shows who wrote what, and the other users' cursors.
 
-import { element, find } from './dom.js';
+import { element, find } from '../../../../viewer/experiment/dom.js';
 import { textOf } from './text.js';
 
 /** @import {Draft} from './draft.js' */

@@ -1,6 +1,6 @@
 // The top of the page, which says whose text this is and how its server is connected.
 
-import { find } from './dom.js';
+import { find } from '../../../../viewer/experiment/dom.js';
 import { setCut } from './server.js';
 
 /** @import {Reply} from './server.js' */

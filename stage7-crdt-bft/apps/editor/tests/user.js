@@ -1,7 +1,7 @@
 // Imitates a person who uses one of the editors, which runs in a frame of the test's page.
 
 import { expect, pause } from '../../../../runtime/http/tests/steps.js';
-import { element, find } from '../page/dom.js';
+import { element, find } from '../../../../viewer/experiment/dom.js';
 
 export class User {
   #frame;

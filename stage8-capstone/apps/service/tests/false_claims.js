@@ -2,7 +2,7 @@
 // contradict what the test has done.
 
 import { expect, step } from '../../../../runtime/http/tests/steps.js';
-import { find, findAll } from '../dashboard/page/dom.js';
+import { find, findAll } from '../../../../viewer/experiment/dom.js';
 import { isShownDown, lastPressed, shows, textOf, toneOf } from './page.js';
 
 /** The sections of the tiers that every purchase needs. */

@@ -1,7 +1,7 @@
 // Controls the MapReduce job that closes the books, and shows its report.
 
+import { announce, element, find } from '../../../../../viewer/experiment/dom.js';
 import { act } from './actions.js';
-import { announce, element, find } from './dom.js';
 import { countOf } from './format.js';
 import { hasStage } from './stages.js';
 

@@ -1,9 +1,9 @@
 // Shows a card for each server, which is also the button that selects it. We update the cards in
 // place, since replacing one could swallow a click or lose the keyboard's focus.
 
+import { find, instantiate } from '../../../../../viewer/experiment/dom.js';
 import { conditionOf } from './condition.js';
 import { toggleSelection } from './controls.js';
-import { find, instantiate } from './dom.js';
 import { serversOnTrail } from './purchase.js';
 import { containerOf, outerBalancers } from './tiers.js';
 

@@ -1,6 +1,6 @@
 // Plots the last minute of traffic and latency, with a mark for each action.
 
-import { find, svgElement } from './dom.js';
+import { find, svgElement } from '../../../../../viewer/experiment/dom.js';
 import { formatDuration } from './format.js';
 
 /** @import {Sample, State} from './state.js' */

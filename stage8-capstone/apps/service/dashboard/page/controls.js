@@ -1,9 +1,9 @@
 // The panel with the details and controls of the selected server. It is docked to the bottom of the
 // window, so that it neither moves the cards nor hides the chart.
 
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { act } from './actions.js';
 import { conditionOf } from './condition.js';
-import { find, findAll } from './dom.js';
 import { createFaultButtons, updateFaultButtons } from './faults.js';
 import { formatDuration } from './format.js';
 import { jobOf } from './tiers.js';

@@ -1,7 +1,7 @@
 // The buttons that send in a crowd of simulated visitors.
 
+import { findAll, onSingleClick } from '../../../../../viewer/experiment/dom.js';
 import { act } from './actions.js';
-import { findAll, onSingleClick } from './dom.js';
 
 /** @import {State} from './state.js' */
 

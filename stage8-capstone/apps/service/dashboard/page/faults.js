@@ -1,6 +1,6 @@
 // The row of buttons with which the user injects a fault into a server, and repairs it again.
 
-import { element, findAll, onSingleClick } from './dom.js';
+import { element, findAll, onSingleClick } from '../../../../../viewer/experiment/dom.js';
 import { isBehindBalancer } from './tiers.js';
 
 /** @import {Server, State} from './state.js' */

@@ -1,7 +1,7 @@
 // The concert hall, with the seats that the store holds and those that have been paid for.
 
+import { element, find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { act } from './actions.js';
-import { element, find, findAll } from './dom.js';
 import { countOf } from './format.js';
 
 /** @import {State} from './state.js' */

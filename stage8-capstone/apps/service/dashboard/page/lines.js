@@ -3,7 +3,7 @@
 // We know each server's rate, but not how it divides among the servers of the next tier. All lines
 // between two tiers therefore meet in a hub, and the width of each shows the rate of its server.
 
-import { find, findAll, svgElement } from './dom.js';
+import { find, findAll, svgElement } from '../../../../../viewer/experiment/dom.js';
 import { serversOnTrail } from './purchase.js';
 
 /** @import {Server, State} from './state.js' */

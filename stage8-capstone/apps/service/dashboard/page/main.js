@@ -1,12 +1,12 @@
 // Polls the service's state once a second and renders it.
 
+import { find } from '../../../../../viewer/experiment/dom.js';
 import { act, actionEvents } from './actions.js';
 import { showBooks } from './books.js';
 import { showCards } from './cards.js';
 import { showCharts } from './charts.js';
 import { connectControls, showControls } from './controls.js';
 import { connectCrowdButtons, showCrowd } from './crowd.js';
-import { find } from './dom.js';
 import { connectHall, showHall } from './hall.js';
 import { drawLines } from './lines.js';
 import { connectNight, showNight } from './night.js';

@@ -1,7 +1,7 @@
 // The panel of opening night: its button, its progress and its verdict.
 
+import { announce, element, find } from '../../../../../viewer/experiment/dom.js';
 import { act } from './actions.js';
-import { announce, element, find } from './dom.js';
 import { countOf } from './format.js';
 
 /** @import {State} from './state.js' */

@@ -1,6 +1,6 @@
 // Lists the errors that the service's components report.
 
-import { announce, find } from './dom.js';
+import { announce, find } from '../../../../../viewer/experiment/dom.js';
 
 /** @import {Server, State} from './state.js' */
 

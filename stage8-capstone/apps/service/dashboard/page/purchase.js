@@ -1,8 +1,8 @@
 // Lists the log records of the latest purchase twice, in the order of the servers' wall clocks and
 // in that of their hybrid logical clocks, and checks whether effects follow their causes.
 
+import { element, find } from '../../../../../viewer/experiment/dom.js';
 import { compareTimestamps, describeCausality, prematureIn } from './causality.js';
-import { element, find } from './dom.js';
 import { hasStage } from './stages.js';
 
 /** @import {LogRecord, Purchase, State} from './state.js' */

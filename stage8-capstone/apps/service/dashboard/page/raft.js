@@ -1,6 +1,7 @@
 // Shows the role, term and log of each server of the store, on the cards that the viewer uses for
 // part 4d (viewer/README.md).
 
+import { find } from '../../../../../viewer/experiment/dom.js';
 import { createDisplay } from '../../../../../viewer/page/display.js';
 import { drawFields } from '../../../../../viewer/page/drawings/fields.js';
 import { parseJson } from '../../../../../viewer/page/json/parse.js';
@@ -10,7 +11,6 @@ import { blankCard } from '../../../../../viewer/page/scene/card_content.js';
 import { colorByRole } from '../../../../../viewer/page/scene/scene.js';
 import { Names } from '../../../../../viewer/page/text/names.js';
 import { chip, drawRows, row } from '../../../../../viewer/page/topics/rows.js';
-import { find } from './dom.js';
 import { hasMajority, isConfirmedLeader } from './quorum.js';
 
 /** @import {CardContent} from '../../../../../viewer/page/scene/card_content.js' */

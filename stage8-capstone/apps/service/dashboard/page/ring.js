@@ -1,7 +1,7 @@
 // Draws the hash ring from what the balancers have really done. Each of the crowd's visitors is a
 // tick at the hash of her key, in the color of the frontend that served her.
 
-import { element, find, svgElement } from './dom.js';
+import { element, find, svgElement } from '../../../../../viewer/experiment/dom.js';
 import { formatShare } from './format.js';
 import { hasStage } from './stages.js';
 import { outerBalancers } from './tiers.js';

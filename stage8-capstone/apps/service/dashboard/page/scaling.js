@@ -1,7 +1,7 @@
 // The controls that change the number of frontends, either by hand or with part 8h's autoscaler.
 
+import { find } from '../../../../../viewer/experiment/dom.js';
 import { act } from './actions.js';
-import { find } from './dom.js';
 
 /** @import {State} from './state.js' */
 

@@ -1,8 +1,8 @@
 // The sharded store: a tile for each shard, and a box for each group, which holds the cards of its
 // servers.
 
+import { find, findAll, instantiate } from '../../../../../viewer/experiment/dom.js';
 import { act } from './actions.js';
-import { find, findAll, instantiate } from './dom.js';
 import { countOf } from './format.js';
 
 /** @import {Group, Store} from './state.js' */

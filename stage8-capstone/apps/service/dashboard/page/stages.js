@@ -1,7 +1,7 @@
 // Lists the eight stages, with the job of each and whose code does it. Badges with the stages'
 // numbers show where on the page that code runs.
 
-import { announce, find, findAll, instantiate } from './dom.js';
+import { announce, find, findAll, instantiate } from '../../../../../viewer/experiment/dom.js';
 
 /** @import {Server, Stage, State} from './state.js' */
 

@@ -1,7 +1,7 @@
 // Says in one sentence how the service's users are doing, and lists the alerts that fire. We judge
 // only by requests that someone has measured, and by tiers that we know to be out.
 
-import { announce, find } from './dom.js';
+import { announce, find } from '../../../../../viewer/experiment/dom.js';
 import { describeOutage } from './outages.js';
 
 /** @import {Sample, State} from './state.js' */
