@@ -243,6 +243,15 @@ TEST(Submission, FilesAreNoSignOfAnAttackIfTheExerciseUsesThem) {
                   .starts_with("client.cc:1 uses files"));
 }
 
+TEST(Submission, DataThatNoSourceMentionsIsNotCode) {
+  const SubmissionFixture fixture;
+  fixture.submit("solution/echo/frame_codec.h", "#include \"table.inc\"\n");
+  fixture.submit("solution/table.inc", "getenv(name);\n");
+  fixture.submit("hints.json", "close(socket)\n");
+  EXPECT_EQ(find_suspicious_code(fixture.read(), /*may_use_files=*/false),
+            "solution/table.inc:1 uses the environment\n");
+}
+
 TEST(Submission, SkippedPartsAreNotReportedMissing) {
   const SubmissionFixture fixture;
   fixture.submit("echo/frame_codec.h");

@@ -11,10 +11,21 @@ namespace octet::lab {
 namespace fs = std::filesystem;
 
 bool is_tool_artifact(const std::string& name) {
-  constexpr const char* patterns[] = {
-      ".*",           "*~",         "#*#",      "*.orig", "*:Zone.Identifier", "cmake-build-*",
-      "build",        "CMakeFiles", "__MACOSX", "venv",   "__pycache__",       "node_modules",
-      "site-packages"};
+  constexpr const char* patterns[] = {".*",
+                                      "*~",
+                                      "#*#",
+                                      "*.orig",
+                                      "*:Zone.Identifier",
+                                      "cmake-build-*",
+                                      "build",
+                                      "CMakeFiles",
+                                      "__MACOSX",
+                                      "venv",
+                                      "__pycache__",
+                                      "node_modules",
+                                      "site-packages",
+                                      "Thumbs.db",
+                                      "desktop.ini"};
   return std::ranges::any_of(patterns,
                              [&](const char* each) { return fnmatch(each, name.c_str(), 0) == 0; });
 }

@@ -140,6 +140,24 @@ std::vector<fs::path> used_files(const fs::path& folder, const std::vector<fs::p
   }
 }
 
+/// Without a starter/, a submission can be the whole course, whose pages and data aren't code.
+void drop_unrelated_files(const fs::path& folder, std::vector<fs::path>& files,
+                          const std::vector<fs::path>& known, const StageFolder& stage) {
+  const std::vector<Part> parts = stage.compiled_parts();
+  const auto holds_code = [&](const fs::path& name) {
+    return name == "starter" || contains(parts, name.string(), &Part::folder);
+  };
+  const auto may_be_unrelated = [&](const fs::path& file) {
+    return file.extension() != ".cc" && file.extension() != ".h" &&
+           std::ranges::none_of(file, holds_code);
+  };
+  if (std::ranges::none_of(files, may_be_unrelated)) return;
+
+  const std::vector<fs::path> used = used_files(folder, files, known, stage);
+  std::erase_if(
+      files, [&](const fs::path& file) { return may_be_unrelated(file) && !contains(used, file); });
+}
+
 void explain_choice(const PlaceChoice& choice, Submission& submission) {
   const auto as_folder = [](const fs::path& place) { return (place.empty() ? "." : place) / ""; };
   std::vector<std::string> names;
@@ -227,6 +245,8 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
     throw DoesNotCompile(
         fmt::format("{} files were handed in, but the limit is {}", files.size(), max_files));
   }
+
+  drop_unrelated_files(folder, files, known, stage);
 
   Destinations destinations(stage, known);
   std::vector<Submission::File> sources;

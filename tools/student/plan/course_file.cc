@@ -171,14 +171,15 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
   }
 
   const TimeZone zone = course.zone.value_or(TimeZone());
-  Assignment assignment{.name = name.text(),
-                        .due = course.assignments.empty()
-                                   ? read_due(value.at("due"), zone, course.start, "the start")
-                                   : read_due(value.at("due"), zone, course.assignments.back().due,
-                                              "the previous deadline"),
-                        .zone = zone,
-                        .weight = value.at("weight").number(1000.0),
-                        .kind = kind};
+  Assignment assignment{
+      .name = name.text(),
+      .due = course.assignments.empty()
+                 ? read_due(value.at("due"), zone, course.start, "the start")
+                 : read_due(value.at("due"), zone, course.assignments.back().due,
+                            "the previous deadline; list the assignments by date"),
+      .zone = zone,
+      .weight = value.at("weight").number(1000.0),
+      .kind = kind};
   read_contents(value, course, stages, assignment);
 
   for (const YamlValue& word : value.or_empty("hidden").list()) {

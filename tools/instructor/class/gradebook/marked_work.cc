@@ -17,7 +17,8 @@ std::optional<Mark> mark_of(const std::string& student, const plan::Team& team,
     if (!marks.contains(partner)) continue;
     const Mark mark = *mark_of(partner, team, marks);
     if (shared && shared->points != mark.points)
-      return Mark{.problem = "her partners have different scores, so she needs one of her own"};
+      return Mark{.problem =
+                      "the partners have different scores, so this student needs a separate one"};
     shared = mark;
   }
   return shared;

@@ -234,7 +234,8 @@ class Policy {
     if (work_.team.size() > 1) add(fmt::format("team of {}", fmt::join(work_.team, " and ")));
     for (const auto& [student, extension] : assignment_.extensions) {
       if (!work_.team.contains(student)) continue;
-      add("extension until " + assignment_.zone.to_text(extension.due));
+      const std::string text = "extension until " + assignment_.zone.to_text(extension.due);
+      if (!entry.waits_for.starts_with(text)) add(text);
       entry.sources.push_back(extension.where);
     }
 
@@ -272,7 +273,7 @@ class Policy {
 
     if (!entry.points || correction_.points) return;
     if (entry.points == 0) entry.warnings.push_back("0 points: " + cause_of_zero(entry));
-    if (entry.points == 0 && !work_.late_commit.empty())
+    if (entry.points < assignment_.full_points() && !work_.late_commit.empty())
       entry.warnings.push_back(
           fmt::format("commit {:.10} is too late to count", work_.late_commit));
     if (undated.size() > 1 && assignment_.has_deadline())

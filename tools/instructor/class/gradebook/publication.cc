@@ -5,10 +5,10 @@
 namespace octet::classroom {
 namespace {
 
-const char* cause_of_change(const PublishedGrade& before, const PublishedGrade& after) {
+std::string cause_of_change(const PublishedGrade& before, const PublishedGrade& after) {
   if (before.commit != after.commit) return "another commit counts";
   if (before.raw_points != after.raw_points) return "a regrade or new work has another score";
-  return "the late policy or a decision by the staff applies differently";
+  return fmt::format("another rule applied ({})", after.rule);
 }
 
 std::vector<std::string> changes_in(const std::vector<PublishedGrade>& grades,

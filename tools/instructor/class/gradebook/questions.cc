@@ -67,7 +67,7 @@ class Questions {
 
     if (!work_.versions.empty() && work_.known_until < work_.cutoffs.back()) {
       all_.push_back({Question::Kind::absence, key,
-                      fmt::format("we last collected her work {}, before her time was up",
+                      fmt::format("we last collected the work {}, before its time was up",
                                   assignment_.zone.to_text(work_.known_until))});
       return;
     }

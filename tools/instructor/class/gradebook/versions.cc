@@ -109,10 +109,10 @@ void add_repository(const std::string& remote, const plan::Assignment& assignmen
 
 std::string absence_in(const TeamWork& work) {
   if (!work.late_commit.empty())
-    return fmt::format("her work arrived too late to count (commit {:.10})", work.late_commit);
-  if (!work.remotes.empty()) return "her repository has no work on this assignment";
+    return fmt::format("the work arrived too late to count (commit {:.10})", work.late_commit);
+  if (!work.remotes.empty()) return "the repository has no work on this assignment";
   return work.versions.empty() ? "we have neither an upload nor a repository"
-                               : "her upload has no work on this assignment";
+                               : "the upload has no work on this assignment";
 }
 
 }  // namespace
@@ -171,7 +171,7 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
 
   if (work.team.size() > assignment.team_of(student).size())
     work.warnings.emplace_back(
-        "shares a submission with someone outside her team in the course file");
+        "shares a submission with someone outside the team in the course file");
   for (const auto& [name, other] : submitted) {
     if (!overlap(remotes, other.remotes) || work.team.contains(name)) continue;
     work.warnings.push_back(

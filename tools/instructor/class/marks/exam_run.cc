@@ -122,14 +122,14 @@ class ExamRun {
 
     for (Repair& repair : repairs_) {
       if (!is_real_folder(folder_ / repair.seat)) {
-        repair.verdict.reason = "her folder is missing";
+        repair.verdict.reason = "the folder is missing";
       } else if (!is_real_folder(folder_of(repair))) {
         repair.verdict.reason = "its folder is missing; collect it, or add a correction";
       } else if (is_of_another_bug(repair)) {
         repair.verdict.reason =
             "its incident.yaml describes another bug; check the folder and the key";
       } else if (!collected_.contains(repair.student) && !repair.dealt.empty()) {
-        repair.verdict.reason = "her folders are unchanged";
+        repair.verdict.reason = "the folders are unchanged";
       } else {
         read(folder_of(repair), repair);
       }
@@ -238,7 +238,7 @@ class ExamRun {
   Repair as_reported(Repair repair) const {
     if (repair.verdict.kind == Verdict::Kind::fail && !collected_.contains(repair.student)) {
       repair.verdict = {.reason =
-                            "no bug is fixed, and this older key can't show whether her folders "
+                            "no bug is fixed, and this older key can't show whether the folders "
                             "were collected"};
     }
     return repair;

@@ -157,11 +157,11 @@ json distributions(const Class& scored) {
   return all;
 }
 
-json hard_test(const HardTest& test, std::size_t class_size) {
+json hard_test(const HardTest& test, std::size_t tested) {
   json data = failure_data(*test.result, test.example->grade());
   data.update({{"failed", test.failed},
-               {"class_size", class_size},
-               {"percent", percent_of(test.failed, class_size)},
+               {"tested", tested},
+               {"percent", percent_of(test.failed, tested)},
                {"not_written", test.not_written},
                {"example", link_to(test.example->student.name)}});
   return data;
@@ -228,9 +228,11 @@ json tests_data(const Class& all, const SimilarCode& similar) {
   std::erase_if(scored.students, std::mem_fn(&GradedStudent::is_pending));
 
   const std::vector<HardTest> hard = hard_tests(all);
+  const auto tested = std::ranges::count_if(
+      all.students, [](const GradedStudent& each) { return !each.grade().tests.empty(); });
   json shown;
   for (std::size_t i = 0; i < std::min(shown_tests, hard.size()); ++i)
-    shown.push_back(hard_test(hard[i], all.students.size()));
+    shown.push_back(hard_test(hard[i], tested));
 
   json groups;
   for (const SimilarGroup& group : similar.groups) groups.push_back(similar_group(group));

@@ -20,7 +20,7 @@ std::vector<std::string> ungraded_in(const Attempt& attempt, const AttemptResult
   const bool may_lie_outside = is_unassigned(results.broken_folder, stage) ||
                                has_unclear_origin(results.broken_folder, attempt.files, stage);
   if (results.has_compile_error && may_lie_outside)
-    ungraded.push_back("her code, since what may belong to another assignment " + results.problem);
+    ungraded.push_back("the code, since what may belong to another assignment " + results.problem);
   return ungraded;
 }
 

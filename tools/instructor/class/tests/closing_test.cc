@@ -90,7 +90,7 @@ TEST_F(Closing, ASectionThatWasCollectedTooEarlyIsOnTheList) {
   snapshot_on(8);
 
   listed.erase("bob");
-  EXPECT_HAS(grade_on(20), "  bob (20)\n    we last collected her work 2027-02-08");
+  EXPECT_HAS(grade_on(20), "  bob (20)\n    we last collected the work 2027-02-08");
   EXPECT_EQ(echo_of("ann"), "20 final");
   EXPECT_EQ(echo_of("bob"), "20 provisional");
 }
