@@ -21,7 +21,8 @@ constexpr std::chrono::milliseconds poll_interval(100);
 }  // namespace
 
 RunningService::RunningService(const Programs& programs) {
-  if (!is_free(ports::lock)) throw std::runtime_error("stop ./lab up 8 before you run this test");
+  // The processes of the previous test can outlive their supervisor by a moment.
+  wait_until("no other ./lab up 8 is running", [] { return is_free(ports::lock); });
 
   const std::vector<std::uint16_t> ports = free_ports(2);
   shop_port_ = ports[0];
