@@ -200,7 +200,7 @@ TEST(Submission, AnUntouchedStarterIsNoWork) {
 TEST(Submission, ManyHeadersAndMuchTextAreReadOnce) {
   const SubmissionFixture fixture;
   for (int i = 0; i < 9; ++i) {
-    fixture.submit(std::to_string(i) + ".txt", std::string(990'000, '"'));
+    fixture.submit("echo/" + std::to_string(i) + ".txt", std::string(990'000, '"'));
   }
   for (int i = 0; i < 900; ++i) fixture.submit(std::to_string(i) + ".h");
   EXPECT_EQ(fixture.read().taken.size(), 909u);
