@@ -59,10 +59,10 @@ function(add_stage)
   add_my_tests(${n} ${STAGE_NAME} ${harness} ${STAGE_LIBRARIES})
   add_stubs(${n} ${world})
 
-  link_program(runner${n} grader${n}.main)
+  link_runner(runner${n} ${n})
   foreach(sanitizer IN LISTS sanitizers)  # a runner sets the limits, which depend on the sanitizer
     if(requested_targets MATCHES runner${n}_${sanitizer})
-      link_program(runner${n}_${sanitizer} grader${n}.main SANITIZER ${sanitizer})
+      link_runner(runner${n}_${sanitizer} ${n} SANITIZER ${sanitizer})
     endif()
   endforeach()
 
@@ -175,7 +175,7 @@ endfunction()
 # solution's copy has more checks.
 function(add_graders name n)
   cmake_parse_arguments(LINKED "" "SOLUTION;SANITIZER" "PARTS;WITH" ${ARGN})
-  link_program(${name} grader${n}.main SANITIZER ${LINKED_SANITIZER})
+  link_runner(${name} ${n} SANITIZER ${LINKED_SANITIZER})
 
   foreach(id IN LISTS LINKED_PARTS)
     read_part(${id} FOLDER LEFT_OUT)
@@ -186,6 +186,14 @@ function(add_graders name n)
       add_dependencies(${name} ${name}.${id})
     endif()
   endforeach()
+endfunction()
+
+# link_runner(NAME NUMBER [SANITIZER address]): after stage 1, a runner starts the program that explains a failed run.
+function(link_runner name n)
+  link_program(${name} grader${n}.main ${ARGN})
+  if(TARGET explain_run AND NOT n EQUAL 1)
+    add_dependencies(${name} explain_run)
+  endif()
 endfunction()
 
 # solution_libraries(VARIABLE SOLUTION PARTS...): the object libraries of a solution that these parts link.

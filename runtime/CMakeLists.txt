@@ -29,7 +29,9 @@ target_link_libraries(octet_fleet PUBLIC octet_asio octet_process PRIVATE octet_
 add_subdirectory(crash)
 
 # Serializes plain structs as bytes and as JSON.
-add_library(octet_codec STATIC codec/bytes.cc codec/json.cc codec/names.cc codec/schema.cc type_erasure/invalid_record.cc)
+add_library(octet_codec STATIC
+  codec/bytes.cc codec/json.cc codec/member_names.cc codec/members.cc codec/names.cc codec/schema.cc
+  type_erasure/invalid_record.cc)
 target_link_libraries(octet_codec PUBLIC octet_runtime cereal::cereal PRIVATE octet_strict fmt::fmt)
 optimize(octet_codec)
 

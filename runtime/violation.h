@@ -58,8 +58,9 @@ Citation cite(const char* rule, const auto*... related) {
 /// Text converts to a violation that cites no rule. There is no conversion back, so that a rule
 /// can't get lost along the way. A check that succeeds returns an empty violation.
 ///
-/// After a missed deadline, the report follows the first running node that the text mentions, so a
-/// check should begin with the node that it has been waiting for.
+/// The explanation starts from the nodes and values that the text mentions, and from whatever the
+/// check adds with graders/harness/world/about.h. After a missed deadline, it follows the first
+/// running node, so a check should begin with the one that it has been waiting for.
 struct Violation {
   Violation() = default;
   Violation(const char* message) : text(message) {}

@@ -28,16 +28,15 @@ set(world_sources
 
 set(trace_sources
   trace/changes.cc
-  trace/clues.cc
   trace/digests.cc
   trace/event.cc
   trace/excerpt.cc
   trace/history.cc
   trace/json_lines.cc
-  trace/losses.cc
+  trace/json_text.cc
+  trace/member_recorder.cc
   trace/shiviz.cc
-  trace/stall.cc
-  trace/summary.cc
+  trace/steps.cc
   trace/text.cc
   trace/trace.cc
   trace/vector_clocks.cc)
@@ -54,8 +53,8 @@ set_target_properties(octet_worlds PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${world_sources} PROPERTIES UNITY_GROUP worlds)
 set_source_files_properties(${trace_sources} PROPERTIES UNITY_GROUP traces)
 
-# Describes a run on a small screen. This happens once per failure, so it isn't worth optimizing.
-add_library(octet_narration STATIC trace/fields.cc trace/idle.cc)
+# Abbreviates messages and states. This happens once per failure, so it isn't worth optimizing.
+add_library(octet_narration STATIC trace/fields.cc)
 target_link_libraries(octet_narration PUBLIC octet_worlds PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
 
 add_subdirectory(tls)

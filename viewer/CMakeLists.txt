@@ -1,12 +1,14 @@
 find_package(ZLIB REQUIRED)
 
+add_subdirectory(explain)
+
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc picture/*.cc)
 set(of_histories checked_run.cc picture/cycle.cc)
 list(REMOVE_ITEM sources ${of_histories})
 add_library(octet_view STATIC ${sources})
 target_link_libraries(octet_view
   PUBLIC octet_worlds
-  PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
+  PRIVATE octet_explain octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
 
 # Draws the checker's findings. Keeping this apart lets ./lab view do without the checker.
 add_library(octet_history_view STATIC ${of_histories})

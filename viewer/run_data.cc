@@ -5,7 +5,8 @@
 #include <span>
 #include <sstream>
 
-#include "runtime/trace/clues.h"
+#include "runtime/text/untrusted_text.h"
+#include "viewer/explain/narrator.h"
 #include "viewer/formats.h"
 #include "viewer/groups.h"
 #include "viewer/outages.h"
@@ -84,19 +85,41 @@ ordered_json marks_of(const Marks& marks) {
           {"tour", marks.tour}};
 }
 
+void add_explanation(const trace::Trace& trace, const Marks& marks, ordered_json& data) {
+  const explain::Run run(trace);
+  const explain::Narrator narrator(run);
+
+  ordered_json all = ordered_json::array();
+  for (const explain::Finding& finding : explain::findings_of(run)) {
+    if (data["decisive"] == 0) data["decisive"] = finding.event;
+    all.push_back({{"event", finding.event},
+                   {"effect", finding.effect},
+                   {"remark", printable(finding.remark)},
+                   {"path", finding.path},
+                   {"text", printable(narrator.describe(finding))}});
+  }
+
+  data["explanation"] = std::move(all);
+  data["handlers"] = marks.handlers;
+  data["debugger"] = explain::debugger_command(trace);
+}
+
 }  // namespace
 
 std::string run_data(const trace::Trace& trace, const Marks& marks) {
   const bool is_tour = !marks.tour.empty();
-  const std::uint64_t decisive = trace.violation.empty() ? 0 : trace::decisive_event(trace);
-  const ordered_json data = {{"exports", exports_of(trace, is_tour)},
-                             {"clocks", trace::vector_clocks(trace)},
-                             {"outages", outages_of(trace)},
-                             {"roles", roles_of(trace)},
-                             {"timers", timers_of(is_tour ? marks.timers : timer_spans(trace))},
-                             {"internal", internal_events(trace)},
-                             {"decisive", decisive},
-                             {"marks", marks_of(marks)}};
+  ordered_json data = {{"exports", exports_of(trace, is_tour)},
+                       {"clocks", trace::vector_clocks(trace)},
+                       {"outages", outages_of(trace)},
+                       {"roles", roles_of(trace)},
+                       {"timers", timers_of(is_tour ? marks.timers : timer_spans(trace))},
+                       {"internal", internal_events(trace)},
+                       {"decisive", 0},
+                       {"marks", marks_of(marks)}};
+  if (!is_tour) add_explanation(trace, marks, data);
+  if (!trace.violation.empty() && !trace.witnesses.empty())
+    data["decisive"] = trace.witnesses.back();
+
   return data.dump(/*indent=*/-1, ' ', /*ensure_ascii=*/false,
                    ordered_json::error_handler_t::replace);
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -23,6 +24,8 @@ struct Marks {
   std::string why = {};                // why that operation can't come next
   std::vector<std::string> tour = {};  // for a tour, the caption of each witness
   std::vector<TimerSpan> timers = {};  // for a tour, which omits the events that set them
+  /// The file and line of the handler for each type of event, and for "start".
+  std::map<std::string, std::string> handlers = {};
 };
 
 /// Serializes a run as the JSON object that page/run/recording.js describes:
@@ -35,6 +38,12 @@ struct Marks {
 ///     internal the events that a folded group hides (groups.h)
 ///     decisive the event at which the page of a failed run opens, or 0
 ///     marks    checker results and tour captions (see Marks)
+///
+/// Except in a tour, it also has:
+///
+///     explanation  the findings about a failed run, nearest first (explain/explain.h)
+///     handlers     see Marks
+///     debugger     the command that opens gdb at a step, without the step's number, or ""
 std::string run_data(const trace::Trace& trace, const Marks& marks = {});
 
 }  // namespace octet::view

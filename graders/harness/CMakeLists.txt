@@ -19,6 +19,7 @@ add_library(octet_grading STATIC
   results/scorecard.cc
   results/short_report.cc
   runner/command_line.cc
+  runner/explanation.cc
   runner/googletest.cc
   runner/grade.cc
   runner/progress.cc
@@ -62,6 +63,8 @@ target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a s
 set_source_files_properties(sandbox/memory/allocation_watch.cc PROPERTIES COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON)
 # Stack traces show paths relative to the tree.
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+set_source_files_properties(runner/explanation.cc PROPERTIES
+  COMPILE_DEFINITIONS OCTET_EXPLAINER="${CMAKE_BINARY_DIR}/viewer/explain/explain_run" SKIP_UNITY_BUILD_INCLUSION ON)
 set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
 
 add_folders(nemesis net processes sealed source stubs world tests net/tests processes/tests world/tests)

@@ -90,6 +90,7 @@ class Durable final : public AnyNode {
 
   std::any view() const override { return inner_->view(); }
   std::string view_json() const override { return inner_->view_json(); }
+  std::string members_json() const override { return inner_->members_json(); }
   std::string_view class_name() const override { return inner_->class_name(); }
 
   std::vector<std::string> message_types() const override { return inner_->message_types(); }

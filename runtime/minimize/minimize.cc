@@ -8,7 +8,7 @@
 #include "runtime/minimize/ddmin.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
-#include "runtime/trace/clues.h"
+#include "runtime/trace/steps.h"
 
 namespace octet {
 namespace {
@@ -184,6 +184,7 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
                     std::uint64_t stop_at) {
   sim::WorldOptions options = experiment.options;
   options.trace = true;
+  options.traces_members = true;
   options.max_events = std::min(options.max_events, max_events);
   options.stop_at = stop_at;
 

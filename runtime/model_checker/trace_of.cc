@@ -15,6 +15,7 @@
 #include "runtime/check.h"
 #include "runtime/model_checker/counterexample.h"
 #include "runtime/model_checker/handler.h"
+#include "runtime/trace/member_recorder.h"
 #include "runtime/trace/text.h"
 
 namespace octet::model_checker {
@@ -70,6 +71,7 @@ class Replay {
 
   Duration now_{};
   trace::Events entries_;
+  trace::MemberRecorder members_;
   std::vector<std::uint64_t> faults_;
   std::uint64_t last_ = 0;
 };
@@ -205,6 +207,7 @@ void Replay::keep(std::unique_ptr<AnyNode> node, Host& host, std::uint64_t handl
     entries_[handler - 1].state = node->view_json();
   } catch (...) {  // NOLINT(bugprone-empty-catch): see above
   }
+  members_.add(entries_, handler, *node);
 
   if (!host.is_up()) return;
   try {

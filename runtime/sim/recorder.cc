@@ -84,6 +84,10 @@ void Recorder::returned(std::uint64_t handler, const AnyNode& node) {
   if (handler > 0) events_[handler - 1].state = node.view_json();
 }
 
+void Recorder::add_members(std::uint64_t handler, const AnyNode& node) {
+  if (handler > 0) members_.add(events_, handler, node);
+}
+
 void Recorder::refused(std::uint64_t handler) {
   if (handler > 0) events_[handler - 1].kind = Kind::undecodable;
 }

@@ -7,6 +7,7 @@
 #include "runtime/sim/host.h"
 #include "runtime/sim/network.h"
 #include "runtime/trace/event.h"
+#include "runtime/trace/member_recorder.h"
 #include "runtime/type_erasure/any_node.h"
 
 namespace octet::sim {
@@ -48,6 +49,7 @@ class Recorder {
   /// valid until the next event is recorded.
   std::string* printed_by(std::uint64_t handler);
   void returned(std::uint64_t handler, const AnyNode& node);
+  void add_members(std::uint64_t handler, const AnyNode& node);
   void refused(std::uint64_t handler);
 
   // Effects and messages.
@@ -70,6 +72,7 @@ class Recorder {
   bool is_on_;
   const Duration& now_;
   trace::Events events_;
+  trace::MemberRecorder members_;
 };
 
 }  // namespace octet::sim

@@ -35,6 +35,7 @@ struct WorldOptions {
   NetworkOptions network = {};
   Duration disk_latency = std::chrono::microseconds(500);  // from persist to durable
   bool trace = false;                                      // makes a run about ten times slower
+  bool traces_members = false;   // adds the nodes' own variables to the trace
   bool keep_outputs = true;      // required for outputs(), but not for listeners
   bool keep_fingerprint = true;  // for fingerprint(); hashes every effect
   /// Fails the run after this many events, since livelocked nodes could otherwise run forever.

@@ -21,6 +21,9 @@ void add_new(std::vector<T>& list, const std::vector<T>& more) {
 void Mentions::add(const Mentions& more) {
   add_new(nodes, more.nodes);
   add_new(values, more.values);
+  add_new(fields, more.fields);
+  add_new(traffic, more.traffic);
+  add_new(sizes, more.sizes);
 }
 
 void PrintTo(const Description& description, std::ostream* out) {

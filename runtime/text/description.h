@@ -2,6 +2,7 @@
 
 #include <concepts>
 #include <iosfwd>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -12,12 +13,33 @@
 
 namespace octet {
 
-/// The distinct nodes and values that a message mentions, in order of appearance.
+/// What a message is about, in order of appearance and without repetitions. The explanation of a
+/// failed run starts from here.
 struct Mentions {
   static constexpr std::size_t max_count = 16;  // per list; add() drops the rest
 
+  /// A part of a node's View, by its path (runtime/trace/changes.h).
+  struct ViewField {
+    NodeId node;
+    std::string path;
+
+    bool operator==(const ViewField&) const = default;
+  };
+
+  /// The messages that a check has counted, by their ends and the time at which they were sent.
+  struct Traffic {
+    std::optional<NodeId> from = {};
+    std::optional<NodeId> to = {};
+    Duration since = {};
+
+    bool operator==(const Traffic&) const = default;
+  };
+
   std::vector<NodeId> nodes = {};
   std::vector<std::string> values = {};  // without their quotation marks
+  std::vector<ViewField> fields = {};
+  std::vector<Traffic> traffic = {};
+  std::vector<NodeId> sizes = {};  // nodes whose state a check has measured
 
   void add(const Mentions& more);
   bool operator==(const Mentions&) const = default;

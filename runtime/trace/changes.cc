@@ -2,156 +2,162 @@
 
 #include <fmt/format.h>
 
-#include <cstdint>
+#include <algorithm>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "runtime/parse.h"
 #include "runtime/text/untrusted_text.h"
+#include "runtime/trace/json_text.h"
 
 namespace octet::trace {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-Json parse(std::string_view state) {
-  return state.empty() ? Json::object() : Json::parse(state);
-}
-
-/// Returns the index of the first entry of the log in `owner`.
-std::uint64_t first_number(const Json& owner) {
-  const bool is_numbered = owner.is_object() && owner.contains("first");
-  return is_numbered && owner["first"].is_number_unsigned() ? owner["first"].get<std::uint64_t>()
-                                                            : 1;
-}
-
-/// JSON array whose indexes start at `first`.
-struct List {
-  const Json& entries;
-  std::uint64_t first = 1;
-
-  bool has(std::uint64_t number) const { return number - first < entries.size(); }
-  const Json& operator[](std::uint64_t number) const { return entries[number - first]; }
+/// An object or an array, or any other value.
+struct Subtree {
+  std::string path;
+  std::string_view json;
+  std::uint64_t first_index = 0;  // of an array
 };
+
+std::string unquoted(std::string_view key) {
+  if (key.size() >= 2 && key.find('\\') == key.npos)
+    return std::string(key.substr(1, key.size() - 2));
+  const auto text = nlohmann::json::parse(key, nullptr, /*allow_exceptions=*/false);
+  return text.is_string() ? text.get<std::string>() : std::string(key);
+}
+
+std::string path_of_field(const std::string& parent, std::string_view key, Layer layer) {
+  const std::string name = printable(unquoted(key));
+  const bool is_map_key = layer == Layer::members && name.starts_with('[');
+  return parent + (parent.empty() || is_map_key ? "" : ".") + name;
+}
+
+std::uint64_t first_index_of(const JsonItem& list, const std::vector<JsonItem>& siblings,
+                             Layer layer) {
+  if (layer == Layer::members) return 0;
+  if (list.key != "\"log\"") return 1;
+
+  const auto first = std::ranges::find(siblings, "\"first\"", &JsonItem::key);
+  return first == siblings.end() ? 1 : to_integer<std::uint64_t>(first->value).value_or(1);
+}
+
+std::vector<Subtree> children_of(const Subtree& parent, Layer layer) {
+  const std::vector<JsonItem> items = items_of(parent.json);
+  std::vector<Subtree> children;
+  for (const JsonItem& item : items) {
+    const std::uint64_t index = parent.first_index + children.size();
+    children.push_back({.path = item.key.empty() ? fmt::format("{}[{}]", parent.path, index)
+                                                 : path_of_field(parent.path, item.key, layer),
+                        .json = item.value,
+                        .first_index = first_index_of(item, items, layer)});
+  }
+  return children;
+}
 
 /// Recursively collects the differences between two values.
 class Comparison {
  public:
-  void compare(const std::string& name, const Json& before, const Json& after) {
-    if (before == after) return;
-    if (before.is_object() && after.is_object()) {
-      compare_objects(name, before, after);
+  explicit Comparison(Layer layer) : layer_(layer) {}
+
+  void compare(const Subtree& before, const Subtree& after) {
+    if (before.json == after.json && before.first_index == after.first_index) return;
+    if (!are_comparable_by_parts(before.json, after.json)) {
+      add(before.path, before.json, after.json);
       return;
     }
-    if (before.is_array() && after.is_array()) {
-      compare_lists(name, {before}, {after});
-      return;
-    }
-    found_.push_back({name, before.dump(), after.dump()});
+
+    std::vector<Subtree> old = children_of(before, layer_);
+    std::vector<Subtree> now = children_of(after, layer_);
+    if (layer_ == Layer::members && before.json.starts_with('[')) drop_common_end(old, now);
+    compare_children(old, now);
   }
 
   std::vector<Change> take() { return std::move(found_); }
 
  private:
-  void compare_objects(const std::string& name, const Json& before, const Json& after) {
-    const auto name_of = [&](const std::string& key) {
-      return (name.empty() ? "" : name + ".") + printable(key);
-    };
+  bool are_comparable_by_parts(std::string_view before, std::string_view after) const {
+    if (before.starts_with('{')) return after.starts_with('{');
+    if (!before.starts_with('[') || !after.starts_with('[')) return false;
 
-    for (const auto& [key, old] : before.items()) {
-      const auto now = after.find(key);
-      if (now == after.end()) {
-        found_.push_back({name_of(key), old.dump(), ""});
-      } else if (key == "log" && old.is_array() && now->is_array()) {
-        compare_lists(name_of(key), {old, first_number(before)}, {*now, first_number(after)});
-      } else {
-        compare(name_of(key), old, *now);
-      }
-    }
+    // A short list is often a set, whose positions mean nothing.
+    constexpr std::size_t max_short = 40;
+    return layer_ == Layer::view || std::max(before.size(), after.size()) > max_short;
+  }
 
-    for (const auto& [key, now] : after.items()) {
-      if (!before.contains(key)) found_.push_back({name_of(key), "", now.dump()});
+  /// Keeps an insertion or a removal from making all the later elements look changed.
+  static void drop_common_end(std::vector<Subtree>& old, std::vector<Subtree>& now) {
+    const auto common_begin = static_cast<std::size_t>(
+        std::ranges::mismatch(old, now, {}, &Subtree::json, &Subtree::json).in1 - old.begin());
+    while (std::min(old.size(), now.size()) > common_begin && old.back().json == now.back().json) {
+      old.pop_back();
+      now.pop_back();
     }
   }
 
-  /// Aligns entries by index, so that compaction doesn't make the remaining entries look changed.
-  void compare_lists(const std::string& name, const List& before, const List& after) {
-    const auto entry = [&](std::uint64_t number) { return fmt::format("{}[{}]", name, number); };
-    for (std::uint64_t number = before.first; before.has(number); ++number) {
-      if (after.has(number)) {
-        compare(entry(number), before[number], after[number]);
+  void compare_children(const std::vector<Subtree>& old, const std::vector<Subtree>& now) {
+    std::map<std::string_view, const Subtree*> added;
+    for (const Subtree& child : now) added[child.path] = &child;
+
+    for (const Subtree& child : old) {
+      if (const auto same = added.extract(child.path)) {
+        compare(child, *same.mapped());
       } else {
-        found_.push_back({entry(number), before[number].dump(), ""});
+        add(child.path, child.json, "");
       }
     }
 
-    for (std::uint64_t number = after.first; after.has(number); ++number) {
-      if (!before.has(number)) found_.push_back({entry(number), "", after[number].dump()});
+    for (const Subtree& child : now) {
+      if (added.contains(child.path)) add(child.path, "", child.json);
     }
   }
 
+  void add(const std::string& path, std::string_view before, std::string_view after) {
+    if (before != after) found_.push_back({path, std::string(before), std::string(after)});
+  }
+
+  Layer layer_;
   std::vector<Change> found_;
 };
 
-std::string truncation_text(const Json& before, const Json& after) {
-  if (!before.contains("log") || !after.contains("log")) return {};
-  const Json& old = before["log"];
-  const Json& log = after["log"];
-  if (!old.is_array() || !log.is_array() || log.size() >= old.size()) return {};
-
-  const std::uint64_t end = first_number(after) + log.size();
-  if (first_number(before) + old.size() <= end) return {};  // only a prefix was compacted
-  return fmt::format("log loses {}",
-                     old.size() - log.size() == 1
-                         ? fmt::format("entry {}", end)
-                         : fmt::format("entries {} to {}", end, end + old.size() - log.size() - 1));
+Subtree root_of(std::string_view state, Layer layer) {
+  return {.path = "", .json = state.empty() ? "{}" : state, .first_index = layer == Layer::view};
 }
 
 }  // namespace
 
-std::vector<Change> changes(std::string_view before, std::string_view after) {
-  Comparison comparison;
-  comparison.compare("", parse(before), parse(after));
+std::vector<Change> changes(std::string_view before, std::string_view after, Layer layer) {
+  Comparison comparison(layer);
+  comparison.compare(root_of(before, layer), root_of(after, layer));
   return comparison.take();
+}
+
+std::string_view value_at(std::string_view state, std::string_view path, Layer layer) {
+  if (state.empty()) return {};
+
+  Subtree here = root_of(state, layer);
+  while (here.path != path) {
+    std::vector<Subtree> children = children_of(here, layer);
+    const auto next = std::ranges::find_if(children, [&](const Subtree& child) {
+      return child.path.size() > here.path.size() && is_within(path, child.path);
+    });
+    if (next == children.end()) return {};
+    here = std::move(*next);
+  }
+  return here.json;
+}
+
+bool is_within(std::string_view path, std::string_view outer) {
+  if (!path.starts_with(outer)) return false;
+  path.remove_prefix(outer.size());
+  return outer.empty() || path.empty() || path.starts_with('.') || path.starts_with('[');
 }
 
 std::string to_string(const Change& change) {
   if (change.before.empty()) return fmt::format("{}: {}", change.field, change.after);
   return fmt::format("{}: {}, {}", change.field, change.before,
                      change.after.empty() ? "gone" : "now " + change.after);
-}
-
-std::string notable_change(std::string_view before, std::string_view after) {
-  if (before.empty() || after.empty() || before == after) return {};
-  const Json old = parse(before);
-  const Json now = parse(after);
-  if (!old.is_object() || !now.is_object()) return {};
-
-  std::string text;
-  const auto add = [&](const std::string& change) {
-    if (!change.empty()) text += (text.empty() ? "" : "; ") + change;
-  };
-  for (const auto& [name, value] : now.items()) {
-    const bool is_word = value.is_string() && old.contains(name) && old[name].is_string();
-    if (is_word && old[name] != value) add(to_string({name, old[name].dump(), value.dump()}));
-  }
-  add(truncation_text(old, now));
-  return text;
-}
-
-std::string all_changes(std::string_view before, std::string_view after) {
-  const std::string notable = notable_change(before, after);
-  const bool is_truncated = truncates_log(before, after);
-  std::string text = notable;
-  for (const Change& change : changes(before, after)) {
-    const bool is_lost = is_truncated && change.field.starts_with("log[") && change.after.empty();
-    if (is_lost || notable.find(to_string(change)) != std::string::npos) continue;
-    text += (text.empty() ? "" : "; ") + to_string(change);
-  }
-  return text;
-}
-
-bool truncates_log(std::string_view before, std::string_view after) {
-  return !truncation_text(parse(before), parse(after)).empty();
 }
 
 }  // namespace octet::trace

@@ -76,6 +76,9 @@ struct Event {
   std::string state = {};    // view() of the node after its handler, in JSON
   std::string text = {};     // human-readable details
   std::string printed = {};  // the handler's raw stdout and stderr
+  /// The node's own variables after its handler (codec/members.h). This is empty if they are the
+  /// same as in the node's last event that has them, and "null" if they are unknown.
+  std::string members = {};
 
   bool is_client_event() const { return kind == Kind::call || kind == Kind::result; }
 

@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "runtime/trace/clues.h"
+#include "runtime/trace/steps.h"
 
 namespace octet::trace {
 namespace {
@@ -43,6 +43,7 @@ Trace excerpt(const Trace& trace, std::uint64_t first, std::set<std::uint64_t> w
   for (const std::uint64_t number : wanted) {
     Event& event = part.events.emplace_back(trace.events[number - 1]);
     event.cause = numbers[event.cause];
+    event.members.clear();  // they are complete only together with the omitted events
     numbers[number] = part.events.size();
   }
 

@@ -10,6 +10,7 @@
 #include "runtime/codec/json.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/json_limits.h"
+#include "runtime/text/untrusted_text.h"
 #include "runtime/trace/whole_number.h"
 
 namespace octet::trace {
@@ -49,16 +50,39 @@ std::string groups_json(const std::vector<Group>& groups) {
   return text + ']';
 }
 
+json node_or_null(const std::optional<NodeId>& node) {
+  return node ? json(node->value) : json();
+}
+
+void append_mentions(std::string& line, const Mentions& about) {
+  if (about == Mentions()) return;
+  append_json(line, "violation_nodes", codec::to_json(numbers_of(about.nodes)));
+  append_json(line, "violation_values", codec::to_json(about.values));
+
+  json fields;
+  for (const auto& [node, path] : about.fields) {
+    fields.push_back({{"node", node.value}, {"path", printable(path)}});
+  }
+  if (!fields.empty()) append_json(line, "violation_fields", fields.dump());
+
+  json traffic;
+  for (const auto& [from, to, since] : about.traffic) {
+    traffic.push_back(
+        {{"from", node_or_null(from)}, {"to", node_or_null(to)}, {"since", since.count()}});
+  }
+  if (!traffic.empty()) append_json(line, "violation_traffic", traffic.dump());
+
+  if (!about.sizes.empty())
+    append_json(line, "violation_sizes", codec::to_json(numbers_of(about.sizes)));
+}
+
 std::string head_line(const Trace& trace) {
   std::string line = fmt::format("{{\"octet_trace\":{}", format_version);
   append_text(line, "title", trace.title);
   append_text(line, "world", trace.world);
   append_number(line, "seed", trace.seed);
   append_text(line, "violation", trace.violation);
-  if (const Mentions& about = trace.violation.mentions; about != Mentions()) {
-    append_json(line, "violation_nodes", codec::to_json(numbers_of(about.nodes)));
-    append_json(line, "violation_values", codec::to_json(about.values));
-  }
+  append_mentions(line, trace.violation.mentions);
 
   if (!trace.rule.empty()) append_text(line, "rule", trace.rule);
   if (trace.kind) append_text(line, "kind", to_string(*trace.kind));
@@ -88,6 +112,7 @@ std::string event_line(const Event& event, std::size_t number) {
   append_text(line, "name", event.name);
   append_json(line, "content", event.json);
   append_json(line, "state", event.state);
+  append_json(line, "members", event.members);
   append_text(line, "text", event.text);
   append_text(line, "printed", event.printed);
   return line + '}';
@@ -168,7 +193,28 @@ Event read_event(const json& fields, std::uint64_t number) {
               .printed = fields.value("printed", "")};
   if (fields.contains("content")) event.json = fields["content"].dump();
   if (fields.contains("state")) event.state = fields["state"].dump();
+  if (fields.contains("members")) event.members = fields["members"].dump();
   return event;
+}
+
+std::optional<NodeId> optional_node(const json& fields, const char* name) {
+  if (fields.value(name, json()).is_null()) return std::nullopt;
+  return number_in<std::uint32_t>(fields, name);
+}
+
+Mentions read_mentions(const json& head) {
+  Mentions about{.nodes = ids_of<NodeId>(head, "violation_nodes"),
+                 .values = head.value("violation_values", std::vector<std::string>()),
+                 .sizes = ids_of<NodeId>(head, "violation_sizes")};
+  for (const json& field : head.value("violation_fields", json::array())) {
+    about.fields.push_back({number_in<std::uint32_t>(field, "node"), field.value("path", "")});
+  }
+  for (const json& traffic : head.value("violation_traffic", json::array())) {
+    about.traffic.push_back({.from = optional_node(traffic, "from"),
+                             .to = optional_node(traffic, "to"),
+                             .since = Duration(number_in<std::int64_t>(traffic, "since"))});
+  }
+  return about;
 }
 
 /// There has been only one version so far. Any migration belongs here and in read_event().
@@ -194,9 +240,7 @@ Trace read_head(const json& head) {
               .replay = head.value("replay", ""),
               .end = Duration(number_in<std::int64_t>(head, "end"))};
 
-  Mentions& about = trace.violation.mentions;
-  about.values = head.value("violation_values", std::vector<std::string>());
-  about.nodes = ids_of<NodeId>(head, "violation_nodes");
+  trace.violation.mentions = read_mentions(head);
   trace.nodes = ids_of<NodeId>(head, "nodes");
   trace.clients = ids_of<ClientId>(head, "clients");
   for (const json& group : head.value("groups", json::array())) {

@@ -58,6 +58,10 @@ class AnyNode {
   virtual std::any view() const = 0;
   virtual std::string view_json() const = 0;
 
+  /// Formats the fields listed in serialize() for display (codec/members.h), or returns "". No
+  /// verdict may depend on the result.
+  virtual std::string members_json() const { return {}; }
+
   /// Decodes bytes for display, throwing DecodeError if they are invalid.
   virtual Shown show(List list, std::string_view bytes) const = 0;
 

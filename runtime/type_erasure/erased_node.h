@@ -11,6 +11,7 @@
 
 #include "runtime/codec/bytes.h"
 #include "runtime/codec/json.h"
+#include "runtime/codec/members.h"
 #include "runtime/codec/schema.h"
 #include "runtime/codec/shown.h"
 #include "runtime/type_erasure/any_node.h"
@@ -83,6 +84,7 @@ class ErasedNode : public AnyNode {
 
   std::any view() const override { return node_.view(); }
   std::string view_json() const override { return codec::to_json(node_.view()); }
+  std::string members_json() const override { return codec::members_json(node_); }
 
   Shown show(List list, std::string_view bytes) const override {
     switch (list) {

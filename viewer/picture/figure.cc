@@ -116,7 +116,7 @@ void draw_words(std::ostream& out, const Layout& layout, const Figure& figure) {
 }
 
 Layout lay_out(const trace::Trace& run, const Figure& figure) {
-  std::vector<trace::SummaryEvent> events;
+  std::vector<SummaryEvent> events;
   for (const Figure::Event& event : figure.events) events.push_back({.number = event.number});
   events.back().is_witness = !run.violation.empty();
   std::vector<NodeId> first;

@@ -36,14 +36,14 @@ auto row_at_or_after(auto& rows, std::uint64_t number) {
 }
 
 /// Leaves room for a label below each row or gap in which a role changes.
-void add_rows(Layout& layout, const std::vector<trace::SummaryEvent>& events,
+void add_rows(Layout& layout, const std::vector<SummaryEvent>& events,
               const std::vector<RoleSpan>& roles, double row_height) {
   auto next = roles.begin();
   const auto pass_roles = [&](std::uint64_t up_to) {
     if (next != roles.end() && next->from <= up_to) layout.height += tag_height;
     while (next != roles.end() && next->from <= up_to) ++next;
   };
-  for (const trace::SummaryEvent& event : events) {
+  for (const SummaryEvent& event : events) {
     Row& row = layout.rows.emplace_back(Row{.event = event});
     if (event.left_out > 0) row.gap = layout.height += row_height;
     pass_roles(event.number - 1);
@@ -254,7 +254,7 @@ Layout layout_of(const trace::Trace& trace) {
   return layout;
 }
 
-Layout layout_of(const trace::Trace& trace, const std::vector<trace::SummaryEvent>& events,
+Layout layout_of(const trace::Trace& trace, const std::vector<SummaryEvent>& events,
                  const std::vector<NodeId>& first) {
   Layout layout{.trace = trace, .is_narrow = true};
   add_rows(layout, events, {}, narrow_row_height);

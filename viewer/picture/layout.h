@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "runtime/trace/summary.h"
 #include "viewer/groups.h"
+#include "viewer/picture/summary.h"
 #include "viewer/roles.h"
 
 /// Computes the geometry of a space-time diagram: a row per event, a lane per node or client, and
@@ -50,7 +50,7 @@ struct RoleBand {
 };
 
 struct Row {
-  trace::SummaryEvent event;
+  SummaryEvent event;
   Point mark = {};
   double gap = 0;                      // y of the omission marker above this row, or 0
   const trace::Event* lost = nullptr;  // for a loss, the send event if available
@@ -100,7 +100,7 @@ struct Layout {
 Layout layout_of(const trace::Trace& trace);
 
 /// Lays out just `events`, without room for inline labels, placing the `first` nodes leftmost.
-Layout layout_of(const trace::Trace& trace, const std::vector<trace::SummaryEvent>& events,
+Layout layout_of(const trace::Trace& trace, const std::vector<SummaryEvent>& events,
                  const std::vector<NodeId>& first);
 
 }  // namespace octet::view

@@ -4,7 +4,7 @@
 
 #include "runtime/trace/trace.h"
 
-/// Renders a run's summary (runtime/trace/summary.h) as a standalone SVG space-time diagram.
+/// Renders a run's summary (viewer/picture/summary.h) as a standalone SVG space-time diagram.
 namespace octet::view {
 
 /// The output is deterministic, and is valid XML regardless of what the trace contains.

@@ -265,9 +265,6 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   outcome.steps_left_out = report.steps.left_out();
   outcome.steps_after_failure = report.steps_after_failure;
 
-  report.story.visit([&](const Report::StoryLine& line) {
-    outcome.story.push_back({line.rank, printable(line.when.get()), printable(line.text.get())});
-  });
   outcome.setup = printable(report.setup.get());
   outcome.printed = printed_by(report, result);
 

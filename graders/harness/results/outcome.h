@@ -44,7 +44,7 @@ struct Outcome {
   double seconds = 0;
   double cpu_seconds = 0;             // CPU time of the solution and of the test itself
   sim::Work work = {};                // totals over the simulated runs
-  std::vector<StoryLine> story = {};  // ranked events of a simulated run
+  std::vector<StoryLine> story = {};  // the explanation of a simulated run
   std::string setup = {};             // the number of simulated nodes, and their unusual settings
 
   /// Returns the first violation that is a crash or violates safety, or null if there is none.

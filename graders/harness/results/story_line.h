@@ -4,11 +4,11 @@
 
 namespace octet::grading {
 
-/// One line in the "story" of a failed run, which is a ranked list of events and states. A report
-/// picks the best-ranked lines that fit on the screen and prints them in their original order.
+/// One line in the explanation of a failure, which lists them in the order of the run. A report
+/// prints the most important ones that fit on the screen.
 struct StoryLine {
-  int rank = 0;           // lower ranks are chosen first
-  std::string when = {};  // "6.093 s" or "step 4"; empty for a state at the end of the run
+  int rank = 0;           // the position by importance, from 0
+  std::string when = {};  // such as "#820 6.093 s"; empty for a fact about the whole run
   std::string text = {};  // can span several lines
 };
 

@@ -6,14 +6,17 @@
 
 #include <algorithm>
 #include <limits>
+#include <optional>
 #include <stdexcept>
 #include <utility>
 
+#include "graders/harness/runner/explanation.h"
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/machine/machine.h"
 #include "runtime/contains.h"
 #include "runtime/descriptor.h"
 #include "runtime/support/builtin_properties.h"
+#include "runtime/temporary_folder.h"
 
 namespace octet::grading {
 namespace {
@@ -186,7 +189,6 @@ std::uint64_t fatal_handler(const TestRun& run, const Limits& limits) {
 /// identical run that stopped just before the fatal handler.
 void add_counterexample(Outcome rerun, Outcome& outcome) {
   outcome.steps = std::move(rerun.steps);
-  outcome.story = std::move(rerun.story);
   outcome.setup = std::move(rerun.setup);
   outcome.printed.insert(0, rerun.printed);
   outcome.steps_left_out = rerun.steps_left_out;
@@ -202,9 +204,7 @@ void add_counterexample(Outcome rerun, Outcome& outcome) {
   outcome.messages.insert(outcome.messages.begin(), rerun.messages.front());  // names the handler
 }
 
-}  // namespace
-
-Outcome run_test(TestInvocation invocation, const Limits& limits) try {
+Outcome judge(TestInvocation invocation, const Limits& limits) {
   TestRun run = run_undisturbed(invocation, limits);
 
   // Rerun audit failures and fatal handlers for better diagnostics. This never changes the verdict.
@@ -218,6 +218,20 @@ Outcome run_test(TestInvocation invocation, const Limits& limits) try {
   const bool is_reproduced = fatal_handler(rerun, limits) == 0 && !rerun.outcome.passed;
   if (is_reproduced) add_counterexample(std::move(rerun.outcome), run.outcome);
   return run.outcome;
+}
+
+}  // namespace
+
+Outcome run_test(TestInvocation invocation, const Limits& limits) try {
+  // An explanation needs a trace, even if nobody wants to keep it.
+  std::optional<TemporaryFolder> scratch;
+  if (invocation.traces.empty() && !invocation.verdict_only)
+    invocation.traces = scratch.emplace().path();
+
+  Outcome outcome = judge(invocation, limits);
+  if (!outcome.passed && !outcome.trace_file.empty()) add_explanation(outcome);
+  if (scratch) outcome.trace_file.clear();
+  return outcome;
 } catch (const std::runtime_error& fault) {
   return no_result(fault.what());
 }

@@ -78,12 +78,6 @@ struct Report {
     CallStack stack;
   };
 
-  struct StoryLine {
-    int rank;
-    Text<24> when;
-    Text<1000> text;
-  };
-
   /// A FailureMessage in a fixed size.
   struct Failure {
     Message text;
@@ -118,11 +112,10 @@ struct Report {
   std::atomic<std::uintptr_t> load_address;
   HeadTailBuffer<Line, first_steps, 200> steps;
   std::atomic<std::size_t> steps_after_failure;
-  HeadTailBuffer<StoryLine, 20, 80> story;  // see results/story_line.h
-  Line setup;                               // see world/setup.h
-  Message details;                          // for the next entry of `failures`
-  std::atomic<bool> can_shrink;             // see world/report/shrunk_run.h
-  HeadTailBuffer<Failure, 8, 8> failures;   // everything that GoogleTest has counted as a failure
+  Line setup;                              // see world/setup.h
+  Message details;                         // for the next entry of `failures`
+  std::atomic<bool> can_shrink;            // see world/report/shrunk_run.h
+  HeadTailBuffer<Failure, 8, 8> failures;  // everything that GoogleTest has counted as a failure
   HeadTailBuffer<StoredViolation, 8, 8> violations;  // those failures that our checks have found
   Line missing_code;                        // location of the YOUR_CODE_HERE that ended the test
   Line exhausted;                           // describes the allocation that failed
@@ -140,7 +133,7 @@ struct Report {
   Line machine_fault;                        // failure of a step that runs no solution code
   Message trace_file;
   PrintBuffer prints;  // text printed outside handlers, or by a handler that never returned
-  std::atomic<std::uint64_t> events;       // length of the run shown in `steps`
+  std::atomic<std::uint64_t> events;       // length of the run in `trace_file`
   std::atomic<std::uint64_t> fingerprint;  // hash of each simulation's first run
   sim::Work work;                          // totals over all simulated runs, excluding reruns
   std::atomic<bool> runs_differ;           // two runs with the same seed diverged

@@ -67,12 +67,14 @@ struct Query {
   bool state = false;
   bool view = false;
   bool view_json = false;
+  bool members_json = false;
 };
 struct Observation {
   std::optional<Bytes> state = {};
   std::optional<Bytes> view = {};
   bool is_last_view = false;  // `view` is omitted because it hasn't changed
   std::optional<std::string> view_json = {};
+  std::optional<std::string> members_json = {};
 };
 
 /// Event for a node, with a piggybacked query that saves a separate request to inspect the node.

@@ -48,6 +48,7 @@ class RemoteNode final : public AnyNode {
   bool equals(const AnyNode& other) const override;
   std::any view() const override;
   std::string view_json() const override;
+  std::string members_json() const override;
   Shown show(List list, std::string_view bytes) const override;
   std::vector<std::string> message_types() const override;
   std::string_view class_name() const override;
@@ -77,6 +78,7 @@ class RemoteNode final : public AnyNode {
   mutable Query cached_;  // which of the values below are current
   mutable Bytes state_;
   mutable std::string view_json_;
+  mutable std::string members_json_;
   mutable Bytes last_view_;
   mutable std::any view_;  // decoded from last_view_ on demand
   mutable Arena arena_;    // owns what view_ refers to

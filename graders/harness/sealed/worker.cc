@@ -76,6 +76,7 @@ Observation observe(WorkerNode& entry, const Query& query) {
   Observation observation;
   if (query.state) observation.state = entry.node->state();
   if (query.view_json) observation.view_json = entry.node->view_json();
+  if (query.members_json) observation.members_json = entry.node->members_json();
   // Do this last, or an exception could leave last_view holding a view that we never sent.
   if (query.view) {
     Bytes view = entry.encode_view(entry.node->view());

@@ -122,6 +122,7 @@ class LockModel final : public AnyNode {
   }
   std::any view() const override { return view_; }
   std::string view_json() const override { return process_->view_json(); }
+  std::string members_json() const override { return process_->members_json(); }
   std::string_view class_name() const override { return process_->class_name(); }
   Shown show(List list, std::string_view bytes) const override {
     if (bytes == request_timer) return {"ApplicationRequests", "{}"};

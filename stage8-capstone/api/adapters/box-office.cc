@@ -57,6 +57,8 @@ class Uncloneable final : public type_erasure::ErasedNode<Opaque<Node>> {
   std::unique_ptr<AnyNode> clone() const override {
     throw std::logic_error("the nodes of the box office cannot be copied");
   }
+
+  std::string members_json() const override { return codec::members_json<Node>(this->node()); }
 };
 
 }  // namespace

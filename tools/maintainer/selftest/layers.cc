@@ -47,9 +47,9 @@ const std::vector<FolderLayers>& layer_table() {
        {{"console/*", "jail/*"},
         {"process/*"},
         {"files/*"},
-        {"project/*", "replay/*"},
+        {"project/*"},
         {"submission/*"},
-        {"building/*"},
+        {"building/*", "replay/*"},
         {"grading/*"},
         {"lessons/*"}}}};
   return table;

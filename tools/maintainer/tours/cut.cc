@@ -12,9 +12,9 @@
 
 #include "runtime/contains.h"
 #include "runtime/trace/changes.h"
-#include "runtime/trace/clues.h"
 #include "runtime/trace/excerpt.h"
 #include "runtime/trace/history.h"
+#include "runtime/trace/steps.h"
 #include "runtime/trace/text.h"
 #include "tools/shared/console/errors.h"
 

@@ -110,6 +110,7 @@ class Classes {
   }
 
   std::vector<Class> all;
+  std::multimap<std::string, std::string> handlers;  // see handler_locations()
 
  private:
   void read(const SolutionFiles::value_type& file, Tokens code, const std::string& scope) {
@@ -119,6 +120,7 @@ class Classes {
       if (each.kind == Declaration::Kind::function) {
         read_initializers(each);
         read_assignments(each);
+        read_handler({&file, scope, each});
       }
       if (each.kind == Declaration::Kind::type) all.push_back({&file, scope, each});
       if (each.kind == Declaration::Kind::type || each.kind == Declaration::Kind::name_space) {
@@ -136,6 +138,20 @@ class Classes {
       const std::string_view value = head[at + 1].text;
       if (std::isdigit(static_cast<unsigned char>(value[0])) || value == "false") continue;
       configured_.insert(fmt::format("{:.100}::{}", function.name.back().text, head[at - 1].text));
+    }
+  }
+
+  /// Files an on() under every word of its first parameter, one of which is the event's type.
+  void read_handler(const Class& function) {
+    const Declaration& self = function.self;
+    const std::string_view name = self.name.back().text;
+    if (name == "start") handlers.emplace(name, function.location_of(self));
+
+    const std::size_t open = source::find(self.head, "(");
+    if (name != "on" || open == self.head.size()) return;
+    const Tokens parameters = self.head.subspan(open + 1);
+    for (const Token& token : parameters.first(source::find(parameters, ","))) {
+      if (token.is_word()) handlers.emplace(token.text, function.location_of(self));
     }
   }
 
@@ -179,6 +195,10 @@ std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string
     return HandlerPlace{each.location_of(place), context};
   }
   return std::nullopt;
+}
+
+std::multimap<std::string, std::string> handler_locations(const SolutionFiles& files) {
+  return Classes(files).handlers;
 }
 
 std::optional<std::string> find_class(const SolutionFiles& files, std::string_view name) {

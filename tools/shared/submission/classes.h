@@ -22,6 +22,10 @@ struct HandlerPlace {
 std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string_view node,
                                          std::string_view content);
 
+/// Maps the name of a message, timer or input to the definitions of on() that take it, and "start"
+/// to those of start().
+std::multimap<std::string, std::string> handler_locations(const SolutionFiles& files);
+
 /// Returns the location of a class's definition, given a name such as "octet::rpc::Reply".
 std::optional<std::string> find_class(const SolutionFiles& files, std::string_view name);
 

@@ -7,6 +7,7 @@
 #include "tools/shared/grading/grader_program.h"
 #include "tools/shared/grading/grader_run.h"
 #include "tools/shared/project/parts.h"
+#include "tools/shared/replay/origin.h"
 #include "tools/shared/replay/record.h"
 #include "tools/shared/replay/steps.h"
 #include "tools/student/subcommands/any_language.h"
@@ -75,7 +76,8 @@ int replay_test(const Project& project, const Options& options) {
   }
 
   replay::write_steps(std::cout, trace, options.selection,
-                      stdout_screen().value_or(Screen()).columns);
+                      {.columns = stdout_screen().value_or(Screen()).columns,
+                       .handlers = handlers_of(project, trace)});
   fmt::print("\nas a picture:\n./lab view {}\n", fs::proximate(job.trace_file()).string());
   return trace.violation.empty() ? 0 : 1;
 }
@@ -88,6 +90,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--until", options.selection.until);
   app.add_option("--node", options.selection.node);
   app.add_flag("--gdb", options.gdb);
+  app.add_option("--why", options.selection.why)->excludes("--gdb");
   app.add_option("--sanitizer", options.build.sanitizer)
       ->check(CLI::IsMember({"address", "thread"}));
   app.add_option("--program", options.build.program)

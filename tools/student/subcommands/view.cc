@@ -9,6 +9,7 @@
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/text.h"
 #include "tools/shared/files/files.h"
+#include "tools/shared/replay/origin.h"
 #include "tools/student/subcommands/ssh_advice.h"
 #include "tools/student/subcommands/subcommand.h"
 #include "tools/student/view/drawings.h"
@@ -118,7 +119,8 @@ int view_trace(const Project& project, Options options) {
   check_drawable(trace);
   if (other) check_drawable(*other);
 
-  const std::string recording = view::script_of(trace, other ? &*other : nullptr);
+  const std::string recording =
+      view::script_of(trace, other ? &*other : nullptr, {.handlers = handlers_of(project, trace)});
   return save_page(options.out, viewer_page(project, recording, lesson_of(project, trace)));
 }
 

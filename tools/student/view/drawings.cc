@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/shared/files/yaml_value.h"
+#include "tools/shared/replay/origin.h"
 
 namespace octet::lab {
 namespace {
@@ -47,18 +48,9 @@ Drawings read_drawings(const std::filesystem::path& folder) {
 }
 
 std::filesystem::path lesson_of(const Project& project, const trace::Trace& run) {
-  if (run.replay.empty()) return {};
-  for (const StageFolder& stage : project.stages()) {
-    const auto has_run = [&](const std::string& suite) {
-      return run.replay.starts_with(fmt::format("./lab replay {} {}.", stage.number, suite)) ||
-             run.replay.starts_with(fmt::format("./lab grade {} --test {}.", stage.number, suite));
-    };
-    if (has_run("My")) return stage.folder / my_tests_folder;
-    for (const Part& part : stage.parts) {
-      if (std::ranges::any_of(part.suites, has_run)) return stage.folder / part.lesson();
-    }
-  }
-  return {};
+  const std::optional<RunOrigin> origin = origin_of(project, run);
+  if (!origin) return {};
+  return origin->stage.folder / (origin->part ? origin->part->lesson() : my_tests_folder);
 }
 
 }  // namespace octet::lab

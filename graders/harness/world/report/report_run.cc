@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
+#include <ranges>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/memory/poison.h"
@@ -12,11 +13,8 @@
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/text.h"
 #include "graders/harness/world/guard.h"
-#include "graders/harness/world/report/counterexample.h"
 #include "graders/harness/world/report/shrunk_run.h"
-#include "graders/harness/world/report/story.h"
 #include "graders/harness/world/setup.h"
-#include "runtime/contains.h"
 #include "runtime/model_checker/trace_of.h"
 #include "runtime/support/builtin_properties.h"
 #include "runtime/trace/json_lines.h"
@@ -108,36 +106,6 @@ void show_prints(const trace::Trace& trace) {
   }
 }
 
-/// Whether the run has failed because something did not happen in time.
-bool fails_liveness(const trace::Trace& trace) {
-  if (trace.world == "search") return false;  // it has no clock, and shows only a short attempt
-  return trace.is_timeout && !contains(trace.events, trace::Event::Kind::fail, &trace::Event::kind);
-}
-
-void log_story(trace::Trace trace, const sim::Plan& plan) {
-  if (report() == nullptr) return;
-  report()->events += trace.events.size();
-  report()->setup.set(describe_setup(trace.nodes));
-
-  if (trace.witnesses.empty() && trace.failed_after > 0)
-    trace.events.resize(std::min(trace.events.size(), trace.failed_after));
-
-  for (const StoryLine& line : story_of(trace, plan, fails_liveness(trace))) {
-    Report::StoryLine& entry = report()->story.add();
-    entry.rank = line.rank;
-    entry.when.set(line.when);
-    entry.text.set(line.text);
-  }
-}
-
-void log_counterexample(const trace::Trace& trace, const sim::Plan& plan = {}) {
-  show_prints(trace);
-  log_story(trace, plan);
-  for (std::string& line : counterexample_of(trace)) log_step(std::move(line));
-  if (!fails_liveness(trace)) return;
-  for (std::string& line : missed_deadline_of(trace)) log_step(std::move(line));
-}
-
 /// Describes the first event containing poison, which can be long before the failure.
 std::string first_poison(const trace::Trace& trace) {
   for (std::size_t i = 0; i < trace.events.size(); ++i) {
@@ -150,10 +118,11 @@ std::string first_poison(const trace::Trace& trace) {
   return {};
 }
 
-/// Caps the trace's contents at 50 MB, since a node can send megabytes in each message.
+/// Caps the trace's contents at 50 MB, since a node can send megabytes in each message. We keep the
+/// end, which explains the most.
 void shorten(trace::Trace& trace) {
   std::size_t left = 50'000'000;
-  for (trace::Event& event : trace.events) {
+  for (trace::Event& event : trace.events | std::views::reverse) {
     for (std::string* json : {&event.json, &event.state, &event.printed}) {
       if (json->size() > left) *json = "\"left out, because this trace is too long\"";
       left -= std::min(left, json->size());
@@ -183,19 +152,26 @@ void save_trace(trace::Trace trace) {
   if (report() != nullptr) report()->trace_file.set(file);
 }
 
+/// Saves the trace, from which the supervisor gets an explanation (runner/explanation.h).
+void save_failed_run(const trace::Trace& trace) {
+  save_trace(trace);
+  show_prints(trace);
+  if (report() == nullptr) return;
+  report()->events += trace.events.size();
+  report()->setup.set(describe_setup(trace.nodes));
+}
+
 /// What we say about a failed run. A short report omits the details, which its story repeats.
 struct Wording {
   std::string text;
   std::string details = {};
 };
 
-/// Saves and logs the trace of a failed run, and fails the test. The kind comes from `judged`, the
-/// failure that decided the verdict, so that no explanation can change a score.
-[[noreturn]] void fail_with_trace(Violation judged, trace::Trace trace, const sim::Plan& plan,
-                                  Wording wording) {
+/// Saves the trace of a failed run, and fails the test. The kind comes from `judged`, the failure
+/// that decided the verdict, so that no explanation can change a score.
+[[noreturn]] void fail_with_trace(Violation judged, trace::Trace trace, Wording wording) {
   judged.kind = trace.kind = current_invocation().rules.kind_of(judged);
-  save_trace(trace);
-  log_counterexample(trace, plan);
+  save_failed_run(trace);
 
   if (judged.property == expectation_property) wording.details.insert(0, "\nat " + judged.location);
   if (report() != nullptr) report()->details.set(wording.details);
@@ -216,7 +192,7 @@ struct Wording {
   });
   const std::string remark = fmt::format(
       "\n{} steps are enough if the other messages are lost and timers are late", steps);
-  fail_with_trace(smallest.failure, *trace, {}, {.text = trace->violation, .details = remark});
+  fail_with_trace(smallest.failure, *trace, {.text = trace->violation, .details = remark});
 }
 
 }  // namespace
@@ -248,7 +224,7 @@ void report_failure(const Experiment& first, const sim::World& failed) {
 
   const std::string& sentence = smallest.failure.text;
   fail_with_trace(
-      failed.violation(), trace, smallest.plan,
+      failed.violation(), trace,
       {.text = (smallest.is_repeatable ? "" : note_difference()) + sentence + first_poison(trace),
        .details = smallest.report().substr(sentence.size())});
 }
@@ -265,7 +241,7 @@ void report_without_shrinking(const Experiment& experiment, const sim::World& fa
 
   const trace::Trace trace = traced_end(experiment, {}, failed.events(), max_events);
   report()->events = failed.events() - std::min(failed.events(), max_events);
-  fail_with_trace(failed.violation(), trace, {}, {.text = failed.failure()});
+  fail_with_trace(failed.violation(), trace, {.text = failed.failure()});
 }
 
 void report_model_check(const model_checker::Model& model, const model_checker::Result& result) {
@@ -279,10 +255,7 @@ void report_model_check(const model_checker::Model& model, const model_checker::
     trace::Trace trace = model_checker::trace_of(model, result);
     trace.kind = violation.kind;
     violation.witnesses = trace.witnesses;
-    save_trace(trace);
-    // Drop the final notes, which list the disks' contents.
-    while (trace.events.back().kind == trace::Event::Kind::note) trace.events.pop_back();
-    log_counterexample(trace);
+    save_failed_run(trace);
   }
 
   if (report() != nullptr)

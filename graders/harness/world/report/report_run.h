@@ -9,8 +9,7 @@ namespace octet::grading {
 /// Traces of longer failing runs are truncated to this many final events.
 inline constexpr std::uint64_t max_trace_events = 100'000;
 
-/// Shrinks a failed run, whose final state is `failed`, and fails the test after writing the trace
-/// and logging the counterexample.
+/// Shrinks a failed run, whose final state is `failed`, and fails the test after writing the trace.
 [[noreturn]] void report_failure(const Experiment& first, const sim::World& failed);
 
 /// Fails the test with the last `max_events` of a run that we can't shrink, either because it is

@@ -1,0 +1,90 @@
+#pragma once
+
+#include <map>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "runtime/trace/trace.h"
+#include "viewer/explain/states.h"
+
+namespace octet::explain {
+
+using Kind = trace::Event::Kind;
+
+/// The dependencies between the events of a trace, which must outlive this object. The trace can
+/// come from anywhere, so we ignore any reference to an event that doesn't exist.
+class Run {
+ public:
+  /// A test can run on after it has failed, but nothing from then on has caused the failure.
+  enum class Extent { up_to_failure, whole };
+
+  explicit Run(const trace::Trace& trace, Extent extent = Extent::up_to_failure);
+
+  const trace::Trace& trace() const { return trace_; }
+  const trace::Event& at(Number event) const { return events_[event - 1]; }
+  Number size() const { return events_.size(); }
+
+  const States& views() const { return views_; }
+  const States& members() const { return members_; }
+
+  /// The node's members if they are known at this event, and otherwise its views.
+  const States& states_of(NodeId node, Number event) const;
+  bool changes_state(Number step) const;
+
+  bool is_step(Number event) const { return at(event).kind <= Kind::input; }
+  bool is_restart(Number event) const;
+
+  /// Whether the run has been cut down to the steps that its failure needs.
+  bool is_minimal() const { return trace_.world == "playback" || trace_.world == "search"; }
+
+  /// Returns the step of which this event is an effect, the input of a call, or the event itself.
+  Number step_of(Number event) const;
+  const Numbers& effects_of(Number step) const { return effects_[step]; }
+
+  /// Returns the event that sent a step's message or set its timer, or 0.
+  Number trigger_of(Number step) const { return triggers_[step]; }
+  const Numbers& deliveries_of(Number send) const { return deliveries_[send]; }
+  bool is_lost(Number send) const { return is_dropped_[send] && deliveries_[send].empty(); }
+
+  /// Returns the step in which an identical message or input first reached the same node, or 0.
+  Number original_of(Number step) const;
+
+  /// The calls without a result, oldest first.
+  Numbers open_calls() const;
+
+  /// The `set_timer` events of the node's timers that are still running at the end.
+  Numbers pending_timers(NodeId node) const;
+
+  /// Returns the crash or pause that is still in effect for the node at the end, or 0.
+  Number outage_of(NodeId node) const;
+
+  /// Returns the last event before `end` for which `matches` holds, or 0.
+  template <class Predicate>
+  Number find_last(Number end, const Predicate& matches) const {
+    while (--end > 0 && !matches(at(end))) {
+    }
+    return end;
+  }
+
+ private:
+  using Timers = std::map<std::pair<std::string_view, std::string_view>, Number>;
+
+  void link_messages();
+  void link_timers();
+
+  const trace::Trace& trace_;
+  std::span<const trace::Event> events_;
+  States views_;
+  States members_;
+
+  // These are indexed by the number of an event.
+  std::vector<Numbers> effects_;
+  std::vector<Numbers> deliveries_;
+  std::vector<bool> is_dropped_;
+  Numbers triggers_;
+
+  std::map<NodeId, Timers> pending_timers_;
+};
+
+}  // namespace octet::explain

@@ -1,0 +1,207 @@
+#include "viewer/explain/search.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+#include <utility>
+
+#include "runtime/codec/json.h"
+#include "runtime/trace/json_text.h"
+
+namespace octet::explain {
+namespace {
+
+/// The lengths of the edges. The more a dependency usually explains, the shorter it is.
+namespace edge {
+constexpr int message = 2;
+constexpr int duplicate = 2;
+constexpr int restart = 2;
+constexpr int variable = 3;
+constexpr int fault = 4;
+constexpr int timer = 5;
+}  // namespace edge
+
+/// A step that merely passes something on is shown this much later than its causes would suggest.
+constexpr int detour = 4;
+
+bool changes_link(const trace::Event& event) {
+  return event.kind == Kind::cut || event.kind == Kind::heal;
+}
+
+/// Returns the paths of the map entries in `state` whose key occurs in the step's event.
+std::vector<std::string> entries_addressed_by(const trace::Event& step, std::string_view state) {
+  std::vector<std::string> paths;
+  for (const trace::Change& member : trace::changes("", state, trace::Layer::members)) {
+    if (!member.after.starts_with('{')) continue;
+
+    for (const trace::Change& inner : trace::changes("", member.after, trace::Layer::members)) {
+      if (!inner.field.starts_with('[')) continue;
+      const std::string key = inner.field.substr(1, inner.field.size() - 2);
+      const bool is_sender = step.kind == Kind::deliver && key == codec::id_text(step.peer);
+      if (is_sender || trace::has_value(step.json, key))
+        paths.push_back(member.field + inner.field);
+    }
+
+    if (member.after.starts_with("{\"[")) continue;
+    for (const std::string& inner : entries_addressed_by(step, member.after)) {
+      paths.push_back(member.field + '.' + inner);
+    }
+  }
+  return paths;
+}
+
+}  // namespace
+
+void Search::add(int distance, Finding finding) {
+  const Number step = run_.step_of(finding.event);
+  if (step == 0) return;
+  if (step != finding.event) finding.effect = std::exchange(finding.event, step);
+
+  const bool is_first_start = run_.at(step).kind == Kind::start && !run_.is_restart(step);
+  const bool says_nothing = run_.at(step).text.empty() && finding.remark.empty();
+  if (!is_first_start || !says_nothing) queue_.emplace(distance, std::move(finding));
+}
+
+void Search::add_fact(int distance, std::string text) {
+  if (!text.empty()) queue_.emplace(distance, Finding{.remark = std::move(text)});
+}
+
+Number Search::add_last_change(int distance, const States& states, NodeId node,
+                               const std::string& path, Number end) {
+  const Number step = states.last_change(node, path, end);
+  add(distance, {.event = step, .path = path});
+  return step;
+}
+
+std::vector<Finding> Search::nearest(std::size_t count) {
+  std::vector<Finding> found;
+  std::set<Number> followed;
+  while (!queue_.empty() && found.size() < count) {
+    auto next = queue_.extract(queue_.begin());
+    const int distance = next.key();
+    const Finding& finding = next.mapped();
+
+    const auto same = std::ranges::find(found, finding.event, &Finding::event);
+    if (finding.event > 0 && same != found.end()) {
+      if (same->remark.empty()) same->remark = finding.remark;
+      if (same->path.empty()) same->path = finding.path;
+      continue;
+    }
+
+    if (finding.event > 0 && run_.is_step(finding.event) && followed.insert(finding.event).second) {
+      follow(finding.event, distance);
+      if (only_passes_on(finding)) {
+        queue_.emplace(distance + detour, finding);
+        continue;
+      }
+    }
+    found.push_back(finding);
+  }
+  return found;
+}
+
+/// Whether we came here for a message that the step has sent without changing anything.
+bool Search::only_passes_on(const Finding& finding) const {
+  const bool is_sender = finding.effect > 0 && run_.at(finding.effect).kind == Kind::send;
+  return is_sender && finding.remark.empty() && !run_.changes_state(finding.event) &&
+         run_.at(finding.event).kind == Kind::fire;
+}
+
+void Search::follow(Number step, int distance) {
+  const trace::Event& event = run_.at(step);
+  const int to_trigger = event.kind == Kind::fire ? edge::timer : edge::message;
+  add(distance + to_trigger, {.event = run_.trigger_of(step)});
+
+  const Number original = run_.original_of(step);
+  if (original > 0 && (run_.is_minimal() || run_.changes_state(step)))
+    add(distance + edge::duplicate, {.event = original});
+
+  if (event.kind == Kind::start) {
+    follow_restart(step, distance);
+  } else {
+    follow_addressed(step, distance);
+    follow_overwritten(step, distance);
+  }
+  follow_faults(step, distance);
+}
+
+/// A step has usually read the variables that it overwrites. If there are none, we can only say
+/// where its node's state as a whole has come from.
+void Search::follow_overwritten(Number step, int distance) {
+  constexpr std::size_t max_variables = 8;
+  const NodeId node = run_.at(step).node;
+  const States& states = run_.states_of(node, step - 1);
+
+  std::vector<trace::Change> changes = states.changes_in(node, step);
+  std::erase_if(changes, [](const trace::Change& change) { return change.before.empty(); });
+  changes.resize(std::min(changes.size(), max_variables));
+
+  std::map<Number, std::string, std::greater<>> writers;
+  for (const trace::Change& change : changes) {
+    writers.emplace(states.last_change(node, change.field, step), change.field);
+  }
+  if (writers.empty()) writers.emplace(states.last_change(node, "", step), "");
+
+  for (const auto& [writer, path] : writers) {
+    add(distance += edge::variable, {.event = writer, .path = path});
+  }
+}
+
+/// It has usually also read the map entries for its sender, or for a value in its message.
+void Search::follow_addressed(Number step, int distance) {
+  constexpr std::size_t max_entries = 4;
+  const NodeId node = run_.at(step).node;
+  const std::string_view state = run_.members().after(node, step - 1);
+
+  std::vector<std::string> paths = entries_addressed_by(run_.at(step), state);
+  paths.resize(std::min(paths.size(), max_entries));
+  for (const std::string& path : paths) {
+    add_last_change(distance + edge::variable, run_.members(), node, path, step);
+    ++distance;
+  }
+}
+
+/// A restart depends on the records that the node has written, and has lost whatever else it knew.
+void Search::follow_restart(Number step, int distance) {
+  if (!run_.is_restart(step)) return;
+  const NodeId node = run_.at(step).node;
+  const auto last_of = [&](Kind kind) {
+    return run_.find_last(
+        step, [&](const trace::Event& event) { return event.kind == kind && event.node == node; });
+  };
+
+  // Only a crash in the middle of a handler has a text.
+  const Number crash = last_of(Kind::crash);
+  if (crash > 0) add(distance + (run_.at(crash).text.empty() ? 2 * edge::fault : 1), {crash});
+  add(distance + edge::variable, {.event = last_of(Kind::persist)});
+  follow_overwritten(step, distance);
+}
+
+void Search::follow_faults(Number step, int distance) {
+  const NodeId node = run_.at(step).node;
+  const Number start = run_.find_last(step, [&](const trace::Event& event) {
+    return event.kind == Kind::start && event.node == node;
+  });
+  add(distance + edge::restart, {.event = start});
+
+  const Number own_fault = run_.find_last(step, [&](const trace::Event& event) {
+    const bool is_fault = event.kind == Kind::pause || event.kind == Kind::clock ||
+                          event.kind == Kind::disk || event.kind == Kind::undecodable;
+    return is_fault && event.node == node;
+  });
+  if (own_fault > start) add(distance + edge::fault, {.event = own_fault});
+
+  // A partition consists of many cuts, and its last one stands for all of them.
+  Number link = run_.find_last(step, [&](const trace::Event& event) {
+    return changes_link(event) && (event.node == node || event.peer == node);
+  });
+  while (link > 0 && changes_link(run_.at(link + 1)) && run_.at(link + 1).at == run_.at(link).at) {
+    ++link;
+  }
+  add(distance + edge::fault, {.event = link});
+
+  const auto is_note = [](const trace::Event& event) { return event.kind == Kind::note; };
+  add(distance + edge::fault, {.event = run_.find_last(step, is_note)});
+}
+
+}  // namespace octet::explain

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "viewer/explain/search.h"
+
+namespace octet::explain {
+
+/// No event is to blame for a missed deadline. For the node that the check was waiting for, we show
+/// its last progress, what keeps repeating, what has stopped, and the state in which it ends.
+void add_stall(const Run& run, Search& search);
+
+}  // namespace octet::explain
