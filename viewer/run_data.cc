@@ -96,7 +96,7 @@ void add_explanation(const trace::Trace& trace, const Marks& marks, ordered_json
                    {"effect", finding.effect},
                    {"remark", printable(finding.remark)},
                    {"path", finding.path},
-                   {"text", printable(narrator.describe(finding))}});
+                   {"text", printable(narrator.describe(finding, explain::Narrator::on_page))}});
   }
 
   data["explanation"] = std::move(all);

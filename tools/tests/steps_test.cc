@@ -45,7 +45,7 @@ TEST(Steps, EachEventShowsWhatItChanged) {
   const std::string text = steps({});
   EXPECT_TRUE(has(text, "VIOLATED: 2 heard nothing")) << text;
   EXPECT_TRUE(has(text, "node 1 gets input Add\n")) << text;
-  EXPECT_TRUE(has(text, "  count 0 -> 1, log[1] -> \"a\"\n")) << text;
+  EXPECT_TRUE(has(text, "  count 0 -> 1, log[1] = \"a\"\n")) << text;
   EXPECT_TRUE(has(text, "   4*")) << text;
   EXPECT_FALSE(has(text, "after event")) << text;
 }
@@ -55,7 +55,8 @@ TEST(Steps, UntilAnEventShowsWhatNodesKnowThen) {
   EXPECT_FALSE(has(text, "crashes")) << text;
   EXPECT_TRUE(has(text, "after event 3:\nnode 1: {\"count\":1,\"log\":[\"a\"]}\n")) << text;
   EXPECT_TRUE(has(text, "node 2: {\"count\":0}\n")) << text;
-  EXPECT_TRUE(has(steps({.until = 1}), "node 2: is down\n"));
+  EXPECT_TRUE(has(steps({.until = 1}), "node 2: has not run yet\n"));
+  EXPECT_TRUE(has(steps({.until = 4}), "node 2: is down\n"));
 }
 
 TEST(Steps, OneNodeAlone) {
@@ -73,6 +74,57 @@ TEST(Steps, FoldsStepsThatChangeNothing) {
   write_steps(out, trace, {});
   EXPECT_TRUE(has(out.str(), "node 1's Tick fires\n")) << out.str();
   EXPECT_TRUE(out.str().ends_with("... 99 similar events without a change ...\n")) << out.str();
+}
+
+/// A leader whose view stays the same, while two of three rejections lower a private variable.
+trace::Trace run_with_members() {
+  const auto rejection = [](std::string members) {
+    return trace::Event{.kind = Kind::deliver,
+                        .node = 1,
+                        .peer = 4,
+                        .name = "Reject",
+                        .json = R"({"hint":0})",
+                        .state = R"({"term":1})",
+                        .members = std::move(members)};
+  };
+  trace::Trace trace = run();
+  trace.witnesses.clear();
+  trace.events = {{.kind = Kind::start,
+                   .node = 1,
+                   .state = R"({"term":1})",
+                   .members = R"({"followers_":{"[4]":{"next":3,"match":0}}})"},
+                  rejection(R"({"followers_":{"[4]":{"next":2,"match":0}}})"),
+                  rejection(R"({"followers_":{"[4]":{"next":1,"match":0}}})"),
+                  rejection("")};
+  return trace;
+}
+
+std::string steps_with_members(const Selection& selection) {
+  std::ostringstream out;
+  write_steps(out, run_with_members(), selection, {.handlers = {{"Reject", "raft.cc:7"}}});
+  return out.str();
+}
+
+TEST(Steps, AChangeThatTheViewHidesIsNotFolded) {
+  const std::string text = steps_with_members({});
+  EXPECT_TRUE(has(text, "followers_[4].next 3 -> 2\n")) << text;
+  EXPECT_TRUE(has(text, "followers_[4].next 2 -> 1\n")) << text;
+}
+
+TEST(Steps, WhyListsTheHistoryOfOneVariable) {
+  const std::string text = steps_with_members({.why = "followers_[4].next"});
+  EXPECT_TRUE(has(text, "followers_[4].next is 3\n")) << text;
+  EXPECT_TRUE(has(text, "step 3: node 1 gets Reject from 4\n")) << text;
+  EXPECT_TRUE(has(text, "  handler   raft.cc:7\n")) << text;
+  EXPECT_TRUE(text.ends_with("./lab replay 9 Counter.Counts --seed 7 --gdb --until 3\n")) << text;
+
+  EXPECT_FALSE(has(steps_with_members({.why = "followers_[4].match"}), "Reject"));
+  EXPECT_TRUE(has(steps_with_members({.until = 2, .why = "followers_[4]"}), "step 2: "));
+}
+
+TEST(Steps, WhyNamesTheVariablesThatExist) {
+  EXPECT_EQ(error_of<lab::UsageError>([] { check(run_with_members(), {.why = "next"}); }),
+            "there is no variable next: this run has followers_");
 }
 
 TEST(Steps, FitInEightyColumns) {

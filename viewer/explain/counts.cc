@@ -76,22 +76,9 @@ void add_traffic(const Run& run, const Mentions::Traffic& counted, int distance,
 /// We compare members by the length of their text, and report only how many items they have.
 void add_size(const Run& run, NodeId node, Search& search) {
   const States& states = run.states_of(node, run.size());
-  std::vector<trace::Change> members =
-      trace::changes("", states.after(node, run.size()), states.layer());
-  if (members.empty()) return;
-
-  // A class that consists mostly of one helper class says little by itself.
-  const auto by_length = [](const trace::Change& member) { return member.after.size(); };
-  std::ranges::stable_sort(members, std::greater(), by_length);
-  while (members.front().after.starts_with("{\"") && !members.front().after.starts_with("{\"[")) {
-    const trace::Change outer = members.front();
-    members.erase(members.begin());
-    for (trace::Change& inner : trace::changes("", outer.after, states.layer())) {
-      inner.field.insert(0, outer.field + '.');
-      members.push_back(std::move(inner));
-    }
-    std::ranges::stable_sort(members, std::greater(), by_length);
-  }
+  std::vector<trace::Change> members = variables_in(states.after(node, run.size()), states.layer());
+  std::ranges::stable_sort(members, std::greater(),
+                           [](const trace::Change& member) { return member.after.size(); });
 
   std::vector<std::string> largest;
   for (const trace::Change& member : members) {

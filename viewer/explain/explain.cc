@@ -6,7 +6,7 @@
 #include "runtime/contains.h"
 #include "runtime/trace/json_text.h"
 #include "viewer/explain/counts.h"
-#include "viewer/explain/narrator.h"
+#include "viewer/explain/ending.h"
 #include "viewer/explain/search.h"
 #include "viewer/explain/stall.h"
 
@@ -29,7 +29,7 @@ class Sources {
     int distance = 0;
     for (const Number witness : trace.witnesses | std::views::reverse) {
       const bool is_last = distance == 0;
-      search_.add(distance, {.event = witness, .remark = is_last ? "the check fails here" : ""});
+      search_.add(distance, {.event = witness, .remark = is_last ? "fails here" : ""});
       distance = has_faults_as_witnesses ? 5 : 1;
     }
   }
@@ -65,7 +65,8 @@ class Sources {
 
   void add_values() {
     int distance = 1;
-    for (const std::string& value : quoted_values(run_.trace()) | std::views::take(max_subjects)) {
+    const std::vector<std::string> values = run_.quoted_values();
+    for (const std::string& value : values | std::views::take(max_subjects)) {
       add_value(value, distance++);
     }
   }
@@ -87,12 +88,17 @@ class Sources {
       nodes.push_back(run_.at(witness).node);
     nodes.resize(std::min(nodes.size(), max_subjects));
 
-    const Narrator narrator(run_);
-    search_.add_fact(is_stall ? 6 : 5, narrator.describe_logs(nodes));
+    search_.add_fact(is_stall ? 6 : 5, describe_logs(run_, nodes));
     if (is_stall) return;
 
     int distance = 8;
-    for (const NodeId node : nodes) search_.add_fact(distance++, narrator.describe_end_of(node));
+    for (const NodeId node : nodes) {
+      // A step that fails without returning already shows the state before it.
+      const Number witness = last_witness();
+      const bool is_shown =
+          witness > 0 && run_.at(witness).node == node && run_.at(witness).state.empty();
+      if (!is_shown) search_.add_ending(distance++, node);
+    }
   }
 
  private:
@@ -115,19 +121,25 @@ class Sources {
     search_.add(distance + 3, {.event = last_with_value(Kind::emit)});
     search_.add(distance + 5, {.event = last_with_value(Kind::deliver)});
 
-    Number latest_loss = 0;
+    // Many nodes can have a copy. We take the first to get it, and the last to drop it.
+    Number first_gain = end_;
+    Number last_loss = 0;
     for (const NodeId node : run_.trace().nodes) {
       const States& states = run_.states_of(node, end);
       const Number step = states.last_move(node, value, end);
       if (step == 0) continue;
 
-      if (!trace::has_value(states.after(node, step), value))
-        latest_loss = std::max(latest_loss, step);
+      if (trace::has_value(states.after(node, step), value)) {
+        first_gain = std::min(first_gain, step);
+      } else {
+        last_loss = std::max(last_loss, step);
+      }
       const bool is_involved =
           contains(about_.nodes, node) || (witness > 0 && run_.at(witness).node == node);
-      if (is_involved) search_.add(distance + 2, {.event = step});
+      if (is_involved) search_.add(distance + 3, {.event = step});
     }
-    search_.add(distance + 2, {.event = latest_loss});
+    search_.add(distance + 2, {.event = first_gain});
+    search_.add(distance + 2, {.event = last_loss});
   }
 
   const Run& run_;
@@ -162,9 +174,11 @@ std::vector<Finding> findings_of(const Run& run) {
   sources.add_final_states(has_stalled);
   sources.add_remaining_steps();
 
-  // If the check has named nothing, the end of the run is all that we know about.
+  // If the check has marked no event, the end of the run may be all that we have.
+  constexpr int far = 12;
   const auto is_step = [](const trace::Event& event) { return event.kind <= Kind::input; };
-  search.add(12, {.event = run.find_last(run.size() + 1, is_step)});
+  if (run.trace().witnesses.empty())
+    search.add(far, {.event = run.find_last(run.size() + 1, is_step)});
   return search.nearest(max_findings);
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@ struct Finding {
   std::string remark = {};  // what the trace shows about the event, or else the fact itself
   std::string path = {};    // the part of the node's state that has led us here, if any
   Number effect = 0;        // the step's message, output or record that has led us here, if any
+  std::optional<NodeId> ending = {};  // for a fact: it is the state in which this node ends
 };
 
 /// Returns the findings that are closest to the failed check first, or none for a run that passed.

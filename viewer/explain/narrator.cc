@@ -5,38 +5,33 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
+#include <ranges>
 
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/text.h"
-#include "viewer/explain/change_text.h"
 #include "viewer/explain/links.h"
-#include "viewer/explain/logs.h"
 
 namespace octet::explain {
 namespace {
 
-constexpr std::size_t row_width = 62;  // what an 80-column screen leaves beside the time
-
-std::string node_name(NodeId node) {
-  return "node " + codec::id_text(node);
-}
+constexpr std::size_t row_width = 66;  // what 80 columns leave beside a label, after wrapping
 
 /// Besides the quoted values, these are the keys in the check's fields, or else its nodes.
-trace::Focus focus_of(const trace::Trace& trace) {
-  trace::Focus focus = quoted_values(trace);
-  const Mentions& about = trace.violation.mentions;
+trace::Focus focus_of(const Run& run) {
+  trace::Focus focus = run.quoted_values();
+  const Mentions& about = run.trace().violation.mentions;
   const std::size_t values = focus.size();
 
-  for (const NodeId node : about.nodes) {
-    const std::string id = codec::id_text(node);
-    const auto has_key = [&](const Mentions::ViewField& field) {
-      return (field.path + '.').find('.' + id + '.') != std::string::npos;
-    };
-    if (std::ranges::any_of(about.fields, has_key)) focus.push_back(id);
+  for (const Mentions::ViewField& field : about.fields) {
+    const std::size_t dot = field.path.find('.');
+    if (dot == std::string::npos) continue;
+
+    const std::string key =
+        field.path.substr(dot + 1, field.path.find_first_of(".[", dot + 1) - dot - 1);
+    focus.push_back(to_integer<std::uint64_t>(key) ? key : codec::to_json(key));
   }
   if (focus.size() > values) return focus;
 
@@ -44,15 +39,25 @@ trace::Focus focus_of(const trace::Trace& trace) {
   return focus;
 }
 
+std::size_t limit_for(Narrator::Rows rows) {
+  return rows.details * row_width / 3;
+}
+
+std::string prints_of(const trace::Event& step, std::size_t max_lines) {
+  const std::vector<std::string> lines = lines_printed_in(step);
+  const std::size_t count = std::min(lines.size(), max_lines);
+
+  std::string text;
+  for (const std::string& line : std::span(lines).last(count)) {
+    text += (text.empty() && count < lines.size() ? "\n  | ... " : "\n  | ") + line;
+  }
+  return text;
+}
+
 }  // namespace
 
-std::vector<std::string> quoted_values(const trace::Trace& trace) {
-  std::vector<std::string> values;
-  for (const std::string& value : trace.violation.mentions.values) {
-    const bool is_struct = value.starts_with("{\"") && value.ends_with('}');
-    if (!value.empty()) values.push_back(is_struct ? value : codec::to_json(value));
-  }
-  return values;
+std::string node_name(NodeId node) {
+  return "node " + codec::id_text(node);
 }
 
 std::string time_text(Duration time) {
@@ -87,35 +92,31 @@ std::string debugger_command(const trace::Trace& trace) {
   return can_debug ? printable_line(trace.replay) + " --gdb --until " : "";
 }
 
-Narrator::Narrator(const Run& run, Detail detail)
-    : run_(run), detail_(detail), focus_(focus_of(run.trace())) {}
+Narrator::Narrator(const Run& run)
+    : run_(run),
+      focus_(focus_of(run)),
+      constant_fields_(trace::constant_fields(std::span(run.trace().events).first(run.size()))) {}
 
-std::size_t Narrator::room(std::size_t brief) const {
-  constexpr std::size_t page = 1'500;
-  return detail_ == Detail::whole ? page : brief;
-}
-
-std::string Narrator::describe(const Finding& finding) const {
+std::string Narrator::describe(const Finding& finding, Rows rows) const {
+  if (finding.ending) return describe_ending(finding, rows);
   if (finding.event == 0) return finding.remark;
+
   const trace::Event& event = run_.at(finding.event);
   if (event.kind == Kind::note)
     return event.node == NodeId() ? event.text : node_name(event.node) + ": " + event.text;
   if (event.kind == Kind::cut || event.kind == Kind::heal)
     return describe_links(std::span(run_.trace().events).first(finding.event));
 
-  std::string text = with_fields(describe_arrival(finding), event);
+  // After a crash in the middle of a handler, the text ends with the next effect's contents.
+  if (event.kind == Kind::crash) return action_of(event).substr(0, action_of(event).find('{'));
+
+  std::string text = with_fields(describe_arrival(finding), event, rows.message * row_width);
   if (!run_.is_step(finding.event)) return text;
 
-  const std::string changes = describe_changes(finding.event, finding.path);
-  const std::string effects = describe_effects(finding.event, finding.effect);
-  const bool fits_in_row = changes.size() + effects.size() + 4 <= row_width;
-  if (!changes.empty()) text += "\n  " + changes;
-  if (!effects.empty()) text += (!changes.empty() && fits_in_row ? "; " : "\n  ") + effects;
-
-  const bool has_returned = !event.state.empty();
-  const bool has_members = &run_.states_of(event.node, finding.event - 1) == &run_.members();
-  if (changes.empty() && effects.empty() && has_returned && has_members) text += "\n  does nothing";
-  return text + describe_prints(event);
+  const std::string details = describe_details(finding, rows);
+  const bool fits_in_row = text.size() + details.size() + 2 <= row_width;
+  if (!details.empty()) text += (fits_in_row ? "; " : "\n  ") + details;
+  return text + prints_of(event, std::max<std::size_t>(1, rows.details / 2));
 }
 
 std::string Narrator::describe_arrival(const Finding& finding) const {
@@ -136,141 +137,161 @@ std::string Narrator::describe_arrival(const Finding& finding) const {
   return remarks.empty() ? text : fmt::format("{} ({})", text, fmt::join(remarks, "; "));
 }
 
-std::string Narrator::with_fields(const std::string& action, const trace::Event& event) const {
-  const std::size_t left = 2 * row_width - std::min(action.size(), row_width);
-  const std::string fields = trace::fields_of(event.json, room(left), focus_);
+std::string Narrator::with_fields(const std::string& action, const trace::Event& event,
+                                  std::size_t room) const {
+  const std::size_t left = room - std::min(action.size() + 2, room / 2);
+  const std::string fields = trace::fields_of(event.json, left, focus_, constant_fields_);
   return fields.empty() ? action : action + ": " + fields;
 }
 
-std::string Narrator::describe_changes(Number step, const std::string& path) const {
+/// If a step leaves its node as it was, the state on which it has acted takes the changes' place.
+std::string Narrator::describe_details(const Finding& finding, Rows rows) const {
+  const Number step = finding.event;
+  const trace::Event& event = run_.at(step);
+  const std::size_t room = rows.details * row_width;
+
+  std::vector<Phrase> phrases = changes_of(step, finding.path, rows);
+  const bool has_changed = std::ranges::any_of(
+      phrases, [](const Phrase& change) { return change.priority != Priority::time; });
+  const std::vector<Phrase> effects = effects_of(finding, rows);
+  phrases.insert(phrases.end(), effects.begin(), effects.end());
+  if (has_changed) return fit(phrases, room);
+
+  // Effects can still be waiting for the disk, so their absence means something only at a start.
+  const bool has_returned = !event.state.empty();
+  if (event.kind == Kind::start) {
+    const bool is_idle = has_returned && run_.effects_of(step).empty() &&
+                         (step == run_.size() || run_.at(step + 1).kind != Kind::crash);
+    return is_idle ? "sends nothing and sets no timer" : fit(phrases, room);
+  }
+
+  const bool is_known = has_returned && !run_.members().after(event.node, step - 1).empty();
+  const std::string done = phrases.empty() && is_known ? "changes nothing" : fit(phrases, room / 2);
+  const std::vector<Phrase> state =
+      state_of(event.node, step - 1, run_.entries_addressed_by(step), rows);
+  if (state.empty()) return done;
+
+  const std::string lead =
+      (done.empty() ? "" : done + "; ") + (has_returned ? "has " : "before that, it had ");
+  return lead + fit(state, room - std::min(room / 2, lead.size()));
+}
+
+std::string Narrator::describe_changes(Number step) const {
+  return fit(changes_of(step, "", whole), whole.details * row_width);
+}
+
+std::vector<Phrase> Narrator::changes_of(Number step, const std::string& path, Rows rows) const {
   const NodeId node = run_.at(step).node;
   std::vector<trace::Change> changes = run_.members().changes_in(node, step);
+  const std::vector<trace::Change> of_view = run_.views().changes_in(node, step);
 
   // Members without names mean less to a reader than the view does.
   const auto is_unnamed = [](const trace::Change& change) { return change.field.starts_with('#'); };
-  if (std::ranges::all_of(changes, is_unnamed)) {
-    const std::vector<trace::Change> of_view = run_.views().changes_in(node, step);
+  if (std::ranges::all_of(changes, is_unnamed))
     changes.insert(changes.begin(), of_view.begin(), of_view.end());
-  }
-  return change_text(std::move(changes),
-                     {.path = path, .focus = focus_, .room = room(2 * row_width)});
+
+  return change_phrases(
+      changes, {.paths = {path},
+                .focus = focus_,
+                .view_changes = of_view,
+                .routine = changes.size() > 1 ? routine_before(step) : std::set<std::string>(),
+                .limit = limit_for(rows)});
 }
 
-/// Lists a step's effects, as in "writes Vote; sends Reply to 4, 9 (lost); outputs Elected".
-std::string Narrator::describe_effects(Number step, Number detailed) const {
+/// Returns the shapes of the variables that most of the node's recent changes have involved.
+std::set<std::string> Narrator::routine_before(Number step) const {
+  constexpr int max_steps = 6;
+  constexpr int min_count = 4;
+  const NodeId node = run_.at(step).node;
+
+  std::map<std::string, int> counts;
+  for (int i = 0; i < max_steps && (step = run_.members().last_change(node, "", step)) > 0; ++i) {
+    std::set<std::string> shapes;
+    for (const trace::Change& change : run_.members().changes_in(node, step)) {
+      if (shapes.insert(shape_of(change.field)).second) ++counts[shape_of(change.field)];
+    }
+  }
+
+  std::set<std::string> routine;
+  for (const auto& [shape, count] : counts) {
+    if (count >= min_count) routine.insert(shape);
+  }
+  return routine;
+}
+
+/// Returns phrases such as "writes Vote", "sends Reply to 4, 9 (lost)" and "outputs Elected".
+std::vector<Phrase> Narrator::effects_of(const Finding& finding, Rows rows) const {
   static const std::map<Kind, std::string> verbs = {{Kind::send, "sends "},
                                                     {Kind::persist, "writes "},
                                                     {Kind::emit, "outputs "},
                                                     {Kind::set_timer, "sets "},
                                                     {Kind::cancel_timer, "cancels "}};
-  const bool shows_timers = detail_ == Detail::whole || run_.trace().kind == FailureKind::progress;
-  if (detailed > 0 && run_.at(detailed).kind == Kind::result) detailed = run_.at(detailed).cause;
+  const bool has_room = rows.details >= on_page.details;
+  const bool shows_timers = has_room || run_.trace().kind == FailureKind::progress;
 
-  std::vector<std::string> groups;
+  Number asked_for = finding.effect;
+  if (asked_for > 0 && run_.at(asked_for).kind == Kind::result)
+    asked_for = run_.at(asked_for).cause;
+
+  std::vector<Phrase> phrases;
   const trace::Event* last = nullptr;
-  for (const Number number : run_.effects_of(step)) {
+  for (const Number number : run_.effects_of(finding.event)) {
     const trace::Event& effect = run_.at(number);
     const bool is_timer = effect.kind == Kind::set_timer || effect.kind == Kind::cancel_timer;
-    if (!verbs.contains(effect.kind) || (is_timer && !shows_timers && number != detailed)) continue;
+    if (!verbs.contains(effect.kind) || (is_timer && !shows_timers && number != asked_for))
+      continue;
 
-    // The step that gets a message shows its contents.
+    // A message's contents appear in the step that gets it.
     const bool has_fields = effect.kind == Kind::send
-                                ? number == detailed && run_.deliveries_of(number).empty()
-                                : number == detailed || detail_ == Detail::whole;
-    const bool is_new =
-        has_fields || last == nullptr || last->kind != effect.kind || last->name != effect.name;
-    if (is_new) groups.push_back(verbs.at(effect.kind) + effect.name);
-    if (effect.kind == Kind::send)
-      groups.back() += (is_new ? " to " : ", ") + codec::id_text(effect.peer);
-    if (run_.is_lost(number)) groups.back() += " (lost)";
-    if (has_fields) groups.back() = with_fields(groups.back(), effect);
+                                ? number == asked_for && run_.deliveries_of(number).empty()
+                                : number == asked_for || (has_room && !is_timer);
+    if (has_fields || last == nullptr || last->kind != effect.kind || last->name != effect.name) {
+      phrases.push_back(
+          {is_timer ? Priority::routine : Priority::action,
+           verbs.at(effect.kind) + effect.name + (effect.kind == Kind::send ? " to " : ""),
+           /*is_action=*/true});
+    } else if (effect.kind == Kind::send) {
+      phrases.back().text += ", ";
+    }
+
+    std::string& text = phrases.back().text;
+    if (effect.kind == Kind::send) text += codec::id_text(effect.peer);
+    if (run_.is_lost(number)) text += " (lost)";
+    if (has_fields)
+      text = with_fields(text, effect, std::min<std::size_t>(rows.details, 4) * row_width * 2 / 3);
+    if (number == asked_for && effect.kind != Kind::emit)
+      phrases.back().priority = Priority::seen_by_check;
     last = has_fields ? nullptr : &effect;
   }
-
-  constexpr std::size_t max_groups = 12;
-  if (groups.size() > max_groups) {
-    groups.erase(groups.begin() + max_groups / 2, groups.end() - max_groups / 2);
-    groups[max_groups / 2] = "...";
-  }
-  return fmt::to_string(fmt::join(groups, "; "));
+  return phrases;
 }
 
-std::string Narrator::describe_prints(const trace::Event& step) const {
-  const std::vector<std::string> lines = lines_printed_in(step);
-  const std::size_t count = std::min<std::size_t>(lines.size(), detail_ == Detail::whole ? 8 : 1);
-
-  std::string text;
-  for (const std::string& line : std::span(lines).last(count)) {
-    text += (text.empty() && count < lines.size() ? "\n  | ... " : "\n  | ") + line;
-  }
-  return text;
+std::vector<Phrase> Narrator::state_of(NodeId node, Number event, std::vector<std::string> paths,
+                                       Rows rows) const {
+  const States& states = run_.states_of(node, event);
+  return state_phrases(states.after(node, event), states.layer(),
+                       {.paths = std::move(paths), .focus = focus_, .limit = limit_for(rows)});
 }
 
-std::string Narrator::describe_end_of(NodeId node) const {
-  const std::string_view state = run_.states_of(node, run_.size()).after(node, run_.size());
-  const std::string fields = trace::fields_of(state, room(2 * row_width), focus_);
-  if (fields.empty()) return {};
+std::string Narrator::describe_ending(const Finding& finding, Rows rows) const {
+  const NodeId node = *finding.ending;
+  rows.details += rows.message - 1;
+
+  const std::vector<std::string> entries = run_.entries_with_keys(node, run_.size(), focus_);
+  const std::string fields =
+      fit(state_of(node, run_.size(), entries, rows), rows.details * row_width);
 
   // A handler that throws or crashes leaves no state in the trace.
-  const Number last = run_.find_last(run_.size() + 1, [&](const trace::Event& event) {
-    return event.node == node && (event.kind <= Kind::input || event.kind == Kind::crash);
-  });
-  const Number step = run_.find_last(last + 1, [&](const trace::Event& event) {
+  const Number step = run_.find_last(run_.size() + 1, [&](const trace::Event& event) {
     return event.node == node && event.kind <= Kind::input;
   });
   if (step > 0 && run_.at(step).state.empty())
     return "before its last step, " + node_name(node) + " had " + fields;
-  if (last != step) return "before it crashed, " + node_name(node) + " had " + fields;
+
+  const Number outage = run_.outage_of(node);
+  if (outage > 0 && run_.at(outage).kind == Kind::crash)
+    return "before it crashed, " + node_name(node) + " had " + fields;
   return node_name(node) + " ends with " + fields;
-}
-
-std::string Narrator::describe_timers_of(NodeId node) const {
-  const auto last_of = [&](Kind kind, const std::string& name) {
-    return run_.find_last(run_.size() + 1, [&](const trace::Event& event) {
-      return event.kind == kind && event.node == node && event.name == name;
-    });
-  };
-  const Number start = last_of(Kind::start, "");
-
-  std::set<std::string> names;
-  for (const Number set : run_.pending_timers(node)) names.insert(run_.at(set).name);
-  if (names.empty()) return start > 0 ? node_name(node) + " has no timer running" : "";
-
-  std::vector<std::string> timers;
-  for (const std::string& name : names) {
-    std::size_t settings = 0;
-    for (Number number = std::max(start, last_of(Kind::fire, name)) + 1; number <= run_.size();
-         ++number) {
-      const trace::Event& event = run_.at(number);
-      if (event.kind == Kind::set_timer && event.node == node && event.name == name) ++settings;
-    }
-    timers.push_back(settings > 1 ? fmt::format("{} (set {} times without firing)", name, settings)
-                                  : name);
-  }
-  return fmt::format("{}'s running timers: {}", node_name(node), fmt::join(timers, ", "));
-}
-
-std::string Narrator::describe_faults_at_end() const {
-  std::vector<std::string> faults;
-  for (const NodeId node : run_.trace().nodes) {
-    const Number outage = run_.outage_of(node);
-    if (outage == 0) continue;
-    faults.push_back(node_name(node) +
-                     (run_.at(outage).kind == Kind::crash ? " is down" : " is paused"));
-  }
-
-  const auto events = std::span(run_.trace().events).first(run_.size());
-  if (has_cut_links(events)) faults.push_back(describe_links(events));
-  return faults.empty() ? "" : fmt::format("at the end, {}", fmt::join(faults, "; "));
-}
-
-std::string Narrator::describe_logs(const std::vector<NodeId>& nodes) const {
-  std::map<NodeId, std::string_view> views;
-  for (const NodeId node : nodes) {
-    const std::string_view view = run_.views().after(node, run_.size());
-    if (!view.empty() && run_.outage_of(node) == 0) views[node] = view;
-  }
-  return views.size() > 1 ? table_of_logs(views) : "";
 }
 
 }  // namespace octet::explain

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <tuple>
 
+#include "runtime/codec/json.h"
+#include "runtime/contains.h"
+#include "runtime/trace/json_text.h"
+
 namespace octet::explain {
 namespace {
 
@@ -10,6 +14,28 @@ std::span<const trace::Event> events_up_to_failure(const trace::Trace& trace) {
   Number end = trace.failed_after > 0 ? trace.failed_after : trace.events.size();
   for (const Number witness : trace.witnesses) end = std::max(end, witness);
   return std::span(trace.events).first(std::min<Number>(end, trace.events.size()));
+}
+
+void collect_entries(const std::string& path, std::string_view state,
+                     const std::vector<std::string>& keys, std::vector<std::string>& found) {
+  constexpr std::size_t max_entries = 3;
+  if (!state.starts_with('{')) return;
+
+  for (const trace::Change& item : trace::changes("", state, trace::Layer::members)) {
+    if (!item.field.starts_with('[')) {
+      collect_entries(path + (path.empty() ? "" : ".") + item.field, item.after, keys, found);
+    } else if (found.size() < max_entries &&
+               contains(keys, item.field.substr(1, item.field.size() - 2))) {
+      found.push_back(path + item.field);
+    }
+  }
+}
+
+/// Collects a value and all that are nested in it, except for the elements of lists.
+void collect_values(std::string_view json, std::vector<std::string>& values) {
+  values.emplace_back(json);
+  if (!json.starts_with('{')) return;
+  for (const trace::JsonItem& field : trace::items_of(json)) collect_values(field.value, values);
 }
 
 }  // namespace
@@ -96,6 +122,30 @@ Number Run::original_of(Number step) const {
     if (key(at(number)) == key(copy)) return number;
   }
   return 0;
+}
+
+std::vector<std::string> Run::quoted_values() const {
+  std::vector<std::string> values;
+  for (const std::string& value : trace_.violation.mentions.values) {
+    const bool is_struct = value.starts_with("{\"") && value.ends_with('}');
+    if (!value.empty()) values.push_back(is_struct ? value : codec::to_json(value));
+  }
+  return values;
+}
+
+std::vector<std::string> Run::entries_with_keys(NodeId node, Number event,
+                                                const std::vector<std::string>& keys) const {
+  std::vector<std::string> paths;
+  collect_entries("", members_.after(node, event), keys, paths);
+  return paths;
+}
+
+std::vector<std::string> Run::entries_addressed_by(Number step) const {
+  const trace::Event& event = at(step);
+  std::vector<std::string> keys;
+  collect_values(event.json, keys);
+  if (event.kind == Kind::deliver) keys.push_back(codec::to_json(event.peer));
+  return entries_with_keys(event.node, step - 1, keys);
 }
 
 Numbers Run::open_calls() const {

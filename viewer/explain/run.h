@@ -3,6 +3,7 @@
 #include <map>
 #include <span>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "runtime/trace/trace.h"
@@ -11,6 +12,13 @@
 namespace octet::explain {
 
 using Kind = trace::Event::Kind;
+
+/// Steps are alike if one node handles the same type, from the same sender.
+using Likeness = std::tuple<NodeId, Kind, std::string_view, NodeId>;
+
+inline Likeness likeness_of(const trace::Event& step) {
+  return {step.node, step.kind, step.name, step.peer};
+}
 
 /// The dependencies between the events of a trace, which must outlive this object. The trace can
 /// come from anywhere, so we ignore any reference to an event that doesn't exist.
@@ -49,6 +57,16 @@ class Run {
 
   /// Returns the step in which an identical message or input first reached the same node, or 0.
   Number original_of(Number step) const;
+
+  /// The values that the violation quotes, in JSON.
+  std::vector<std::string> quoted_values() const;
+
+  /// Returns the paths of a few map entries that a node has after `event`, by their keys in JSON.
+  std::vector<std::string> entries_with_keys(NodeId node, Number event,
+                                             const std::vector<std::string>& keys) const;
+
+  /// Returns those whose key is the step's sender, or a value in its message, timer or input.
+  std::vector<std::string> entries_addressed_by(Number step) const;
 
   /// The calls without a result, oldest first.
   Numbers open_calls() const;

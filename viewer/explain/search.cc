@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "runtime/codec/json.h"
 #include "runtime/trace/json_text.h"
 
 namespace octet::explain {
@@ -21,33 +20,12 @@ constexpr int fault = 4;
 constexpr int timer = 5;
 }  // namespace edge
 
-/// A step that merely passes something on is shown this much later than its causes would suggest.
+/// A step that merely passes something on, or repeats others, counts as this much farther away.
 constexpr int detour = 4;
+constexpr int max_repeats = 2;
 
 bool changes_link(const trace::Event& event) {
   return event.kind == Kind::cut || event.kind == Kind::heal;
-}
-
-/// Returns the paths of the map entries in `state` whose key occurs in the step's event.
-std::vector<std::string> entries_addressed_by(const trace::Event& step, std::string_view state) {
-  std::vector<std::string> paths;
-  for (const trace::Change& member : trace::changes("", state, trace::Layer::members)) {
-    if (!member.after.starts_with('{')) continue;
-
-    for (const trace::Change& inner : trace::changes("", member.after, trace::Layer::members)) {
-      if (!inner.field.starts_with('[')) continue;
-      const std::string key = inner.field.substr(1, inner.field.size() - 2);
-      const bool is_sender = step.kind == Kind::deliver && key == codec::id_text(step.peer);
-      if (is_sender || trace::has_value(step.json, key))
-        paths.push_back(member.field + inner.field);
-    }
-
-    if (member.after.starts_with("{\"[")) continue;
-    for (const std::string& inner : entries_addressed_by(step, member.after)) {
-      paths.push_back(member.field + '.' + inner);
-    }
-  }
-  return paths;
 }
 
 }  // namespace
@@ -66,6 +44,11 @@ void Search::add_fact(int distance, std::string text) {
   if (!text.empty()) queue_.emplace(distance, Finding{.remark = std::move(text)});
 }
 
+void Search::add_ending(int distance, NodeId node) {
+  const std::string_view state = run_.states_of(node, run_.size()).after(node, run_.size());
+  if (!trace::items_of(state).empty()) queue_.emplace(distance, Finding{.ending = node});
+}
+
 Number Search::add_last_change(int distance, const States& states, NodeId node,
                                const std::string& path, Number end) {
   const Number step = states.last_change(node, path, end);
@@ -76,6 +59,7 @@ Number Search::add_last_change(int distance, const States& states, NodeId node,
 std::vector<Finding> Search::nearest(std::size_t count) {
   std::vector<Finding> found;
   std::set<Number> followed;
+  std::map<Likeness, int> like_steps;
   while (!queue_.empty() && found.size() < count) {
     auto next = queue_.extract(queue_.begin());
     const int distance = next.key();
@@ -88,10 +72,16 @@ std::vector<Finding> Search::nearest(std::size_t count) {
       continue;
     }
 
-    if (finding.event > 0 && run_.is_step(finding.event) && followed.insert(finding.event).second) {
-      follow(finding.event, distance);
-      if (only_passes_on(finding)) {
-        queue_.emplace(distance + detour, finding);
+    const bool is_step = finding.event > 0 && run_.is_step(finding.event);
+    if (is_step && followed.insert(finding.event).second) {
+      // A long chain of like steps, such as a periodic timer's, must not crowd out the others.
+      const int earlier = like_steps[likeness_of(run_.at(finding.event))]++;
+      const int repeats = finding.remark.empty() ? std::max(0, earlier - 1) : 0;
+      if (repeats > max_repeats && !run_.is_minimal()) continue;
+
+      follow(finding.event, distance + repeats * detour);
+      if (const int detours = repeats + (only_passes_on(finding) ? 1 : 0); detours > 0) {
+        queue_.emplace(distance + detours * detour, finding);
         continue;
       }
     }
@@ -100,11 +90,11 @@ std::vector<Finding> Search::nearest(std::size_t count) {
   return found;
 }
 
-/// Whether we came here for a message that the step has sent without changing anything.
+/// Whether we came here for a message that the step has sent on a timer, without visible change.
 bool Search::only_passes_on(const Finding& finding) const {
   const bool is_sender = finding.effect > 0 && run_.at(finding.effect).kind == Kind::send;
-  return is_sender && finding.remark.empty() && !run_.changes_state(finding.event) &&
-         run_.at(finding.event).kind == Kind::fire;
+  return is_sender && finding.remark.empty() && run_.at(finding.event).kind == Kind::fire &&
+         !run_.views().is_changed_by(run_.at(finding.event).node, finding.event);
 }
 
 void Search::follow(Number step, int distance) {
@@ -149,13 +139,8 @@ void Search::follow_overwritten(Number step, int distance) {
 
 /// It has usually also read the map entries for its sender, or for a value in its message.
 void Search::follow_addressed(Number step, int distance) {
-  constexpr std::size_t max_entries = 4;
   const NodeId node = run_.at(step).node;
-  const std::string_view state = run_.members().after(node, step - 1);
-
-  std::vector<std::string> paths = entries_addressed_by(run_.at(step), state);
-  paths.resize(std::min(paths.size(), max_entries));
-  for (const std::string& path : paths) {
+  for (const std::string& path : run_.entries_addressed_by(step)) {
     add_last_change(distance + edge::variable, run_.members(), node, path, step);
     ++distance;
   }
@@ -170,9 +155,9 @@ void Search::follow_restart(Number step, int distance) {
         step, [&](const trace::Event& event) { return event.kind == kind && event.node == node; });
   };
 
-  // Only a crash in the middle of a handler has a text.
+  // The restart implies the crash, whose text matters only if it has cut a handler short.
   const Number crash = last_of(Kind::crash);
-  if (crash > 0) add(distance + (run_.at(crash).text.empty() ? 2 * edge::fault : 1), {crash});
+  if (crash > 0 && !run_.at(crash).text.empty()) add(distance + 1, {crash});
   add(distance + edge::variable, {.event = last_of(Kind::persist)});
   follow_overwritten(step, distance);
 }
@@ -183,6 +168,13 @@ void Search::follow_faults(Number step, int distance) {
     return event.kind == Kind::start && event.node == node;
   });
   add(distance + edge::restart, {.event = start});
+
+  // A crash right after a handler may have kept some of its effects from happening.
+  Number next = step + 1;
+  while (next <= run_.size() && run_.at(next).cause == step) ++next;
+  const bool is_cut_short = next <= run_.size() && run_.at(next).kind == Kind::crash &&
+                            run_.at(next).node == node && run_.at(next).at == run_.at(step).at;
+  if (is_cut_short) add(distance + 1, {.event = next});
 
   const Number own_fault = run_.find_last(step, [&](const trace::Event& event) {
     const bool is_fault = event.kind == Kind::pause || event.kind == Kind::clock ||

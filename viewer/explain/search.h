@@ -17,6 +17,7 @@ class Search {
   /// Adds a source. Any event stands for its step.
   void add(int distance, Finding finding);
   void add_fact(int distance, std::string text);
+  void add_ending(int distance, NodeId node);
 
   /// Adds the last step before `end` that changed the node's value at `path`, and returns it.
   Number add_last_change(int distance, const States& states, NodeId node, const std::string& path,

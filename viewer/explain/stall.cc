@@ -10,22 +10,15 @@
 
 #include "runtime/contains.h"
 #include "runtime/trace/json_text.h"
+#include "viewer/explain/ending.h"
 #include "viewer/explain/narrator.h"
 
 namespace octet::explain {
 namespace {
 
-/// Steps are alike if one node handles the same type, from the same sender.
-using Likeness = std::tuple<NodeId, Kind, std::string_view, NodeId>;
-
-Likeness likeness_of(const trace::Event& step) {
-  return {step.node, step.kind, step.name, step.peer};
-}
-
 class Stall {
  public:
-  Stall(const Run& run, Search& search)
-      : run_(run), search_(search), narrator_(run), values_(quoted_values(run.trace())) {
+  Stall(const Run& run, Search& search) : run_(run), search_(search), values_(run.quoted_values()) {
     const Mentions& about = run.trace().violation.mentions;
     named_ = about.nodes;
     for (const Mentions::ViewField& field : about.fields) named_.push_back(field.node);
@@ -49,7 +42,7 @@ class Stall {
       return run_.at(each).peer == *awaited_ && !has_restarted_since(each);
     });
     if (call != calls.end()) {
-      search_.add(1, {.event = *call, .remark = "never answered"});
+      search_.add(2, {.event = *call, .remark = "never answered"});
       calm_ = std::max(calm_, *call);
     }
 
@@ -59,32 +52,24 @@ class Stall {
       search_.add(has_field ? 6 : 3, {.event = change, .remark = "last change of its view"});
   }
 
-  /// Adds one round of each exchange that goes on to the end, and the last of each that doesn't.
+  /// Adds the latest round of each exchange, beginning with the one that matters most.
   void add_exchanges() {
-    int next_round = 1;
-    int next_stopped = 2;
+    int distance = 1;
     for (const Numbers& steps : groups_of_steps()) {
       if (shown_.contains(likeness_of(run_.at(steps.back())))) continue;
-
-      if (goes_on(steps)) {
-        // The end of the run may have cut the last round short.
-        add_round(steps.end()[-2], next_round, repetitions_of(steps));
-        next_round += 6;
-      } else {
-        add_round(steps.back(), next_stopped, steps.size() > 1 ? "for the last time" : "");
-        next_stopped += 4;
-      }
+      add_round(example_of(steps), distance, repetitions_of(steps));
+      distance += 4;
     }
   }
 
   void add_ending() {
-    search_.add_fact(3, narrator_.describe_faults_at_end());
+    search_.add_fact(3, describe_faults_at_end(run_));
     if (!awaited_) return;
-    search_.add_fact(2, narrator_.describe_end_of(*awaited_));
-    search_.add_fact(3, narrator_.describe_timers_of(*awaited_));
+    search_.add_ending(2, *awaited_);
+    search_.add_fact(3, describe_timers_of(run_, *awaited_));
 
     const auto other = std::ranges::find_if(named_, [&](NodeId node) { return node != *awaited_; });
-    if (other != named_.end()) search_.add_fact(7, narrator_.describe_end_of(*other));
+    if (other != named_.end()) search_.add_ending(6, *other);
   }
 
  private:
@@ -104,8 +89,8 @@ class Stall {
         values_, [&](const std::string& value) { return trace::has_value(event.json, value); });
   }
 
-  /// Groups the steps of the awaited node, or of all nodes if the check has named none. Those that
-  /// involve what the check has named come first, and then the latest.
+  /// Groups the steps of the awaited node, or of all nodes if the check has named none. First come
+  /// those that involve what the check has named, then the most frequent, and then the latest.
   std::vector<Numbers> groups_of_steps() const {
     std::map<Likeness, Numbers> alike;
     for (Number step = 1; step <= run_.size(); ++step) {
@@ -115,27 +100,46 @@ class Stall {
         alike[likeness_of(event)].push_back(step);
     }
 
+    std::multimap<std::tuple<bool, bool, std::ptrdiff_t, Number>, Numbers, std::greater<>> ranked;
+    for (auto& [likeness, steps] : alike) {
+      const trace::Event& example = run_.at(example_of(steps));
+      const bool is_named = example.kind != Kind::deliver || contains(named_, example.peer);
+      const std::ptrdiff_t count = repetitions_in(steps);
+      const std::tuple rank(has_quoted_value(example) && count > 0, is_named && count > 0, count,
+                            steps.back());
+      ranked.emplace(rank, std::move(steps));
+    }
+
     std::vector<Numbers> groups;
-    for (auto& [likeness, steps] : alike) groups.push_back(std::move(steps));
-    std::ranges::sort(groups, std::greater(), [&](const Numbers& steps) {
-      const trace::Event& last = run_.at(steps.back());
-      const bool is_named = last.kind != Kind::deliver || contains(named_, last.peer);
-      return std::tuple(has_quoted_value(last), goes_on(steps) && is_named, steps.back());
-    });
+    for (auto& [rank, steps] : ranked) groups.push_back(std::move(steps));
     return groups;
   }
 
-  /// Whether these steps keep their pace from the last fault to the end.
-  bool goes_on(const Numbers& steps) const {
-    if (steps.size() < 3 || steps.end()[-2] < calm_) return false;
-    const Duration last = run_.at(steps.back()).at;
-    const Duration two_rounds = last - run_.at(steps.end()[-3]).at;
-    return std::max(run_.trace().end, run_.at(run_.size()).at) - last <= 2 * two_rounds;
+  /// Returns how many of the steps follow the last fault, or 0 if they are too few for a pattern.
+  std::ptrdiff_t repetitions_in(const Numbers& steps) const {
+    constexpr std::ptrdiff_t min_count = 3;
+    const std::ptrdiff_t count = steps.end() - std::ranges::upper_bound(steps, calm_);
+    return count >= min_count ? count : 0;
+  }
+
+  /// Prefers a step with a quoted value. The end of the run may have cut the last round short.
+  Number example_of(const Numbers& steps) const {
+    const auto quoting = std::find_if(steps.rbegin(), steps.rend(),
+                                      [&](Number step) { return has_quoted_value(run_.at(step)); });
+    if (quoting != steps.rend() && quoting != steps.rbegin()) return *quoting;
+
+    const Numbers& effects = run_.effects_of(steps.back());
+    const bool is_cut_short = std::ranges::any_of(effects, [&](Number effect) {
+      return run_.at(effect).kind == Kind::send && run_.deliveries_of(effect).empty() &&
+             !run_.is_lost(effect);
+    });
+    return is_cut_short && steps.size() > 1 ? steps.end()[-2] : steps.back();
   }
 
   std::string repetitions_of(const Numbers& steps) const {
-    const auto first = std::ranges::upper_bound(steps, calm_);
-    return fmt::format("{} times from {} on", steps.end() - first, time_text(run_.at(*first).at));
+    const std::ptrdiff_t count = repetitions_in(steps);
+    if (count == 0) return {};
+    return fmt::format("one of {} since {}", count, time_text(run_.at(steps.end()[-count]).at));
   }
 
   /// Adds `step` with the messages that lead to it and away from it, as far as they are new.
@@ -155,7 +159,8 @@ class Stall {
     Number earlier = step;
     for (int hop = 1; hop <= max_hops && run_.at(earlier).kind == Kind::deliver; ++hop) {
       if (!is_new(earlier = run_.step_of(run_.trigger_of(earlier)))) break;
-      search_.add(distance + hop - 1, {.event = earlier});
+      search_.add(distance + (run_.at(earlier).kind == Kind::fire ? 2 : 0) + hop - 1,
+                  {.event = earlier});
     }
   }
 
@@ -182,7 +187,6 @@ class Stall {
 
   const Run& run_;
   Search& search_;
-  const Narrator narrator_;
   std::vector<std::string> values_;
   std::vector<NodeId> named_;
   std::optional<NodeId> awaited_;

@@ -12,46 +12,57 @@
 namespace octet::explain {
 namespace {
 
-/// The model checker has no clock. A trace that begins late opens with a note, followed by the
-/// faults that are still in effect.
-std::string label_of(const Run& run, Number event) {
+/// In a minimal run, the order matters more than the time. A trace that begins late opens with a
+/// note, followed by the faults that are still in effect.
+std::string when(const Run& run, Number event) {
   if (event == 0) return {};
+  if (run.is_minimal()) return fmt::format("#{}", event);
+
   const trace::Event& first = run.at(1);
   const bool predates_trace = first.kind == Kind::note && first.at > Duration() &&
                               run.at(event).at == first.at && !run.is_step(event);
-
-  if (run.trace().world == "search" || predates_trace) return fmt::format("#{}", event);
-  return fmt::format("#{} {}", event, time_text(run.at(event).at));
+  return predates_trace ? "earlier" : time_text(run.at(event).at);
 }
 
-std::vector<StoryLine> lines_of(const Run& run, std::span<const Finding> findings,
-                                Narrator::Detail detail) {
+/// Returns the positions of the findings in the order in which we show them.
+std::vector<std::size_t> in_order(const Run& run, std::span<const Finding> findings) {
   std::vector<std::size_t> ranks(findings.size());
   std::iota(ranks.begin(), ranks.end(), 0);
   std::ranges::stable_sort(ranks, {}, [&](std::size_t rank) {
     return findings[rank].event > 0 ? findings[rank].event : run.size() + 1;
   });
-
-  const Narrator narrator(run, detail);
-  std::vector<StoryLine> lines;
-  for (const std::size_t rank : ranks) {
-    const Finding& finding = findings[rank];
-    lines.push_back({rank, label_of(run, finding.event), printable(narrator.describe(finding))});
-  }
-  return lines;
+  return ranks;
 }
 
 }  // namespace
 
 std::vector<StoryLine> story_of(const Run& run, const std::vector<Finding>& findings) {
-  return lines_of(run, findings, Narrator::Detail::brief);
+  constexpr std::size_t max_ample = 2;
+  const Narrator narrator(run);
+
+  std::vector<StoryLine> lines;
+  for (const std::size_t rank : in_order(run, findings)) {
+    const Finding& finding = findings[rank];
+    const Narrator::Rows rows = rank < max_ample ? Narrator::ample : Narrator::brief;
+    lines.push_back({rank, when(run, finding.event), printable(narrator.describe(finding, rows))});
+  }
+  return lines;
 }
 
 std::vector<std::string> listing_of(const Run& run, const std::vector<Finding>& findings) {
-  const std::size_t max_findings = run.is_minimal() ? findings.size() : 16;
-  const std::vector<StoryLine> lines =
-      lines_of(run, std::span(findings).first(std::min(findings.size(), max_findings)),
-               Narrator::Detail::whole);
+  constexpr std::size_t max_of_long_run = 16;
+  const std::size_t count =
+      run.is_minimal() ? findings.size() : std::min(findings.size(), max_of_long_run);
+  const Narrator narrator(run);
+
+  std::vector<StoryLine> lines;
+  for (const std::size_t rank : in_order(run, std::span(findings).first(count))) {
+    const Finding& finding = findings[rank];
+    std::string label = when(run, finding.event);
+    if (finding.event > 0 && !run.is_minimal())
+      label = fmt::format("#{}  {}", finding.event, label);
+    lines.push_back({rank, label, printable(narrator.describe(finding, Narrator::whole))});
+  }
 
   std::size_t width = 0;
   for (const StoryLine& line : lines) width = std::max(width, line.when.size());

@@ -12,7 +12,7 @@ namespace octet::explain {
 
 struct StoryLine {
   std::size_t rank = 0;   // the position among the findings
-  std::string when = {};  // such as "#820 6.093 s"; empty for a fact
+  std::string when = {};  // such as "6.093 s" or "#12"; empty for a fact
   std::string text = {};  // can span several lines
 };
 

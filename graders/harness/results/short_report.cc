@@ -199,8 +199,8 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
   for (const std::size_t i : order) {
     const auto& [rank, when, text] = story[i];
     const std::string label = when.empty() ? "  " : fmt::format("  {:>{}}  ", when, width);
-    const bool is_top_ranked = rank == 0 || (outcome.story.empty() && rank == 1);
-    const Rows rows = rows_of(text, label, room.columns, /*max_rows=*/is_top_ranked ? 3 : 2);
+    const bool is_explained = !outcome.story.empty();  // its lines are made to fit
+    const Rows rows = rows_of(text, label, room.columns, is_explained || rank <= 1 ? 3 : 2);
     if (height + rows.size() > room.rows) continue;
     height += rows.size();
     shown += when.empty() ? 0 : 1;
@@ -219,7 +219,8 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
 /// Shortens the commands by relying on defaults: ./lab view opens the latest failure, and the seed
 /// is 1.
 Rows command_rows(const Results& results, const TestResult& failure) {
-  Rows rows = {""};
+  Rows rows;
+  if (failure.outcome.story.empty()) rows.emplace_back();  // an explanation can use this row
   for (auto [purpose, command] : commands_for(results, failure)) {
     if (purpose == "look") command = "./lab view";
     if (const std::size_t at = (command + ' ').find(" --seed 1 "); at != command.npos)
@@ -236,7 +237,7 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
                          const Palette& palette) {
   constexpr std::size_t min_body = 8;
   constexpr std::size_t min_story = 5;
-  constexpr std::size_t ample_story = 10;
+  const std::size_t ample_story = failure.outcome.story.empty() ? 10 : 16;
 
   const std::string part =
       results.stage->is_graded ? "part " + failure.registered.part->id + ", " : "";
@@ -264,20 +265,20 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
   }
   add(explanation, &Palette::strong);
 
-  if (const std::string& setup = failure.outcome.setup; !setup.empty()) {
-    const Rows setup_rows = rows_of("Setup: " + setup, "  ", room.columns, /*max_rows=*/3);
-    if (setup_rows.size() <= left) add(setup_rows, &Palette::faint);
+  // The setup and the claim give way to the events, except that a failure needs some context.
+  const auto spare = [&](std::size_t for_story) {
+    return left - std::min({left, whole_story, for_story});
+  };
+  if (const std::string& setup = failure.outcome.setup; !setup.empty() && left > 0) {
+    const std::size_t max_rows = std::clamp<std::size_t>(spare(ample_story), 1, 3);
+    add(rows_of("Setup: " + setup, "  ", room.columns, max_rows), &Palette::faint);
   }
 
   const Rows claim = rows_of("The test checks that " + failure.registered.test.claim.text + ".",
                              "  ", room.columns);
   const bool needs_claim =
       failure.outcome.violation.rule().empty() && failure.outcome.trace.empty();
-  // A minimized run explains more than the test's claim does, so all of its steps get room first.
-  const std::size_t wanted =
-      failure.outcome.can_shrink || failure.outcome.can_be_played ? whole_story : ample_story;
-  if (claim.size() + std::min(whole_story, needs_claim ? min_story : wanted) <= left)
-    add(claim, &Palette::faint);
+  if (claim.size() <= spare(needs_claim ? min_story : ample_story)) add(claim, &Palette::faint);
 
   for (const Rows& more : {story_rows(failure.outcome, {room.columns, left}, palette), commands}) {
     rows.insert(rows.end(), more.begin(), more.end());

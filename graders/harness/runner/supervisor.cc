@@ -201,7 +201,9 @@ void add_counterexample(Outcome rerun, Outcome& outcome) {
   outcome.violation = std::move(rerun.violation);
 
   if (outcome.violation.property != handler_property) return;
-  outcome.messages.insert(outcome.messages.begin(), rerun.messages.front());  // names the handler
+
+  // The first run knows whether the handler has crashed or hung, and the rerun which one it was.
+  outcome.messages.push_back(rerun.messages.front());
 }
 
 Outcome judge(TestInvocation invocation, const Limits& limits) {

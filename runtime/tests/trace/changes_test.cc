@@ -31,10 +31,31 @@ TEST(Changes, ArePrintable) {
   EXPECT_EQ(text("", R"({"\u0000x":1})"), "\\x00x: 1\n");
 }
 
-TEST(Changes, CompactionIsNotTruncation) {
-  EXPECT_EQ(notable_change(R"({"first":1,"log":["a","b","c"]})", R"({"first":3,"log":["c"]})"), "");
-  EXPECT_EQ(notable_change(R"({"first":1,"log":["a","b","c"]})", R"({"first":1,"log":["a","b"]})"),
-            "log loses entry 3");
+std::string member_text(std::string_view before, std::string_view after) {
+  std::string text;
+  for (const Change& each : changes(before, after, Layer::members)) text += to_string(each) + "\n";
+  return text;
+}
+
+TEST(Changes, OfMembersHavePathsAsInCode) {
+  EXPECT_EQ(member_text(R"({"to_":{"[4]":{"next":2},"[\"a,b\"]":1}})",
+                        R"({"to_":{"[4]":{"next":1},"[\"a,b\"]":2}})"),
+            "to_[4].next: 2, now 1\nto_[\"a,b\"]: 1, now 2\n");
+}
+
+TEST(Changes, AQueueThatLosesItsFrontHasOneChange) {
+  EXPECT_EQ(member_text(R"({"queue_":["the first job","the second job","the third job"]})",
+                        R"({"queue_":["the second job","the third job"]})"),
+            "queue_[0]: \"the first job\", gone\n");
+}
+
+TEST(Changes, APathLeadsToItsValue) {
+  const std::string view = R"({"first":5,"log":["a]","b"],"in":{"4":1,"40":{"up":true}}})";
+  EXPECT_EQ(value_at(view, "log[6]", Layer::view), R"("b")");
+  EXPECT_EQ(value_at(view, "in.40.up", Layer::view), "true");
+  EXPECT_EQ(value_at(view, "in.4", Layer::view), "1");
+  EXPECT_EQ(value_at(view, "log[1]", Layer::view), "");
+  EXPECT_EQ(value_at(view, "", Layer::view), view);
 }
 
 }  // namespace

@@ -50,7 +50,7 @@ std::set<std::string> variables_of(const explain::Run& run, const Selection& sel
 class Listing {
  public:
   Listing(std::ostream& out, const explain::Run& run, const Style& style)
-      : out_(out), run_(run), style_(style), narrator_(run, explain::Narrator::Detail::whole) {}
+      : out_(out), run_(run), style_(style), narrator_(run) {}
 
   void write_head() {
     const trace::Trace& trace = run_.trace();

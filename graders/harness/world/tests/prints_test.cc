@@ -33,7 +33,8 @@ TEST(Prints, AppearBelowTheirEvent) {
     for (const std::string& text : {result.value("output", ""), replay.str()}) {
       EXPECT_PRED_FORMAT2(IsSubstring, "| " + every_way + "\n", text);
       EXPECT_PRED_FORMAT2(IsSubstring, "| \\x1b call", text);
-      EXPECT_LT(text.find("is asked Do"), text.find(every_way));
+      EXPECT_LT(std::min(text.find("is asked Do"), text.find("gets input Do")),
+                text.find(every_way));
       EXPECT_LT(text.rfind(every_way), text.find("gets Say"));
     }
   }

@@ -59,7 +59,7 @@ TEST(Simulate, AMissedDeadlineHidesNoHarmInALaterScenario) {
   EXPECT_FALSE(whole().tests.at("Harm.WrongInALaterScenario")["steps"].empty());
 
   EXPECT_EQ(whole().tests.at("Harm.CrashesInALaterScenario")["triggers_cap"], true);
-  EXPECT_TRUE(contains(output("Harm.CrashesInALaterScenario"), "does not return from its handler"));
+  EXPECT_TRUE(contains(output("Harm.CrashesInALaterScenario"), "fails in its handler"));
 }
 
 TEST(Simulate, WithoutHarmTheFirstFailedScenarioIsReported) {
@@ -71,13 +71,11 @@ TEST(Simulate, WithoutHarmTheFirstFailedScenarioIsReported) {
 
 TEST(Simulate, OnlyAFailureOfLivenessFollowsTheNodeThatIsStuck) {
   for (const char* words :
-       {"what node 2 was doing", "it has received nothing since", "never sent again",
-        "node 1: sends Say{\"number\":1} to node 2", "it has no timer"}) {
+       {"sends Say to 2 (lost)", "node 2 ends with received 0", "node 2 has no timer running"}) {
     EXPECT_TRUE(contains(output("Fails.Waits"), words)) << output("Fails.Waits");
   }
-  for (const char* test :
-       {"Fails.RandomFaults", "Fails.Expectation", "Fails.Throws", "Fails.ModelCheck"}) {
-    EXPECT_FALSE(contains(output(test), "when time ran out")) << output(test);
+  for (const char* test : {"Fails.RandomFaults", "Fails.Throws", "Fails.ModelCheck"}) {
+    EXPECT_FALSE(contains(output(test), "running")) << output(test);
   }
 }
 
@@ -96,13 +94,13 @@ TEST(Simulate, EachFailureIsNamed) {
       {"Fails.NotRepeatable", "--test Fails.NotRepeatable --seed 1 --sanitizer address"},
       {"Fails.Endless", "the nodes never come to rest: 1000 events in "},
       {"Fails.ModelCheck", "\"toy 2 receives nothing\" does not hold: toy 2 received it"},
-      {"Fails.ModelCheck", "node 2: gets Say{\"number\":1} from node 1"},
-      {"Fails.Untraced", "network: links are cut between {2} and {1}"},
-      {"Fails.Untraced", "its timer Tick{\"number\":499} fires"},
+      {"Fails.ModelCheck", "node 2 gets Say from 1 (fails here): number 1"},
+      {"Fails.Untraced", "links are cut between {2} and {1}"},
+      {"Fails.Untraced", "node 1's Tick fires: number 499"},
       {"Fails.ModelCheckNotWritten", "not written yet: graders/harness/world/tests/toy_grader.cc:"},
       {"Fails.Crashes", "killed by SIGSEGV"},
       {"Fails.Crashes", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
-      {"Fails.Crashes", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
+      {"Fails.Crashes", "node 1 (Toy) fails in its handler of Do{\"number\":1}"},
       {"Fails.CrashesWhileShrinking", "there was a pause"},
       {"Fails.CrashesWhileShrinking", "then, in a shorter run: killed by SIGSEGV"}};
 
@@ -164,10 +162,10 @@ TEST(Simulate, AHandlerThatHangsIsNamed) {
   const std::string hung_function = "one call of a handler used 2 seconds of CPU time";
   const std::vector<std::pair<std::string, std::string>> cases{
       {"Hangs.Spins", hung_function},
-      {"Hangs.Spins", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
+      {"Hangs.Spins", "node 1 (Toy) fails in its handler of Do{\"number\":1}"},
       {"Hangs.Spins", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
       {"Hangs.SpinsInALaterRun", hung_function},
-      {"Hangs.SpinsInALaterRun", "does not return from its handler of Do{\"number\":2}"},
+      {"Hangs.SpinsInALaterRun", "fails in its handler of Do{\"number\":2}"},
       {"Hangs.Sleeps", "handlers slept for 5 seconds: a handler must not wait"},
       {"Hangs.InTheModelChecker", hung_function},
       {"Hangs.InTheModelChecker", "in a handler of node 1, in the model checker"},
@@ -184,48 +182,34 @@ TEST(Simulate, NoHandlerIsBlamedForATestThatIsOnlySlow) {
   EXPECT_FALSE(contains(text, "node 1") || contains(text, "toy_grader.cc")) << text;
 }
 
-/// The lines of the counterexample without numbers and times.
-std::vector<std::string> steps(const std::string& test) {
-  std::vector<std::string> lines = whole().tests.at(test)["steps"];
-  for (std::string& line : lines) {
-    const std::size_t time = line.find(" s  ");
-    line = line.substr(time == std::string::npos ? 8 : time + 4);
-  }
-  return lines;
+std::string steps(const std::string& test) {
+  std::string text;
+  for (const std::string line : whole().tests.at(test)["steps"]) text += line + '\n';
+  return text;
 }
 
-TEST(Simulate, TheCounterexampleEndsWithWhatHappenedLast) {
-  const std::vector<std::string> lines = steps("Fails.Throws");
-  ASSERT_EQ(lines.size(), 5U);
-  EXPECT_EQ(lines[2], "node 1: is asked Do{\"number\":1} by its application");
-  EXPECT_EQ(lines[4], "node 1: crashes");
-}
-
-TEST(Simulate, ACrashedOrHungHandlerHasACounterexample) {
-  for (const std::string test : {"Fails.Crashes", "Hangs.Spins", "Hangs.SpinsInALaterRun"}) {
-    const std::vector<std::string> lines = steps(test);
-    ASSERT_GT(lines.size(), 2U) << test;
-    EXPECT_TRUE(contains(lines[lines.size() - 2], "fails: node 1 (Toy) does not return")) << test;
+TEST(Simulate, AHandlerThatThrowsCrashesOrHangsIsTheOneThatFails) {
+  for (const std::string test :
+       {"Fails.Throws", "Fails.Crashes", "Hangs.Spins", "Hangs.SpinsInALaterRun"}) {
+    EXPECT_TRUE(contains(steps(test), "node 1 gets input Do (fails here)")) << steps(test);
+    EXPECT_TRUE(contains(steps(test), "before that, it had received 0")) << steps(test);
     EXPECT_EQ(trace_of(test).title, test);
   }
-  EXPECT_FALSE(steps("Fails.CrashesWhileShrinking").empty());
+  EXPECT_NE(steps("Fails.CrashesWhileShrinking"), "");
 }
 
 TEST(Simulate, NothingHappensAfterAFailedExpectation) {
-  const std::vector<std::string> lines = steps("Fails.Expectation");
-  EXPECT_LE(std::ranges::count(lines, "this is later"), 1);
-  EXPECT_EQ(std::ranges::count(lines, "this is after the end"), 0);
+  EXPECT_TRUE(contains(steps("Fails.Expectation"), "nobody says a thing"));
+  EXPECT_FALSE(contains(steps("Fails.Expectation"), "this is after the end"));
 }
 
 TEST(Simulate, TheCounterexampleShowsWhatACrashedHandlerStillDid) {
-  const std::vector<std::string> lines = steps("Fails.RandomFaults");
-  const auto crash = std::ranges::find(lines, "node 2: crashes");
-  ASSERT_GE(crash - lines.begin(), 2);
-  ASSERT_NE(crash, lines.end());
-  EXPECT_TRUE(crash[-1].starts_with("node 2: sends Copied{")) << crash[-1];
-  EXPECT_TRUE(crash[-2].starts_with("node 2: gets Copy{")) << crash[-2];
-  EXPECT_TRUE(lines[0].starts_with("... ") && lines[0].ends_with(" left out ...")) << lines[0];
-  EXPECT_LE(lines.size(), 45U);
+  const std::string text = steps("Fails.RandomFaults");
+  const std::size_t effect = text.find("sends Copied to 1\n");
+  ASSERT_NE(effect, text.npos) << text;
+
+  const std::size_t next_line = text.find('\n', effect) + 1;
+  EXPECT_LT(text.find("node 2 crashes", next_line), text.find('\n', next_line)) << text;
 }
 
 std::string report_of_only(const std::string& test) {

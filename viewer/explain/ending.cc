@@ -1,0 +1,64 @@
+#include "viewer/explain/ending.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "viewer/explain/links.h"
+#include "viewer/explain/logs.h"
+#include "viewer/explain/narrator.h"
+
+namespace octet::explain {
+
+std::string describe_timers_of(const Run& run, NodeId node) {
+  const auto last_of = [&](Kind kind, const std::string& name) {
+    return run.find_last(run.size() + 1, [&](const trace::Event& event) {
+      return event.kind == kind && event.node == node && event.name == name;
+    });
+  };
+  const Number start = last_of(Kind::start, "");
+
+  std::set<std::string> names;
+  for (const Number set : run.pending_timers(node)) names.insert(run.at(set).name);
+  if (names.empty()) return start > 0 ? node_name(node) + " has no timer running" : "";
+
+  std::vector<std::string> timers;
+  for (const std::string& name : names) {
+    std::size_t settings = 0;
+    for (Number number = std::max(start, last_of(Kind::fire, name)) + 1; number <= run.size();
+         ++number) {
+      const trace::Event& event = run.at(number);
+      if (event.kind == Kind::set_timer && event.node == node && event.name == name) ++settings;
+    }
+    timers.push_back(settings > 1 ? fmt::format("{} (set {} times without firing)", name, settings)
+                                  : name);
+  }
+  return fmt::format("{}'s running timers: {}", node_name(node), fmt::join(timers, ", "));
+}
+
+std::string describe_faults_at_end(const Run& run) {
+  std::vector<std::string> faults;
+  for (const NodeId node : run.trace().nodes) {
+    const Number outage = run.outage_of(node);
+    if (outage == 0) continue;
+    faults.push_back(node_name(node) +
+                     (run.at(outage).kind == Kind::crash ? " is down" : " is paused"));
+  }
+
+  const auto events = std::span(run.trace().events).first(run.size());
+  if (has_cut_links(events)) faults.push_back(describe_links(events));
+  return faults.empty() ? "" : fmt::format("at the end, {}", fmt::join(faults, "; "));
+}
+
+std::string describe_logs(const Run& run, const std::vector<NodeId>& nodes) {
+  std::map<NodeId, std::string_view> views;
+  for (const NodeId node : nodes) {
+    const std::string_view view = run.views().after(node, run.size());
+    if (!view.empty() && run.outage_of(node) == 0) views[node] = view;
+  }
+  return views.size() > 1 ? table_of_logs(views) : "";
+}
+
+}  // namespace octet::explain

@@ -1,0 +1,182 @@
+#include "viewer/explain/explain.h"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <ranges>
+
+#include "runtime/random.h"
+#include "viewer/explain/story.h"
+
+namespace octet::explain {
+namespace {
+
+using namespace std::chrono_literals;
+using testing::IsNotSubstring;
+using testing::IsSubstring;
+
+/// Writes the trace of two nodes, whose views show nothing but a role.
+class Script {
+ public:
+  Script() {
+    for (const NodeId node : trace.nodes) step({.kind = Kind::start, .node = node}, R"({"n_":0})");
+  }
+
+  Number add(trace::Event event) {
+    event.at = trace.end += 10ms;
+    trace.events.push_back(std::move(event));
+    return trace.events.size();
+  }
+
+  Number step(trace::Event event, std::string members = {}) {
+    if (event.state.empty()) event.state = R"({"role":"idle"})";
+    event.members = std::move(members);
+    return add(std::move(event));
+  }
+
+  /// Sends a message in `sender`, and returns the step that gets it.
+  Number deliver(Number sender, const std::string& name, std::string members = {}) {
+    const NodeId from = trace.events[sender - 1].node;
+    const NodeId to = 3 - from.value;
+    add({.kind = Kind::send,
+         .node = from,
+         .peer = to,
+         .id = sender,
+         .cause = sender,
+         .name = name});
+    return step({.kind = Kind::deliver, .node = to, .peer = from, .id = sender, .name = name},
+                std::move(members));
+  }
+
+  void heartbeats(int count) {
+    for (int i = 0; i < count; ++i)
+      deliver(step({.kind = Kind::fire, .node = 1, .name = "Tick"}), "Beat");
+  }
+
+  Numbers nearest(std::size_t count) const {
+    const Run run(trace);
+    const std::vector<Finding> findings = findings_of(run);
+    Numbers events;
+    for (const Finding& finding : findings | std::views::take(count))
+      events.push_back(finding.event);
+    return events;
+  }
+
+  std::string text() const {
+    const Run run(trace);
+    std::string all;
+    for (const std::string& row : listing_of(run, findings_of(run))) all += row + '\n';
+    return all;
+  }
+
+  trace::Trace trace{.world = "simulator", .violation = "wrong", .nodes = {1, 2}};
+};
+
+TEST(Explain, FollowsAMessageAndAVariablePastAnyTraffic) {
+  Script script;
+  const Number writer = script.step({.kind = Kind::input, .node = 2, .name = "Set"}, R"({"n_":7})");
+  script.heartbeats(500);
+  const Number sender = script.step({.kind = Kind::input, .node = 1, .name = "Ask"});
+  const Number witness = script.deliver(sender, "Clear", R"({"n_":0})");
+  script.trace.witnesses = {witness};
+
+  EXPECT_EQ(script.nearest(3), (Numbers{witness, sender, writer}));
+  EXPECT_PRED_FORMAT2(IsSubstring, "n_ 7 -> 0", script.text());
+}
+
+TEST(Explain, BeginsWithTheFieldThatTheCheckHasRead) {
+  Script script;
+  const std::string leading = R"({"role":"leader"})";
+  const Number change =
+      script.step({.kind = Kind::fire, .node = 2, .name = "Win", .state = leading});
+  script.step({.kind = Kind::fire, .node = 2, .name = "Count", .state = leading}, R"({"n_":1})");
+  script.trace.violation.mentions.fields = {{2, "role"}};
+
+  EXPECT_EQ(script.nearest(1), Numbers{change});
+}
+
+TEST(Explain, AStallShowsWhatRepeatsAndCountsOnlyThat) {
+  Script script;
+  script.heartbeats(20);
+  script.deliver(script.step({.kind = Kind::input, .node = 1, .name = "Ask"}), "Other");
+  script.trace.is_timeout = true;
+  script.trace.violation.mentions.nodes = {2};
+
+  EXPECT_PRED_FORMAT2(IsSubstring, "node 2 gets Beat from 1 again (one of 20 since", script.text());
+  EXPECT_PRED_FORMAT2(IsSubstring, "node 2 has no timer running", script.text());
+}
+
+TEST(Explain, ClaimsNothingAboutWhatPrecedesTheTrace) {
+  Script script;
+  script.trace.events = {{.kind = Kind::note, .at = 1ms, .text = "the trace begins here"}};
+  script.heartbeats(5);
+  script.trace.is_timeout = true;
+  script.trace.violation.mentions = {.nodes = {2}, .fields = {{2, "role"}}};
+
+  for (const char* const claim : {"no timer", "last change", "changes nothing"}) {
+    EXPECT_PRED_FORMAT2(IsNotSubstring, claim, script.text());
+  }
+}
+
+TEST(Explain, ACountShowsWhatWasCounted) {
+  Script script;
+  script.heartbeats(3);
+  script.trace.violation.mentions.traffic = {{.from = 1, .since = script.trace.end}};
+  script.heartbeats(4);
+  EXPECT_PRED_FORMAT2(IsSubstring, "node 1 sends Beat to 2 (4x)", script.text());
+}
+
+TEST(Explain, ASizeNamesTheLargestMember) {
+  Script script;
+  script.step({.kind = Kind::fire, .node = 1}, R"({"few_":[1],"table_":{"seen_":[1,2,3]}})");
+  script.trace.violation.mentions.sizes = {1};
+  EXPECT_PRED_FORMAT2(IsSubstring, "table_.seen_ (3 items), few_ (1 item)", script.text());
+}
+
+TEST(Explain, TheMemoryOfACrashedNodeIsInThePast) {
+  Script script;
+  script.add({.kind = Kind::crash, .node = 2});
+  script.trace.violation.mentions.nodes = {2};
+  EXPECT_PRED_FORMAT2(IsSubstring, "before it crashed, node 2 had n_ 0", script.text());
+}
+
+TEST(Explain, SurvivesATraceThatMakesNoSense) {
+  const std::vector<std::string> values = {"",
+                                           "null",
+                                           "7",
+                                           "[]",
+                                           R"("\u001b[2J")",
+                                           R"({"":{"[":[]}})",
+                                           R"({"log":[1,{"term":[]}],"first":-1})",
+                                           R"({"a_":{"[1]":2}})"};
+  for (std::uint64_t seed = 0; seed < 300; ++seed) {
+    Random random(seed, "nonsense");
+    const auto value = [&] { return values[random.below(values.size())]; };
+    const auto node = [&] { return NodeId(static_cast<std::uint32_t>(random.below(3))); };
+
+    Script script;
+    for (int i = 0; i < 40; ++i) {
+      script.add({.kind = static_cast<Kind>(random.below(static_cast<int>(Kind::note) + 1)),
+                  .node = node(),
+                  .peer = node(),
+                  .id = random.below(4),
+                  .cause = random.below(60),
+                  .name = "\x1b",
+                  .json = value(),
+                  .state = value(),
+                  .members = value()});
+    }
+    script.trace.witnesses = {random.below(60), random.below(60)};
+    script.trace.is_timeout = seed % 2 == 0;
+    script.trace.violation.mentions = {.nodes = {node(), node()},
+                                       .values = {"\x1b[2J"},
+                                       .fields = {{node(), "log[1]"}},
+                                       .traffic = {{}},
+                                       .sizes = {node()}};
+
+    EXPECT_EQ(script.text().find('\x1b'), std::string::npos) << seed;
+  }
+}
+
+}  // namespace
+}  // namespace octet::explain
