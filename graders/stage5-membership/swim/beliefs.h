@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "graders/harness/world/about.h"
 #include "runtime/describe.h"
 #include "stage5-membership/api/swim.h"
 
@@ -14,6 +15,11 @@ inline bool is_present(std::optional<Status> status) {
 
 inline Description name(NodeId id) {
   return describe("member {}", id);
+}
+
+/// Tells the explanation that a check has read the entry for `member` in the view of `at`.
+inline Description about_entry(NodeId at, NodeId member) {
+  return grading::about_field(at, fmt::format("members.{}", member.value));
 }
 
 /// Returns a phrase such as "believes that member 9 has failed".

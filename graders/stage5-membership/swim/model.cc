@@ -38,9 +38,9 @@ Violation check_numbers(const Snapshot& at) {
       const auto own = belief(at, member, member);
       const auto known = belief(at, id, member);
       if (!own || !known || known->incarnation <= own->incarnation) continue;
-      return describe("{} knows {} with incarnation number {}, which it has never had", name(id),
-                      name(member), known->incarnation) +
-             cite("5b.4");
+      return describe("{} lists {} with incarnation number {}, but that member's own number is {}",
+                      name(id), name(member), known->incarnation, own->incarnation) +
+             about_entry(id, member) + about_entry(member, member) + cite("5b.4");
     }
   }
   return "";

@@ -1,18 +1,14 @@
 #include "graders/stage5-membership/swim/report_checker.h"
 
 #include <chrono>
-#include <optional>
+
+#include "graders/harness/world/witnesses.h"
 
 namespace octet::membership::grader {
 namespace {
 
 /// An output can be held up by the disk (5b.10).
 constexpr Duration time_to_report = std::chrono::milliseconds(50);
-
-std::optional<Status> latest_report(const std::map<NodeId, Status>& reported, NodeId about) {
-  const auto found = reported.find(about);
-  return found == reported.end() ? std::nullopt : std::optional(found->second);
-}
 
 }  // namespace
 
@@ -21,10 +17,9 @@ void ReportChecker::on_handler(NodeId at) {
 }
 
 void ReportChecker::on_change(NodeId at, const Changed& change) {
-  Observed& member = observed(at);
-  if (latest_report(member.reported, change.node) == change.status) return;
-  member.unreported.try_emplace(change.node,
-                                Unreported{change.status, world_.now(), world_.latest_step()});
+  if (latest_report(at, change.node) == change.status) return;
+  observed(at).unreported.try_emplace(
+      change.node, Unreported{change.status, world_.now(), world_.latest_step()});
 }
 
 void ReportChecker::on_output(NodeId by, const Changed& change) {
@@ -35,14 +30,16 @@ void ReportChecker::on_output(NodeId by, const Changed& change) {
 
   // We allow repeated reports of departed members, which can be forgotten and rediscovered.
   Observed& member = observed(by);
-  if (is_present(change.status) && latest_report(member.reported, change.node) == change.status) {
-    world_.fail("a member reports changes",
-                describe("{} must report only changes, but it reports twice in a row that it {}",
-                         name(by), describe_status(change.status, change.node)) +
-                    cite("5b.10"));
+  if (is_present(change.status) && latest_report(by, change.node) == change.status) {
+    world_.fail(
+        "a member reports changes",
+        describe("{} must report only changes, but it reports twice in a row that it {}", name(by),
+                 describe_status(change.status, change.node)) +
+            about_entry(by, change.node) + cite("5b.10") +
+            grading::witnessed_by({member.reported.at(change.node).step, world_.latest_step()}));
   }
 
-  member.reported[change.node] = change.status;
+  member.reported[change.node] = {change.status, world_.latest_step()};
   member.unreported.erase(change.node);
 }
 
@@ -56,27 +53,29 @@ Violation ReportChecker::missing_report() const {
     if (member.last_handler == world_.now()) continue;
     for (const auto& [about, change] : member.unreported) {
       if (member.last_handler < change.since + time_to_report) continue;
-      Violation violation =
-          describe(
-              "{} must report each change of its view, but it has not emitted Changed to say "
-              "that it {}",
-              name(at), describe_status(change.status, about)) +
-          cite("5b.10");
-      violation.witnesses = {change.step};
-      return violation;
+      return describe(
+                 "{} must report each change of its view, but it has not emitted Changed to say "
+                 "that it {}",
+                 name(at), describe_status(change.status, about)) +
+             about_entry(at, about) + cite("5b.10") + grading::witnessed_by({change.step});
     }
   }
   return {};
 }
 
-Violation ReportChecker::wrong_report(NodeId at, NodeId about, bool is_in_group) const {
+std::optional<Status> ReportChecker::latest_report(NodeId at, NodeId about) const {
   const auto member = members_.find({at, world_.incarnation(at)});
-  const std::optional<Status> reported =
-      member == members_.end() ? std::nullopt : latest_report(member->second.reported, about);
+  if (member == members_.end()) return std::nullopt;
 
-  if (is_in_group ? reported == Status::alive : !is_present(reported)) return {};
-  return describe("according to its outputs, {} {}", name(at), describe_status(reported, about)) +
-         cite("5b.10");
+  const auto report = member->second.reported.find(about);
+  if (report == member->second.reported.end()) return std::nullopt;
+  return report->second.status;
+}
+
+Violation ReportChecker::wrong_report(NodeId at, NodeId about) const {
+  return describe("according to its outputs, {} {}", name(at),
+                  describe_status(latest_report(at, about), about)) +
+         about_entry(at, about) + cite("5b.10");
 }
 
 }  // namespace octet::membership::grader

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 
 #include "graders/stage5-membership/swim/beliefs.h"
@@ -23,10 +24,17 @@ class ReportChecker {
 
   /// Describes a change whose report is overdue.
   Violation missing_report() const;
-  /// Describes a member whose outputs disagree with whether `about` is in the group.
-  Violation wrong_report(NodeId at, NodeId about, bool is_in_group) const;
+  /// Returns the status of `about` according to the outputs of `at` since its latest restart.
+  std::optional<Status> latest_report(NodeId at, NodeId about) const;
+  /// Describes that status, for a caller that has found it to be wrong.
+  Violation wrong_report(NodeId at, NodeId about) const;
 
  private:
+  struct Report {
+    Status status = Status::alive;
+    std::uint64_t step = 0;  // the output
+  };
+
   struct Unreported {
     Status status = Status::alive;
     Duration since = {};
@@ -35,7 +43,7 @@ class ReportChecker {
 
   /// What we know about a member since its latest restart.
   struct Observed {
-    std::map<NodeId, Status> reported;  // the latest report about each peer
+    std::map<NodeId, Report> reported;  // the latest report about each peer
     std::map<NodeId, Unreported> unreported;
     Duration last_handler = {};
   };

@@ -12,13 +12,18 @@ void isolate_until_suspected(World& world, Group& group, NodeId member) {
   const Duration isolated_at = world.now();
   world.isolate(member);
 
-  const auto violation = [&]() -> Violation {
-    if (group.first_change({member, Status::suspect}, isolated_at)) return {};
-    return grading::about({group.ids().front()}) + "nobody does";
+  const Duration within = group.periods(2 * group.ids().size() + 2);
+  const auto is_suspected = [&] {
+    return group.first_change({member, Status::suspect}, isolated_at).has_value();
   };
-  group.wait_until(violation, group.periods(2 * group.ids().size() + 2),
+  if (group.run_until(is_suspected, within)) return;
+
+  const NodeId peer = group.ids().front();
+  Group::fail_late(within,
                    "some member must suspect " + name(member) + ", because it is isolated" +
-                       cite("5b.1", "5b.2"));
+                       cite("5b.1", "5b.2"),
+                   grading::about({peer}) + "nobody does" + about_entry(peer, member) +
+                       about_messages({.to = member, .since = isolated_at}));
 }
 
 GRADED_TEST(Swim, ALiveMemberRefutes, 4,
@@ -37,17 +42,15 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 4,
                                                       " is reachable again and can refute" +
                                                       cite("5b.3"));
       EXPECT_GT(group.own_incarnation(member), number)
-          << name(member) << " must refute with a higher incarnation number" << cite("5b.4");
+          << name(member) << " must refute with a higher incarnation number"
+          << about_entry(member, member) << cite("5b.4");
 
       world.run_for(group.periods(30));
       if (const auto failed = group.first_change({member, Status::failed})) {
-        Violation violation = describe(
-                                  "{} declares {} failed, although that member was reachable "
-                                  "for most of the 20 periods that it had to refute",
-                                  name(failed->by), name(member)) +
-                              cite("5b.3").as(FailureKind::safety);
-        violation.witnesses = {failed->step};
-        grading::fail(violation);
+        grading::fail(describe("{} declares {} failed, although that member was reachable "
+                               "for most of the 20 periods that it had to refute",
+                               name(failed->by), name(member)) +
+                      cite("5b.3").as(FailureKind::safety) + group.evidence_of(*failed));
       }
     });
   }
@@ -61,10 +64,9 @@ void expect_no_resurrection(World& world, const Group& group, NodeId victim, con
   world.run_for(65s);
   for (const Status status : {Status::alive, Status::suspect}) {
     if (const auto revived = group.first_change({victim, status}, known)) {
-      grading::fail(describe("{} has {}, and all members knew it; but after a stale message, {} "
-                             "considers it a member again",
-                             name(victim), how, name(revived->by)) +
-                    cite("5b.4"));
+      grading::fail(describe("{} has {}, and all members knew it, but later {} {}", name(victim),
+                             how, name(revived->by), describe_status(status, victim)) +
+                    cite("5b.4") + group.evidence_of(*revived));
     }
   }
 }

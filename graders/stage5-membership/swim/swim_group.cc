@@ -103,6 +103,16 @@ std::optional<Group::Change> Group::first_change(const Changed& change, Duration
   return found == changes_.end() ? std::nullopt : std::optional(*found);
 }
 
+Violation Group::evidence_of(const Change& wrong) const {
+  Violation evidence = witnessed_by({wrong.step});
+
+  // Once the entry has been revised, its last change is no longer the one that we are blaming.
+  const auto revision = revisions_.find({wrong.by, wrong.change.node});
+  if (revision != revisions_.end() && revision->second.at == wrong.at)
+    evidence += about_entry(wrong.by, wrong.change.node);
+  return evidence;
+}
+
 std::optional<Status> Group::status(NodeId at, NodeId about) const {
   const SwimView view = world_.view<SwimView>(at);
   const auto known = view.members.find(about);
@@ -113,15 +123,14 @@ std::uint64_t Group::own_incarnation(NodeId id) const {
   return world_.view<SwimView>(id).members.at(id).incarnation;
 }
 
-void Group::wait_until(const std::function<Violation()>& violation, Duration within,
-                       const Violation& expected) {
-  Violation what;
-  const auto holds = [&] { return (what = violation()).empty(); };
-  if (grading::run_in_steps(world_, holds, within, config_.protocol_period / 4)) return;
+bool Group::run_until(const std::function<bool()>& condition, Duration within) {
+  return grading::run_in_steps(world_, condition, within, config_.protocol_period / 4);
+}
 
+void Group::fail_late(Duration within, const Violation& expected, const Violation& found) {
   // The report should follow the member that is wrong, rather than the one that it is wrong about.
-  fail(grading::about(what.text.mentions.nodes) +
-       fmt::format("within {} ", codec::duration_text(within)) + expected + ", but " + what);
+  fail(grading::about(found.text.mentions.nodes) +
+       fmt::format("within {} ", codec::duration_text(within)) + expected + ", but " + found);
 }
 
 /// Describes what `at` wrongly believes about `about`. If other members know better, we say how
@@ -129,6 +138,9 @@ void Group::wait_until(const std::function<Violation()>& violation, Duration wit
 Description Group::wrong_belief(NodeId at, NodeId about) const {
   Description belief = name(at) + " " + describe_status(status(at, about), about);
   if (is_active(about) && status(at, about)) belief += ", although that member is up";
+  belief += about_entry(at, about);
+  if (world_.is_up(about)) belief += about_entry(about, about);
+
   const auto informed = std::ranges::count_if(ids_, [&](NodeId id) {
     if (id == about || !is_active(id)) return false;
     const std::optional<Status> shown = status(id, about);
@@ -140,66 +152,78 @@ Description Group::wrong_belief(NodeId at, NodeId about) const {
       count_of(static_cast<std::size_t>(informed), "other member knows", "other members know"));
 }
 
-/// Compares one member's view with the actual membership.
-Violation Group::check_view(NodeId at) const {
-  const SwimView view = world_.view<SwimView>(at);
-  for (const NodeId id : ids_) {
-    if (id == at) continue;
+std::optional<Group::Mistake> Group::find_mistake() const {
+  for (const NodeId at : ids_) {
+    if (!is_active(at)) continue;
 
-    const auto known = view.members.find(id);
-    std::optional<Status> shown;
-    if (known != view.members.end()) shown = known->second.status;
-    if (is_active(id) ? shown != Status::alive : is_present(shown)) return wrong_belief(at, id);
+    const SwimView view = world_.view<SwimView>(at);
+    for (const NodeId id : ids_) {
+      if (id == at) continue;
 
-    if (!report_checker_) continue;
-    if (Violation what = report_checker_->wrong_report(at, id, is_active(id)); !what.empty()) {
-      return what;
+      const auto known = view.members.find(id);
+      std::optional<Status> shown;
+      if (known != view.members.end()) shown = known->second.status;
+
+      const auto is_right = [&](std::optional<Status> belief) {
+        return is_active(id) ? belief == Status::alive : !is_present(belief);
+      };
+      if (!is_right(shown)) return Mistake{at, id};
+      if (report_checker_ && !is_right(report_checker_->latest_report(at, id)))
+        return Mistake{at, id, /*is_in_view=*/false};
     }
   }
-  return "";
+  return std::nullopt;
 }
 
 void Group::expect_convergence(Duration within, const Violation& why) {
-  const auto violation = [this]() -> Violation {
-    for (const NodeId id : ids_) {
-      if (!is_active(id)) continue;
-      if (Violation what = check_view(id); !what.empty()) return what;
-    }
-    return Violation();
+  std::optional<Mistake> mistake;
+  const auto all_agree = [&] {
+    mistake = find_mistake();
+    return !mistake;
   };
-  wait_until(violation, within, "all members must agree on the membership" + why);
+  if (run_until(all_agree, within)) return;
+
+  const auto [at, about, is_in_view] = mistake.value();
+  fail_late(within, "all members must agree on the membership" + why,
+            is_in_view ? wrong_belief(at, about) : report_checker_.value().wrong_report(at, about));
 }
 
 void Group::expect_failed(NodeId id, Duration within) {
-  const auto violation = [&]() -> Violation {
-    for (const NodeId at : ids_) {
-      if (!is_active(at) || at == id) continue;
-      if (is_present(status(at, id))) return wrong_belief(at, id);
-    }
-    return Violation();
+  const Duration begin = world_.now();
+  const auto is_unaware = [&](NodeId at) {
+    return at != id && is_active(at) && is_present(status(at, id));
   };
-  wait_until(violation, within,
-             describe("all others must know that {} has failed", name(id)) +
-                 (config_.lifeguard ? cite("5g.2") : cite("5b.3", "5b.5")));
+  if (run_until([&] { return std::ranges::none_of(ids_, is_unaware); }, within)) return;
+
+  const NodeId at = *std::ranges::find_if(ids_, is_unaware);
+  fail_late(within,
+            describe("all others must know that {} has failed", name(id)) +
+                (config_.lifeguard ? cite("5g.2") : cite("5b.3", "5b.5")),
+            wrong_belief(at, id) + about_messages({.from = at, .to = id, .since = begin}));
 }
 
 void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_periods,
                                      std::size_t max_periods) const {
   const auto suspected = first_change({id, Status::suspect}, crash);
   const auto failed = first_change({id, Status::failed}, crash);
-  if (!failed)
-    fail(describe("some member must report that {} has failed", name(id)) + cite("5b.10"));
+  if (!failed) {
+    fail(describe("some member must report that {} has failed, but no view or output has said so "
+                  "since its crash",
+                  name(id)) +
+         cite("5b.10"));
+  }
 
   // Allow one period of slack for members that count whole periods, plus 10 ms for the disk.
   const Duration time = suspected ? failed->at - suspected->at : Duration();
   const bool is_early = time <= periods(min_periods - 1);
   if (!is_early && time <= periods(max_periods + 1) + 10ms) return;
 
+  const bool was_suspected = suspected && suspected->at <= failed->at;
   const std::string when =
-      suspected
+      was_suspected
           ? fmt::format("{} after the first suspicion since its crash",
                         codec::duration_text(std::chrono::round<std::chrono::milliseconds>(time)))
-          : "although no view has shown it as suspected since its crash";
+          : "before any view has shown it as suspected since its crash";
   const Citation swim_rule = is_early ? cite("5b.3").as(FailureKind::safety) : cite("5b.3");
   Violation violation =
       describe("{} must have {}{} to refute a suspicion, but {} declares it failed {}", name(id),
@@ -207,8 +231,8 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t min_
                codec::duration_text(periods(is_early ? min_periods : max_periods)),
                name(failed->by), when) +
       (config_.lifeguard ? cite("5g.2") : swim_rule);
-  violation.witnesses = {failed->step};
-  fail(violation);
+  if (was_suspected) violation += grading::about({suspected->by}) + witnessed_by({suspected->step});
+  fail(violation + evidence_of(*failed));
 }
 
 void Group::expect_no_change(Duration time, const Violation& because) {
@@ -216,11 +240,10 @@ void Group::expect_no_change(Duration time, const Violation& because) {
   if (!world_.run_until([&] { return changes_.size() > before; }, time)) return;
 
   const Change& seen = changes_[before];
-  Violation violation =
-      "no status may change, because " + because +
-      describe("; but {} {}", name(seen.by), describe_status(seen.change.status, seen.change.node));
-  violation.witnesses = {seen.step};
-  fail(violation);
+  fail("no status may change, because " + because +
+       describe("; but {} {}", name(seen.by),
+                describe_status(seen.change.status, seen.change.node)) +
+       evidence_of(seen));
 }
 
 /// Checks how a member's view has changed since the previous check.
@@ -230,7 +253,7 @@ Violation Group::check_transition(NodeId at, const SwimView& view) {
   if (before.contains(at) && own_number < before.at(at).incarnation) {
     return describe("{} must never lower its own incarnation number, but it went from {} to {}",
                     name(at), before.at(at).incarnation, own_number) +
-           cite("5b.4");
+           about_entry(at, at) + cite("5b.4");
   }
 
   for (const auto& [id, current] : view.members) {
@@ -244,9 +267,10 @@ Violation Group::check_transition(NodeId at, const SwimView& view) {
 
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
       return describe(
-                 "{} left with incarnation number {}, but later {} {}, with incarnation number {}",
+                 "{} got Leave when its incarnation number had been at most {}, but now {} {}, "
+                 "with incarnation number {}",
                  name(id), left_.at(id), name(at), describe_status(status, id), number) +
-             cite("5b.9").as(FailureKind::safety);
+             about_entry(at, id) + about_entry(id, id) + cite("5b.9").as(FailureKind::safety);
     }
 
     if (!before.contains(id)) continue;
@@ -265,7 +289,7 @@ Violation Group::check_transition(NodeId at, const SwimView& view) {
                "(incarnation {})",
                name(at), describe_status(previous.status, id), previous.incarnation,
                describe_status(status, id), number) +
-           cite("5b.4");
+           about_entry(at, id) + cite("5b.4");
   }
   return "";
 }
@@ -281,7 +305,7 @@ Violation Group::check_incarnations() {
     if (report_checker_) report_checker_->on_handler(id);
     SwimView view = world_.view<SwimView>(id);
     if (!view.members.contains(id))
-      return name(id) + " must show itself in its view" + cite("5b.10");
+      return name(id) + " must show itself in its view" + about_entry(id, id) + cite("5b.10");
     if (view.members == last_views_[{id, world_.incarnation(id)}]) continue;
     max_incarnations_[id] = std::max(max_incarnations_[id], view.members.at(id).incarnation);
     changed.emplace_back(id, std::move(view));
@@ -292,10 +316,10 @@ Violation Group::check_incarnations() {
     for (const auto& [id, known] : view.members) {
       if (known.incarnation <= max_incarnations_[id]) continue;
       return describe(
-                 "only {0} may raise its own incarnation number, which is {1}, but {2} lists it "
-                 "with incarnation number {3}",
+                 "only {} may raise its own incarnation number, which has never exceeded {}, but "
+                 "{} lists it with incarnation number {}",
                  name(id), max_incarnations_[id], name(at), known.incarnation) +
-             cite("5b.4");
+             about_entry(at, id) + about_entry(id, id) + cite("5b.4");
     }
   }
   return "";
@@ -308,6 +332,7 @@ void expect_probing() {
     const ConvergedGroup group(world, size);
     world.run_for(group.periods(periods));
 
+    const Duration begin = world.now();
     std::map<std::pair<NodeId, NodeId>, Duration> ack_deadlines;
     std::size_t messages = 0;
     std::size_t acks = 0;
@@ -322,13 +347,19 @@ void expect_probing() {
     // is too low for a heartbeat to every peer, but leaves the exact cost to the tests of 5b.6.
     constexpr std::size_t max_messages_per_probe = 10;
     const std::size_t probes = size * periods;
-    if (messages <= max_messages_per_probe * probes && 2 * acks >= probes) return;
-    fail(
-        "this test counts only if each member probes one peer per period and sends at most 10 "
-        "messages" +
-        cite("5b.1", "5b.6") +
-        fmt::format("; in {} quiet periods, {} members sent {} messages, of which {} could be acks",
-                    periods, size, messages, acks));
+    const bool has_too_many = messages > max_messages_per_probe * probes;
+    if (!has_too_many && 2 * acks >= probes) return;
+
+    const std::string expected =
+        has_too_many ? fmt::format("sends at most {} messages", max_messages_per_probe)
+                     : "gets an ack for one probe";
+    const std::string found =
+        has_too_many ? fmt::format("{} messages", messages)
+                     : fmt::format("only {} within `ping_timeout` of one in the other direction",
+                                   count_of(acks, "message"));
+    fail("this test counts only if each member " + expected + " per period" + cite("5b.1", "5b.6") +
+         fmt::format("; in {} quiet periods, {} members sent {}", periods, size, found) +
+         about_messages({.since = begin}));
   });
 }
 

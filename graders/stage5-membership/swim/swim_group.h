@@ -11,6 +11,7 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
+#include "graders/harness/world/witnesses.h"
 #include "graders/stage5-membership/swim/beliefs.h"
 #include "graders/stage5-membership/swim/report_checker.h"
 #include "runtime/violation.h"
@@ -19,7 +20,9 @@
 namespace octet::membership::grader {
 
 using namespace std::chrono_literals;
+using grading::about_messages;
 using grading::simulate;
+using grading::witnessed_by;
 using sim::World;
 
 inline const sim::WorldOptions limited = {.max_events = 300'000};
@@ -94,6 +97,8 @@ class Group {
   /// Returns the first time that any member has made this change, at or after `since`.
   std::optional<Change> first_change(const Changed& change, Duration since = {}) const;
   const std::vector<Change>& changes() const { return changes_; }
+  /// Points the explanation to a change that breaks a rule, however long ago it happened.
+  Violation evidence_of(const Change& wrong) const;
 
   /// The latest change to an entry of a view, even if only the incarnation number has changed.
   struct Revision {
@@ -109,13 +114,22 @@ class Group {
     listener_ = std::move(listener);
   }
 
-  /// Runs until `violation` returns "", or fails with the last violation on a timeout.
-  void wait_until(const std::function<Violation()>& violation, Duration within,
-                  const Violation& expected);
+  /// Runs until `condition` holds, and returns false on a timeout.
+  bool run_until(const std::function<bool()>& condition, Duration within);
+  /// Reports such a timeout. The explanation follows the first member that `found` mentions.
+  [[noreturn]] static void fail_late(Duration within, const Violation& expected,
+                                     const Violation& found);
 
  private:
+  /// A member's belief about a peer that doesn't match the actual membership.
+  struct Mistake {
+    NodeId at;
+    NodeId about;
+    bool is_in_view = true;  // otherwise only the member's outputs are wrong
+  };
+
+  std::optional<Mistake> find_mistake() const;
   Description wrong_belief(NodeId at, NodeId about) const;
-  Violation check_view(NodeId at) const;
   Violation check_transition(NodeId at, const SwimView& view);
   Violation check_incarnations();
   void on_output(NodeId by, const Changed& change);

@@ -104,10 +104,12 @@ void run_short_of_relays(World& world) {
 
     if (sent.to == relay) request_kinds.insert(kind);
     if (world.is_up(sent.to) || !request_kinds.contains(kind)) return;
-    world.fail("only live members are relays",
-               describe("{} asks {} to relay a probe, although that member failed or left long ago",
-                        name(sent.from), name(sent.to)) +
-                   cite("5b.2"));
+    world.fail(
+        "only live members are relays",
+        describe("only live members may be relays, but {} sends {}, which failed or left long "
+                 "ago, a type of message that has appeared only since a link broke",
+                 name(sent.from), name(sent.to)) +
+            about_entry(sent.from, sent.to) + cite("5b.2") + witnessed_by({world.latest_step()}));
   });
   world.run_for(group.periods(45));
 
@@ -152,6 +154,7 @@ GRADED_TEST(Swim, ARelayPingsASuspect, 1,
     bool is_relayed = false;
     world.crash(target);
     world.run_for(group.periods(20));
+    const Duration begin = world.now();
     const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {
       asked[sent.to] = world.now();
 
@@ -160,8 +163,10 @@ GRADED_TEST(Swim, ARelayPingsASuspect, 1,
     });
 
     EXPECT_TRUE(world.run_until([&] { return is_relayed; }, group.periods(20)))
-        << "a relay must ping the suspected " << name(target) << " on request; none does"
-        << cite("5b.2");
+        << "a relay must ping the suspected " << name(target)
+        << " on request, but no member sends it anything right after getting a message"
+        << about_messages({.to = target, .since = begin})
+        << about_entry(group.ids().front(), target) << cite("5b.2");
   });
   expect_probing();
 }
@@ -181,14 +186,19 @@ GRADED_TEST(
     group.expect_no_change(group.periods(10), "two relays reach all members" + cite("5b.2"));
 
     const NodeId victim = disconnected.back();
+    const Duration crash = world.now();
     world.crash(victim);
-    const auto violation = [&]() -> Violation {
-      if (group.first_change({victim, Status::suspect})) return {};
-      return grading::about(disconnected) + "nobody does";
+
+    const Duration within = group.periods(2 * group.ids().size() + 1);
+    const auto is_suspected = [&] {
+      return group.first_change({victim, Status::suspect}).has_value();
     };
-    group.wait_until(violation, group.periods(2 * group.ids().size() + 1),
-                     "some member must suspect " + name(victim) + ", because no relay reaches it" +
-                         cite("5b.2"));
+    if (group.run_until(is_suspected, within)) return;
+    Group::fail_late(
+        within,
+        "some member must suspect " + name(victim) + ", because no relay reaches it" + cite("5b.2"),
+        grading::about(disconnected) + "nobody does" + about_entry(disconnected.front(), victim) +
+            about_messages({.to = victim, .since = crash}));
   });
   expect_probing();
 }
@@ -203,22 +213,30 @@ void watch_probes(World& world, const Group& group, std::size_t n,
     for (const NodeId target : targets) probed[{prober, target}] = world.now();
   }
 
-  const auto note_probe = [&](NodeId prober, NodeId target) {
-    const Duration pause = world.now() - std::exchange(probed.at({prober, target}), world.now());
+  // A pause ends either with a message to the target or with the scenario.
+  const auto end_pause = [&](NodeId prober, NodeId target, bool has_sent) {
+    const Duration begin = std::exchange(probed.at({prober, target}), world.now());
+    const Duration pause = world.now() - begin;
     if (pause <= group.periods(2 * n - 1)) return;
-    world.fail("every member is probed",
-               describe("in a group of {}, {} must probe each peer at least once every {} periods, "
-                        "but it has not probed {} for {}",
-                        n, name(prober), 2 * n - 1, name(target),
-                        codec::duration_text(std::chrono::ceil<std::chrono::milliseconds>(pause))) +
-                   cite("5b.1"));
+
+    const std::string time =
+        codec::duration_text(std::chrono::ceil<std::chrono::milliseconds>(pause));
+    const Description found = has_sent
+                                  ? describe("it gets to {} only after {}", name(target), time)
+                                  : describe("it has not probed {} for {}", name(target), time);
+    world.fail(
+        "every member is probed",
+        describe("in a group of {}, {} must probe each peer at least once every {} periods, but {}",
+                 n, name(prober), 2 * n - 1, found) +
+            about_messages({.from = prober, .since = begin + Duration(1)}) +
+            about_entry(prober, target) + cite("5b.1"));
   };
   const sim::Observation observation = world.observe([&](const sim::SentMessage& sent) {
-    if (probed.contains({sent.from, sent.to})) note_probe(sent.from, sent.to);
+    if (probed.contains({sent.from, sent.to})) end_pause(sent.from, sent.to, /*has_sent=*/true);
   });
 
   run_scenario();
-  for (const auto& [link, last] : probed) note_probe(link.first, link.second);
+  for (const auto& [link, last] : probed) end_pause(link.first, link.second, /*has_sent=*/false);
 }
 
 /// Without relays, we can treat every message to a crashed member as a probe, and the long

@@ -69,16 +69,18 @@ GRADED_TEST(Swim, TheSeedStartsLate, 1,
 void split(World& world, Group& group, const std::vector<NodeId>& one,
            const std::vector<NodeId>& other, std::size_t periods) {
   world.partition({one, other});
+  const NodeId at = one.front();
+  const Duration within = 2 * group.detection_time();
   for (const NodeId id : other) {
-    const auto violation = [&]() -> Violation {
-      return group.status(one.front(), id) == Status::failed || !group.status(one.front(), id)
-                 ? ""
-                 : name(one.front()) + " still considers it a member";
+    const auto has_given_up = [&] {
+      return group.status(at, id).value_or(Status::failed) == Status::failed;
     };
-    group.wait_until(
-        violation, 2 * group.detection_time(),
-        name(id) + " must be declared failed by the other side" + cite("5b.3", "5b.5"));
+    if (group.run_until(has_given_up, within)) continue;
+    Group::fail_late(
+        within, name(id) + " must be declared failed by the other side" + cite("5b.3", "5b.5"),
+        name(at) + " " + describe_status(group.status(at, id), id) + about_entry(at, id));
   }
+
   world.run_for(group.periods(periods));
   world.heal();
 }
@@ -131,7 +133,7 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
     EXPECT_FALSE(group.status(second, group.ids()[0]))
         << name(second)
         << " knows a member of a separate group, which it can't have discovered through its seeds"
-        << cite("5b.7");
+        << about_entry(second, group.ids()[0]) << cite("5b.7");
 
     group.add({absent_seed, group.ids()[0], second});
     group.expect_convergence(

@@ -18,7 +18,7 @@ GRADED_TEST(Swim, JoinThroughASeed, 4,
     simulate({.options = limited}, [=](World& world) {
       ConvergedGroup group(world, size);
       group.expect_no_change(group.periods(30),
-                             "all members are up and respond in time" + cite("5b.2"));
+                             "all members are up and no message is lost" + cite("5b.2"));
 
       group.add();
       group.expect_convergence(group.dissemination_time(), cite("5b.5"));
@@ -45,15 +45,17 @@ void spread_a_failure(World& world, std::size_t size) {
   ConvergedGroup group(world, size);
   const NodeId victim = group.ids().back();
 
-  std::set<NodeId> convinced;
+  std::map<NodeId, std::uint64_t>
+      convinced;  // the step in which each member learned of the failure
   group.listen([&](NodeId by, const Changed& change) {
     if (change.node != victim) return;
-    if (change.status == Status::failed) convinced.insert(by);
+    if (change.status == Status::failed) convinced[by] = world.latest_step();
     if (!is_present(change.status) || !convinced.contains(by)) return;
     world.fail("a failed member stays failed",
-               describe("{} had declared {} failed, and that member is still down, but now it {}",
+               describe("{} knew that {} had failed, and that member is still down, but now it {}",
                         name(by), name(victim), describe_status(change.status, victim)) +
-                   cite("5b.4"));
+                   about_entry(by, victim) + cite("5b.4") +
+                   witnessed_by({convinced.at(by), world.latest_step()}));
   });
 
   world.crash(victim);
@@ -152,7 +154,7 @@ GRADED_TEST(Swim, Dissemination, 4,
     ConvergedGroup group(world, /*size=*/50);
     // After 100 periods, every member has started a round that includes all peers.
     group.expect_no_change(group.periods(100),
-                           "all members are up and respond in time" + cite("5b.2"));
+                           "all members are up and no message is lost" + cite("5b.2"));
 
     const NodeId victim = group.ids()[20];
     world.crash(victim);
@@ -176,7 +178,8 @@ void leave_and_shut_down(World& world, Group& group, NodeId leaver, const char* 
   world.run_for(group.detection_time());
   if (const auto failed = group.first_change({leaver, Status::failed}, left_at)) {
     grading::fail(name(leaver) + " has got Leave" + context + ", but " + name(failed->by) +
-                  " declares it failed" + cite("5b.9").as(FailureKind::safety));
+                  " declares it failed" + cite("5b.9").as(FailureKind::safety) +
+                  group.evidence_of(*failed) + about_entry(leaver, leaver));
   }
 }
 

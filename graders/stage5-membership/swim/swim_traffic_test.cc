@@ -6,20 +6,12 @@
 namespace octet::membership::grader {
 namespace {
 
-/// Runs until the next message is sent, and returns a violation without text whose witness is that
-/// message. No single event breaks a limit on the average, but a typical one shows what is too big.
-Violation next_message_as_witness(World& world, Duration within) {
+/// No single event breaks a limit on the average, so we end the run with a typical message.
+void run_until_next_message(World& world, Duration within) {
   bool has_sent = false;
   const sim::Observation observation =
       world.observe([&](const sim::SentMessage&) { has_sent = true; });
   world.run_until([&] { return has_sent; }, within);
-
-  Violation example;
-  const trace::Events& events = world.trace();
-  for (std::uint64_t number = events.size(); number > 0 && example.witnesses.empty(); --number) {
-    if (events[number - 1].kind == trace::Event::Kind::send) example.witnesses = {number};
-  }
-  return example;
 }
 
 void measure_the_load(World& world, std::size_t size, const SwimConfig& config) {
@@ -27,6 +19,7 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
   world.run_for(group.periods(40));
 
   const std::size_t periods = 20;
+  const Duration begin = world.now();
   double messages = 0;
   double bytes = 0;
   const sim::Observation observation = world.observe([&](const sim::SentMessage& message) {
@@ -34,20 +27,23 @@ void measure_the_load(World& world, std::size_t size, const SwimConfig& config) 
     bytes += static_cast<double>(message.bytes.size());
   });
   group.expect_no_change(group.periods(periods),
-                         "all members are up and respond in time" + cite("5b.2"));
+                         "all members are up and no message is lost" + cite("5b.2"));
 
   const auto member_periods = static_cast<double>(periods * size);
-  EXPECT_GE(messages / member_periods, 1)
-      << "a member must probe another one in each period" << cite("5b.1");
+  EXPECT_GE(messages / member_periods, 1) << "a member must probe another one in each period, but "
+                                             "the average one sends too few messages per period"
+                                          << about_messages({.since = begin}) << cite("5b.1");
   EXPECT_LE(messages / member_periods, double{max_messages_per_period})
-      << "each of " << size << " members may send at most 6 messages in a period" << cite("5b.6");
+      << "in a quiet group of " << size << ", the average member sends too many messages per period"
+      << about_messages({.since = begin}) << cite("5b.6");
 
   const double bytes_per_period = std::ceil(bytes / member_periods);
-  const Violation example = next_message_as_witness(world, group.periods(1));
+  run_until_next_message(world, group.periods(1));
   EXPECT_LE(bytes_per_period, double{max_bytes_per_period})
       << "in a group of " << size
-      << " where nothing has changed for 40 periods, a member may send at most 600 bytes per period"
-      << cite("5b.6") << example;
+      << " where nothing has changed for 40 periods, the average member sends too many bytes per "
+         "period"
+      << about_messages({.since = begin}) << cite("5b.6");
 }
 
 GRADED_TEST(

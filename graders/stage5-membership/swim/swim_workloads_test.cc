@@ -58,23 +58,28 @@ class Churn {
   void rest() {
     constexpr std::size_t periods = 20;
     converge(cite("5b.5"));
-    expect_stability(/*periods=*/40, "all members respond in time");
+    expect_stability(/*periods=*/40, "no message is lost or delayed");
 
+    const Duration begin = world_.now();
     std::size_t messages = 0;
     std::size_t bytes = 0;
     const sim::Observation observation = world_.observe([&](const sim::Envelope& sent) {
       ++messages;
       bytes += sent.bytes.size();
     });
-    expect_stability(periods, "all members respond in time");
+    expect_stability(periods, "no message is lost or delayed");
 
     if (has_duplicates_ || members_.size() < group_.ids().size()) return;
     EXPECT_LE(messages, max_messages_per_period * periods * members_.size())
-        << "a member may send at most 6 messages per period" << cite("5b.6");
+        << "at 6 per member and period, " << members_.size()
+        << " members send too many messages in 20 quiet periods" << about_messages({.since = begin})
+        << cite("5b.6");
     constexpr std::size_t large_group = 20;  // a smaller one can afford to send its whole list
     if (members_.size() < large_group) return;
     EXPECT_LE(bytes, max_bytes_per_period * periods * members_.size())
-        << "a member may send at most 600 bytes per period" << cite("5b.6");
+        << "at 600 per member and period, " << members_.size()
+        << " members send too many bytes in 20 quiet periods" << about_messages({.since = begin})
+        << cite("5b.6");
   }
 
  private:
@@ -99,7 +104,10 @@ class Churn {
     converge(cite("5b.9"));
     world_.crash(leaver);
     EXPECT_TRUE(group_.first_change({leaver, Status::left}, begin).has_value())
-        << name(leaver) << " has left, but no member learns that" << cite("5b.9");
+        << name(leaver)
+        << " has got Leave, but no other member's view or output says that it has left"
+        << about_entry(members_.front(), leaver) << about_messages({.from = leaver, .since = begin})
+        << cite("5b.9");
   }
 
   /// The leaver's messages are so slow that its peers may declare it failed in the meantime.
@@ -108,6 +116,7 @@ class Churn {
     members_.pop_back();
 
     const Duration delay = group_.periods(1 + random_.below(40));
+    const Duration begin = world_.now();
     world_.delay(grading::sent_by(leaver), delay);
     group_.leave(leaver);
     world_.run_for(delay + group_.dissemination_time());
@@ -117,8 +126,10 @@ class Churn {
     };
     EXPECT_FALSE(std::ranges::all_of(members_, has_missed_it))
         << name(leaver)
-        << " has left and its messages have arrived, but all its peers still consider it failed"
-        << cite("5b.4", "5b.9");
+        << " has got Leave, and its delayed messages have had time to arrive, but all its peers "
+           "consider it failed"
+        << about_entry(members_.front(), leaver) << about_entry(leaver, leaver)
+        << about_messages({.from = leaver, .since = begin}) << cite("5b.4", "5b.9");
 
     world_.crash(leaver);
     world_.heal();
@@ -161,7 +172,7 @@ class Churn {
     const auto peers = grading::first_of(members_, std::min(config_.relays, members_.size() - 2));
     grading::cut(world_, {target}, peers);
     expect_stability(/*periods=*/20,
-                     "every probe of " + name(target) + " has a relay that reaches it");
+                     "any choice of relays can bypass the broken links of " + name(target));
     world_.reconnect({target});
     world_.run_for(group_.periods(1));
   }
@@ -169,8 +180,9 @@ class Churn {
   void delay() {
     const NodeId slow = members_.back();
     world_.delay(grading::sent_to(slow), group_.periods(1 + random_.below(7)) / 10);
-    expect_stability(/*periods=*/10,
-                     "all acks of " + name(slow) + " come before the end of the period");
+    expect_stability(
+        /*periods=*/10,
+        "the only fault is a delay of less than a period in messages to " + name(slow));
     world_.heal();
     world_.run_for(group_.periods(2));
   }
@@ -215,11 +227,12 @@ class Churn {
 
     if (!world_.run_until(has_wrong_change, group_.periods(periods))) return;
     const Group::Change& wrong = group_.changes()[seen];
-    grading::fail(describe("{} changes the status of {}, although ", name(wrong.by),
-                           name(wrong.change.node)) +
+    grading::fail(describe("{} now {}, although ", name(wrong.by),
+                           describe_status(wrong.change.status, wrong.change.node)) +
                   (world_.is_up(wrong.change.node)
                        ? because + cite("5b.2")
-                       : "all members knew that it is gone" + cite("5b.4")));
+                       : "all members knew that it is gone" + cite("5b.4")) +
+                  group_.evidence_of(wrong));
   }
 
   World& world_;

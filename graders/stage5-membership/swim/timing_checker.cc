@@ -69,9 +69,11 @@ void TimingChecker::count_relays(const sim::Envelope& sent) {
   constexpr std::size_t max_coincidences = 2;
   if (excess_relays_.size() <= max_coincidences) return;
   world_.fail("few relays are asked",
-              describe("{} asks more than {} relays when a probe gets no ack", name(sent.from),
-                       group_.config().relays) +
-                  cite("5b.2"));
+              describe("`relays` is {}, but exactly `ping_timeout` after sending a message, {} "
+                       "contacts more than that many other members",
+                       group_.config().relays, name(sent.from)) +
+                  about_messages({.from = sent.from, .since = pinged_at}) + cite("5b.2") +
+                  witnessed_by({world_.latest_step()}));
 }
 
 void TimingChecker::check_every_period() {
@@ -87,10 +89,14 @@ void TimingChecker::check_probes(NodeId id) {
   const auto& deadlines = observed(id).probe_deadlines;
   for (const auto& [peer, deadline] : deadlines) {
     if (world_.now() <= deadline + 10ms) continue;  // 10 ms for the disk
+
+    const std::size_t n = deadlines.size() + 1;
+    const Duration since = world_.now() - group_.periods(2 * n - 1);
     world_.fail("every member is probed",
                 describe("{} has not probed {} for more than 2 n - 1 periods, where n = {} counts "
                          "the members that it considers alive or suspected",
-                         name(id), name(peer), deadlines.size() + 1) +
+                         name(id), name(peer), n) +
+                    about_messages({.from = id, .since = since}) + about_entry(id, peer) +
                     cite("5b.1"));
   }
 }
@@ -124,7 +130,7 @@ Violation TimingChecker::overdue_suspicion(NodeId id, NodeId peer,
     text += describe("; this suspicion replaced one with number {}", replaced->incarnation);
     timer.incarnation = replaced->incarnation;
   }
-  return grading::about_value(timer) + text + cite("5b.3").as_timeout();
+  return grading::about_value(timer) + about_entry(id, peer) + text + cite("5b.3").as_timeout();
 }
 
 }  // namespace octet::membership::grader

@@ -100,8 +100,11 @@ class PausableTask {
 };
 
 void expect_success(const std::string& who, const Attempt& attempt) {
-  if (!attempt.has_ended())
-    fail(fmt::format("{} must end without waiting for other attempts", who) + cite("6a.6"));
+  if (!attempt.has_ended()) {
+    // The job stops its process at two of the keys, and we have resumed it twice.
+    fail(fmt::format("{} must have ended, but it calls `reduce` for some key a second time", who) +
+         cite("6a.6"));
+  }
   if (attempt.error().empty()) return;
   fail(fmt::format("{} must succeed, whatever others do, but: ", who) + attempt.error() +
        cite("6a.6"));

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <iostream>
+#include <sstream>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
@@ -25,6 +26,22 @@ std::string partitions_of(const std::vector<std::string>& keys, std::size_t part
   return text;
 }
 
+/// Names the first key for which two results of partitions_of() differ.
+std::string first_difference(const std::vector<std::string>& keys, const std::string& here,
+                             const std::string& there) {
+  std::istringstream ours(here);
+  std::istringstream theirs(there.substr(there.rfind('\n') + 1));
+  for (const std::string& key : keys) {
+    std::size_t one = 0;
+    std::size_t other = 0;
+    if (!(ours >> one) || !(theirs >> other)) break;
+    if (one == other) continue;
+    return fmt::format("one process puts the key {} into partition {}, but another puts it into {}",
+                       quoted(key), one, other);
+  }
+  return "a second process must compute the same partitions, but its output is " + quoted(there);
+}
+
 GRADED_TEST(Partitions, EqualInEveryProcess, 1,
             "every process assigns a key to the same partition" + cite("6a.2")) {
   std::vector<std::string> keys = sample_keys();
@@ -37,9 +54,7 @@ GRADED_TEST(Partitions, EqualInEveryProcess, 1,
   const std::string here = partitions_of(keys, 7);
   const std::string there = grading::output_of_other_process();
   if (there.ends_with('\n' + here)) return;  // ignore the solution's own output
-  fail(fmt::format("two processes put the same {} keys into different partitions: {} and {}",
-                   keys.size(), quoted(here), quoted(there)) +
-       cite("6a.2"));
+  fail(first_difference(keys, here, there) + cite("6a.2"));
 }
 
 void expect_even_load(const std::string& prefix, const std::string& suffix,

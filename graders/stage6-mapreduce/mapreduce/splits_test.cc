@@ -35,11 +35,21 @@ void expect_whole_lines(const std::string& text, std::uint64_t split_bytes) {
 
   std::uint64_t end = 0;
   for (const Split& split : splits) {
-    if (split.file != file) fail("a split must name the file that was split" + cite("6a.1"));
-    if (split.begin != end || split.end < split.begin || split.end > text.size()) {
+    if (split.file != file) {
+      fail(fmt::format("a split must name the file that was split, but it names {}",
+                       quoted(split.file)) +
+           cite("6a.1"));
+    }
+    if (split.begin != end) {
       fail(fmt::format("{}: a split must begin at {}, but there is one from {} to {}", input, end,
                        split.begin, split.end) +
            cite("6a.1"));
+    }
+    if (split.end < split.begin || split.end > text.size()) {
+      fail(
+          fmt::format("{}: the split from {} to {} ends {}", input, split.begin, split.end,
+                      split.end < split.begin ? "before it begins" : "beyond the end of the file") +
+          cite("6a.1"));
     }
 
     end = split.end;

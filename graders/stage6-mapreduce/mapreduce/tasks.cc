@@ -55,11 +55,11 @@ std::string line_at(const Lines& lines, std::size_t index) {
 std::string quoted(const std::string& text) {
   static const std::map<char, std::string> escapes{{'\n', "\\n"}, {'\t', "\\t"}, {'\0', "\\0"}};
   std::string line;
-  for (const char byte : text) {
+  for (const char byte : grading::shortened(text, 60)) {
     const auto escape = escapes.find(byte);
     line += escape == escapes.end() ? std::string(1, byte) : escape->second;
   }
-  return '"' + grading::shortened(line, 60) + '"';
+  return '"' + line + '"';
 }
 
 std::string checksum(const ValueCounts& values) {

@@ -7,6 +7,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
+#include "runtime/text/count_of.h"
 
 /// These tests build the input from known word counts.
 namespace octet::mapreduce::grader {
@@ -61,8 +62,18 @@ void expect_count(const std::string& word, std::uint64_t count,
                   const std::vector<std::string>& values) {
   const Pairs results = values.empty() ? Pairs() : call_reduce(job, word, values);
   if (results == Pairs{{word, std::to_string(count)}}) return;
-  fail(fmt::format("{} occurs {} times, but the job says {}", quoted(word), count,
-                   results.empty() ? "nothing" : quoted(results.front().second)) +
+
+  std::string found;
+  if (values.empty()) {
+    found = "the job emits no value for it";
+  } else if (results.size() != 1) {
+    found = fmt::format("`reduce` emits {} pairs for it instead of one", results.size());
+  } else if (results.front().first != word) {
+    found = "`reduce` emits the key " + quoted(results.front().first);
+  } else {
+    found = "the job says " + quoted(results.front().second);
+  }
+  fail(fmt::format("{} occurs {}, but {}", quoted(word), count_of(count, "time"), found) +
        cite("6a.9"));
 }
 

@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/witnesses.h"
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
@@ -17,6 +19,10 @@
 namespace octet::mapreduce::grader {
 namespace {
 
+using grading::about_messages;
+using grading::about_value;
+using grading::witnessed_by;
+
 // A job without faults takes at most 1.5 × T + 4 × worker_timeout (6b.3).
 constexpr int max_percent_of_ideal_time = 150;
 constexpr int extra_timeouts_per_job = 4;
@@ -24,8 +30,10 @@ constexpr int extra_timeouts_per_job = 4;
 /// Workers are released within this many worker timeouts of the end of the job (6b.8).
 constexpr int max_timeouts_until_release = 4;
 
+constexpr std::uint64_t min_records_of_map = 5'000'000'000;
+
 std::uint64_t records_of(const Task& task) {
-  return task.phase == Phase::map ? 5'000'000'000 + task.number : 10 + task.number;
+  return task.phase == Phase::map ? min_records_of_map + task.number : 10 + task.number;
 }
 
 }  // namespace
@@ -117,11 +125,18 @@ void Cluster::execute(NodeId worker, const Execute& what) {
     longest_pause_ = {worker, idle_time(worker), what.task};
 
   const std::uint64_t attempt = ++attempts_;
-  ++attempts_at_[what.task];
-  running_[worker] = {attempt, world_.incarnation(worker), what, world_.now()};
+  Attempts& of_task = attempts_at_[what.task];
+  ++of_task.count;
+  of_task.last_step = world_.latest_step();
+  running_[worker] = {attempt, world_.incarnation(worker), what, world_.now(), of_task.last_step};
+
   if (what.task.phase == Phase::map) {
     ++map_attempts_[what.task.number];
-    if (splits_[what.task.number].contains(worker)) ++local_attempts_;
+    if (splits_[what.task.number].contains(worker)) {
+      ++local_attempts_;
+    } else {
+      last_remote_attempt_ = {what.task.number, worker};
+    }
   }
   if (--attempts_until_hang_[what.task] == 0) slow_down(worker, hang_factor);
 
@@ -138,19 +153,21 @@ Violation Cluster::check_execute(NodeId worker, const Execute& what) const {
   if (task.number >= (task.phase == Phase::map ? splits_.size() : load_.reduces)) {
     return describe("{} begins {}, which the job does not have", to_string(worker),
                     to_string(task)) +
-           cite("6b.1");
+           about_value(task) + cite("6b.1");
   }
 
   if (const Running* other = running(worker)) {
     return describe("{} begins {}, although it still executes {}", to_string(worker),
                     to_string(task), to_string(other->what.task)) +
-           cite("6b.3");
+           about_value(other->what.task) + cite("6b.3") +
+           witnessed_by({other->step, world_.latest_step()});
   }
 
-  if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) {
-    return describe("{} begins {}, although it has been released", to_string(worker),
+  if (is_released(worker)) {
+    return describe("{} begins {}, although it has reported Released", to_string(worker),
                     to_string(task)) +
-           cite("6b.8").as(FailureKind::safety);
+           cite("6b.8").as(FailureKind::safety) +
+           witnessed_by({released_.at(worker).step, world_.latest_step()});
   }
   return task.phase == Phase::reduce ? check_sources(what) : "";
 }
@@ -160,15 +177,15 @@ Violation Cluster::check_sources(const Execute& what) const {
   if (size != load_.maps) {
     return describe("{} needs the outputs of {} map tasks, but `sources` names {}",
                     to_string(what.task), load_.maps, size) +
-           cite("6b.1");
+           about_value(what.task) + cite("6b.1");
   }
 
   for (std::uint32_t map = 0; map < size; ++map) {
     if (outputs_.contains({what.sources[map], map})) continue;
     return describe(
-               "{} is told to fetch the output of map task {} from {}, which has never executed it",
+               "{} is told to fetch the output of map task {} from {}, which has never produced it",
                to_string(what.task), map, to_string(what.sources[map])) +
-           cite("6b.1");
+           about_value(Task{Phase::map, map}) + cite("6b.1");
   }
   return "";
 }
@@ -179,6 +196,11 @@ const Cluster::Running* Cluster::running(NodeId worker) const {
   const bool is_running = found != running_.end() && world_.is_up(worker) &&
                           found->second.incarnation == world_.incarnation(worker);
   return is_running ? &found->second : nullptr;
+}
+
+bool Cluster::is_released(NodeId worker) const {
+  const auto found = released_.find(worker);
+  return found != released_.end() && found->second.incarnation == world_.incarnation(worker);
 }
 
 bool Cluster::has_output(NodeId worker, std::uint32_t map) const {
@@ -195,22 +217,20 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
 
   Unreachable unreachable;
   for (std::uint32_t map = 0; map < load_.maps; ++map) {
-    if (has_output(current->what.sources[map], map)) continue;
+    const NodeId source = current->what.sources[map];
+    if (has_output(source, map)) continue;
     if (!may_fetch_fail_) {
       world_.fail(
           "reduce tasks get outputs that exist",
-          describe("{} must get the new output of map task {}, but `sources` names {}, which "
-                   "crashed long ago",
-                   to_string(current->what.task), map, to_string(current->what.sources[map])) +
-              cite("6b.9"));
+          describe("{} is told to fetch the output of map task {} from {}, which crashed long ago",
+                   to_string(current->what.task), map, to_string(source)) +
+              about_value(Task{Phase::map, map}) + cite("6b.9") + witnessed_by({current->step}));
     }
 
     grading::mark("a reduce task misses an output");
     unreachable.map_tasks.push_back(map);
     ++failed_fetches_[map];
-    fetch_failures_[current->what.task] =
-        describe("it could not fetch the output of map task {}, which {} no longer has", map,
-                 to_string(current->what.sources[map]));
+    last_failed_fetch_ = fetch_failures_[current->what.task] = {map, source};
   }
 
   if (unreachable.map_tasks.empty()) return;
@@ -224,9 +244,11 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
   stalled_fetches_[worker] = unreachable;
 }
 
-void Cluster::time_out_stalled_fetches() {
+std::size_t Cluster::time_out_stalled_fetches() {
   fetches_to_stall_ = 0;
-  for (const auto& [worker, outcome] : std::exchange(stalled_fetches_, {})) answer(worker, outcome);
+  const auto stalled = std::exchange(stalled_fetches_, {});
+  for (const auto& [worker, outcome] : stalled) answer(worker, outcome);
+  return stalled.size();
 }
 
 void Cluster::finish(NodeId worker, std::uint64_t attempt) {
@@ -259,19 +281,26 @@ void Cluster::answer(NodeId worker, const WorkerInput& input) {
 }
 
 void Cluster::release(NodeId worker) {
-  released_[worker] = world_.incarnation(worker);
+  released_[worker] = {world_.incarnation(worker), world_.latest_step()};
   if (running(worker) != nullptr) grading::mark("a worker is released during a task");
   if (outcome_) return;
-  world_.fail("workers stay until the end", describe("{} says that the job is over, but {}",
-                                                     to_string(worker), unfinished_work()) +
-                                                cite("6b.8").as(FailureKind::safety));
+  world_.fail("workers stay until the end",
+              describe("{} reports Released, but {}", to_string(worker), unfinished_work()) +
+                  cite("6b.8").as(FailureKind::safety));
 }
 
 void Cluster::on_job_end(const CoordinatorOutput& output) {
   Violation problem = std::visit([this](const auto& any) { return check_outcome(any); }, output);
-  if (outcome_) problem = "the coordinator reports the end of the job twice" + cite("6b.2", "6b.7");
-  if (!problem.empty()) world_.fail("the coordinator reports the truth", problem);
+  if (outcome_) {
+    problem = "the coordinator reports the end of the job twice" + cite("6b.2", "6b.7") +
+              witnessed_by({outcome_step_, world_.latest_step()});
+  }
+  if (!problem.empty()) {
+    world_.fail("the coordinator reports the truth", grading::about({coordinator}) + problem);
+  }
+
   outcome_ = output;
+  outcome_step_ = world_.latest_step();
 }
 
 Violation Cluster::check_outcome(const JobDone& done) const {
@@ -284,18 +313,46 @@ Violation Cluster::check_outcome(const JobDone& done) const {
   if (done.records == records) return "";
   return fmt::format("counting each task once, the tasks have read {} records, but JobDone says {}",
                      records, done.records) +
-         cite("6b.2");
+         cite("6b.2") + explain_total(records, done.records);
+}
+
+/// Compares the error in a total with the tasks, each of which reads a different number of records.
+Description Cluster::explain_total(std::uint64_t expected, std::uint64_t reported) const {
+  const std::uint64_t error = std::max(expected, reported) - std::min(expected, reported);
+  const char* const direction = reported < expected ? "low" : "high";
+
+  for (const Task& task : tasks_of(load_)) {
+    if (records_of(task) != error) continue;
+    return about_value(task) +
+           fmt::format("\n  that is too {} by as many as {} reads", direction, to_string(task));
+  }
+
+  // Whole map tasks leave only a small remainder, unlike an overflow.
+  constexpr std::uint64_t max_remainder = 1'000'000;
+  const std::uint64_t maps = error / min_records_of_map;
+  if (maps == 0 || error % min_records_of_map > max_remainder) return "";
+  return fmt::format("\n  that is too {} by about the records of {}", direction,
+                     count_of(maps, "map task"));
 }
 
 Violation Cluster::check_outcome(const JobFailed& failed) const {
   grading::mark("a job fails");
   if (failures(failed.task) >= config_.max_failures) return "";
+
+  constexpr std::size_t max_listed = 3;
+  Description elsewhere;
+  for (const auto& [task, count] : failures_ | std::views::take(max_listed)) {
+    if (task == failed.task) continue;
+    elsewhere += about_value(task) + fmt::format("\n  it has failed {} in {}",
+                                                 count_of(count, "time"), to_string(task));
+  }
+
   return describe(
              "the coordinator reports that {} has failed, but the user's function has failed {} in "
              "that task, and `max_failures` is {}",
              to_string(failed.task), count_of(failures(failed.task), "time"),
              config_.max_failures) +
-         cite("6b.7").as(FailureKind::safety);
+         about_value(failed.task) + cite("6b.7").as(FailureKind::safety) + elsewhere;
 }
 
 void Cluster::wait_for_maps() {
@@ -365,7 +422,7 @@ void Cluster::expect_failed(const Task& task) {
   if (failed != nullptr && failed->task == task) return;
   if (failures(task) < config_.max_failures && !outcome_)
     fail_late(to_string(task) + " must be retried until it has failed `max_failures` times");
-  fail(grading::about({coordinator}) + grading::about_value(task) +
+  fail(grading::about({coordinator}) + about_value(task) +
        describe("the user's function has failed {} in {}, and `max_failures` is {}, but the "
                 "coordinator doesn't report JobFailed for that task",
                 count_of(failures(task), "time"), to_string(task), config_.max_failures) +
@@ -377,16 +434,49 @@ void Cluster::expect_released() {
   world_.run_for(within);
 
   for (const NodeId worker : workers_) {
-    if (!world_.is_up(worker)) continue;
-    if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) continue;
+    if (!world_.is_up(worker) || is_released(worker)) continue;
 
     const Running* const current = running(worker);
     const std::string activity =
         current == nullptr ? "" : "\n  it is still executing " + to_string(current->what.task);
-    fail(describe("the job has been over for {}, but {} hasn't reported Released",
-                  codec::duration_text(within), to_string(worker)) +
-         grading::about({coordinator}) + cite("6b.8").as_timeout() + activity);
+    const Duration since = world_.now() - within;
+    fail(describe("the job is over, but {} hasn't reported Released within {}{}", to_string(worker),
+                  codec::duration_text(within),
+                  released_.contains(worker) ? ", as it must again after a restart" : "") +
+         grading::about({coordinator}) + about_messages({.from = worker, .since = since}) +
+         about_messages({.from = coordinator, .to = worker, .since = since}) +
+         cite("6b.8").as_timeout() + activity);
   }
+}
+
+/// Returns a phrase such as "3 at map task 7", for the task that has had the most attempts.
+Description Cluster::most_attempts() const {
+  const auto count = [](const auto& each) { return each.second.count; };
+  const auto& [task, attempts] = *std::ranges::max_element(attempts_at_, {}, count);
+  return about_value(task) + fmt::format("{} at {}", attempts.count, to_string(task));
+}
+
+void Cluster::expect_attempts_at_most(std::size_t max) const {
+  EXPECT_LE(attempts_, max) << "no worker has crashed or been slow, but " << tasks()
+                            << " tasks take too many attempts, including " << most_attempts()
+                            << grading::about({coordinator}) << cite("6b.6");
+}
+
+void Cluster::expect_local_attempts_at_least(std::size_t min) const {
+  const auto example = [this]() -> Description {
+    if (!last_remote_attempt_) return "";
+    const Task task{Phase::map, last_remote_attempt_->map};
+    return about_value(task) + describe("; for example, {} ran on {}, which doesn't",
+                                        to_string(task), to_string(last_remote_attempt_->worker));
+  };
+  EXPECT_GE(local_attempts_, min) << "too few attempts at the " << load_.maps
+                                  << " map tasks ran on a worker that has their input" << example()
+                                  << grading::about({coordinator}) << cite("6b.4");
+}
+
+Violation Cluster::evidence_of_rerun(const Task& task) const {
+  return grading::about({coordinator}) + about_value(task) +
+         witnessed_by({attempts_at_.at(task).last_step});
 }
 
 }  // namespace octet::mapreduce::grader

@@ -84,8 +84,8 @@ class Cluster {
   /// Makes the next `count` failed fetches block their attempts, like connections to a dead host.
   /// A worker that misses an output on its own disk still notices at once.
   void stall_failed_fetches(std::size_t count) { fetches_to_stall_ = count; }
-  /// Ends the stalled attempts with Unreachable.
-  void time_out_stalled_fetches();
+  /// Ends the stalled attempts with Unreachable, and returns how many there were.
+  std::size_t time_out_stalled_fetches();
 
   /// Runs until the output of every map task is stored on a live worker.
   void wait_for_maps();
@@ -102,6 +102,13 @@ class Cluster {
   /// Requires every live worker to be released within four worker timeouts.
   void expect_released();
 
+  /// Limits the number of attempts in a job in which no worker has crashed or been slow (6b.6).
+  void expect_attempts_at_most(std::size_t max) const;
+  /// Requires this many attempts at map tasks to have run on a worker storing their input (6b.4).
+  void expect_local_attempts_at_least(std::size_t min) const;
+  /// Points the explanation to the task's latest attempt, which shouldn't have begun.
+  Violation evidence_of_rerun(const Task& task) const;
+
   /// Time that we allow for each fault (6b.5, 6b.6). It covers noticing the fault and then running
   /// a lost map task and a reduce task in turn, with plenty to spare.
   Duration recovery_time() const { return 4 * (load_.task_time + config_.worker_timeout); }
@@ -116,8 +123,6 @@ class Cluster {
     return failures_.contains(task) ? failures_.at(task) : 0;
   }
   std::size_t tasks() const { return load_.maps + load_.reduces; }
-  /// Returns the number of map attempts that ran on a worker storing their input.
-  std::size_t local_attempts() const { return local_attempts_; }
 
  private:
   struct Running {
@@ -125,6 +130,23 @@ class Cluster {
     std::uint64_t incarnation = 0;  // the worker's incarnation when the attempt began
     Execute what;
     Duration since{};
+    std::uint64_t step = 0;  // the trace's number for the Execute
+  };
+
+  struct Attempts {
+    std::size_t count = 0;
+    std::uint64_t last_step = 0;  // the trace's number for the latest Execute
+  };
+
+  struct Release {
+    std::uint64_t incarnation = 0;
+    std::uint64_t step = 0;
+  };
+
+  /// A map task, and a worker that has executed it or is asked for its output.
+  struct Placement {
+    std::uint32_t map = 0;
+    NodeId worker;
   };
 
   /// Explains why the job hasn't finished, and which rule is violated if that persists.
@@ -153,15 +175,18 @@ class Cluster {
   void answer(NodeId worker, const WorkerInput& input);
   void release(NodeId worker);
   const Running* running(NodeId worker) const;
+  bool is_released(NodeId worker) const;
 
   // What the coordinator reports.
   Violation check_outcome(const JobDone& done) const;
   Violation check_outcome(const JobFailed& failed) const;
+  Description explain_total(std::uint64_t expected, std::uint64_t reported) const;
   void on_job_end(const CoordinatorOutput& output);
 
   Duration time_without_faults() const;
   bool has_output(NodeId worker, std::uint32_t map) const;
   bool is_done(const Task& task) const;
+  Description most_attempts() const;
 
   // Why a job is late (obstacles.cc).
   Obstacle find_obstacle() const;
@@ -169,6 +194,7 @@ class Cluster {
   std::optional<Obstacle> obstacle_of_waiting(const Task& task) const;
   Obstacle explain_slow_progress() const;
   Description missing_input(const Task& task, NodeId worker) const;
+  Description last_failed_fetch() const;
   Description longest_pause() const;
   std::optional<NodeId> long_idle_worker() const;
   bool is_available(NodeId worker) const;
@@ -192,10 +218,12 @@ class Cluster {
   std::set<std::uint32_t> reduced_;
 
   std::optional<CoordinatorOutput> outcome_;
-  std::map<NodeId, std::uint64_t> released_;  // incarnation that was released
+  std::uint64_t outcome_step_ = 0;
+  std::map<NodeId, Release> released_;
   std::size_t attempts_ = 0;
   std::vector<std::size_t> map_attempts_;
   std::size_t local_attempts_ = 0;
+  std::optional<Placement> last_remote_attempt_;
   std::size_t fetches_to_stall_ = 0;
   std::map<NodeId, Unreachable> stalled_fetches_;
   bool may_fetch_fail_ = true;
@@ -206,8 +234,9 @@ class Cluster {
   Duration busy_time_{};  // total duration of the attempts that have ended
   std::map<NodeId, Duration> idle_since_;
   std::optional<Pause> longest_pause_;  // of those that have ended
-  std::map<Task, std::size_t> attempts_at_;
-  std::map<Task, std::string> fetch_failures_;           // the latest one of each reduce task
+  std::map<Task, Attempts> attempts_at_;
+  std::optional<Placement> last_failed_fetch_;
+  std::map<Task, Placement> fetch_failures_;             // the latest one of each reduce task
   std::map<std::uint32_t, std::size_t> failed_fetches_;  // by map task
 };
 

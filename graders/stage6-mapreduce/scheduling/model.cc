@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/models.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
@@ -42,10 +43,10 @@ Violation wrong_source(const JobShape& job, const model_checker::Snapshot& at) {
         if (map < what->sources.size() && has_begun(job, at, what->sources[map], {Phase::map, map}))
           continue;
         return describe(
-                   "worker {} begins a reduce task, but its sources name no worker that has "
-                   "executed map task {}",
+                   "worker {} begins a reduce task, but its source for map task {} is not a worker "
+                   "that has begun that task",
                    worker, map) +
-               cite("6b.1");
+               grading::about_value(Task{Phase::map, map}) + cite("6b.1");
       }
     }
   }

@@ -29,9 +29,10 @@ void Cluster::fail_late(const Description& expected) const {
 
 Description Cluster::unfinished_work() const {
   for (std::uint32_t number = 0; number < load_.reduces; ++number) {
-    if (!reduced_.contains(number)) return to_string({Phase::reduce, number}) + " isn't finished";
+    const Task task{Phase::reduce, number};
+    if (!is_done(task)) return grading::about_value(task) + to_string(task) + " isn't finished";
   }
-  return "the coordinator hasn't reported that";
+  return "the coordinator hasn't reported the end of the job";
 }
 
 Cluster::Obstacle Cluster::find_obstacle() const {
@@ -74,7 +75,7 @@ std::optional<Cluster::Obstacle> Cluster::obstacle_of_waiting(const Task& task) 
     return Obstacle{
         fmt::format("{}, whose output was lost; reduce tasks have failed to fetch it {}", nobody,
                     count_of(failed_fetches_.at(task.number), "time")),
-        cite("6b.5")};
+        cite("6b.5"), last_failed_fetch()};
   }
 
   const std::optional<NodeId> idle = long_idle_worker();
@@ -88,14 +89,22 @@ std::optional<Cluster::Obstacle> Cluster::obstacle_of_waiting(const Task& task) 
                     cite("6b.5")};
   }
 
-  if (fetch_failures_.contains(task))
-    return Obstacle{nobody + "; " + fetch_failures_.at(task), cite("6b.5")};
+  if (fetch_failures_.contains(task)) {
+    const auto [map, source] = fetch_failures_.at(task);
+    return Obstacle{
+        describe("{}; an attempt could not fetch the output of map task {}, which {} had lost",
+                 nobody, map, to_string(source)),
+        cite("6b.5")};
+  }
 
   const Description history = attempts_at_.contains(task) ? "" : "\n  no worker has ever begun it";
-  return Obstacle{describe("{}, although {} hasn't executed anything for {}", nobody,
-                           to_string(*idle), rounded(idle_time(*idle))),
-                  world_.faults().empty() ? cite("6b.3") : cite("6b.9", "6b.3"),
-                  history + missing_input(task, *idle)};
+  return Obstacle{
+      describe("{}, although {} hasn't executed anything for {}", nobody, to_string(*idle),
+               rounded(idle_time(*idle))),
+      world_.faults().empty() ? cite("6b.3") : cite("6b.9", "6b.3"),
+      history + missing_input(task, *idle) +
+          grading::about_messages(
+              {.from = coordinator, .to = *idle, .since = world_.now() - idle_time(*idle)})};
 }
 
 /// If the task may have been waiting for a worker that has its input, says which workers those are.
@@ -109,11 +118,25 @@ Description Cluster::missing_input(const Task& task, NodeId worker) const {
     if (holder != *holders.begin()) text += " and ";
     text += to_string(holder);
     if (!octet::contains(workers_, holder)) {
-      text += ", which has never joined";
+      text += " (never joined)";
     } else if (!world_.is_up(holder)) {
-      text += ", which is down";
+      text += " (down)";
     }
   }
+  return text;
+}
+
+Description Cluster::last_failed_fetch() const {
+  if (!last_failed_fetch_) return "";
+  const auto [map, source] = *last_failed_fetch_;
+  Description text =
+      grading::about_value(Task{Phase::map, map}) +
+      describe("\n  the last failed fetch was for map task {} from {}, which {}", map,
+               to_string(source), world_.is_up(source) ? "had lost it in a crash" : "is down");
+
+  const auto holder = std::ranges::find_if(
+      workers_, [&](NodeId worker) { return has_output(worker, last_failed_fetch_->map); });
+  if (holder != workers_.end()) text += describe("; {} has that output now", to_string(*holder));
   return text;
 }
 
@@ -149,14 +172,9 @@ Cluster::Obstacle Cluster::explain_slow_progress() const {
 
   const auto repeats = static_cast<std::int64_t>(attempts_ - attempts_at_.size());
   if (repeats > 0 && repeats * load_.task_time > workers_up * elapsed - busy) {
-    const auto [task, times] =
-        *std::ranges::max_element(attempts_at_, {}, [](const auto& each) { return each.second; });
-    return {
-        grading::about_value(task) +
-            fmt::format("tasks keep being repeated: there have been {} attempts at {}, "
-                        "including {} at {}",
-                        attempts_, count_of(attempts_at_.size(), "task"), times, to_string(task)),
-        cite("6b.3", "6b.6")};
+    return {describe("tasks keep being repeated: there have been {} attempts at {}, including {}",
+                     attempts_, count_of(attempts_at_.size(), "task"), most_attempts()),
+            cite("6b.3", "6b.6"), last_failed_fetch()};
   }
 
   const double mean_busy = static_cast<double>(busy.count()) / static_cast<double>(elapsed.count());

@@ -3,6 +3,7 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 #include "runtime/describe.h"
+#include "runtime/text/count_of.h"
 
 /// Tests in which several reduce tasks report the same lost output.
 namespace octet::mapreduce::grader {
@@ -30,7 +31,7 @@ GRADED_TEST(Scheduling, ManyReportsOfOneLoss, 1,
       fail(describe("the output of map task {} was lost once, but the task was rerun {} times "
                     "while other map tasks were waiting",
                     map, reruns(map)) +
-           cite("6b.10"));
+           cite("6b.10") + cluster.evidence_of_rerun({Phase::map, map}));
     }
     cluster.expect_done(/*faults=*/1);
   });
@@ -56,14 +57,15 @@ void report_a_loss_late(World& world, Crash crash, std::size_t late_reports) {
   const std::vector<std::size_t> before = cluster.map_attempts();
   const bool has_recovered = cluster.lost_outputs().empty();
 
-  cluster.time_out_stalled_fetches();
+  const std::size_t reports = cluster.time_out_stalled_fetches();
   world.run_until([&] { return has_recovered && cluster.map_attempts() != before; }, 10s);
-  for (std::size_t map = 0; has_recovered && map < before.size(); ++map) {
+  for (std::uint32_t map = 0; has_recovered && map < before.size(); ++map) {
     if (cluster.map_attempts()[map] == before[map]) continue;
-    fail(describe("map task {} already has a new output, but it was rerun after a reduce task "
-                  "failed to fetch the old one",
-                  map) +
-         cite("6b.10"));
+    const std::string when =
+        reports == 0 ? "" : " after " + count_of(reports, "late report") + " of an earlier loss";
+    fail(describe("a live worker has the output of map task {}, but the task is rerun{}", map,
+                  when) +
+         cite("6b.10") + cluster.evidence_of_rerun({Phase::map, map}));
   }
   cluster.expect_done(/*faults=*/1);
 }

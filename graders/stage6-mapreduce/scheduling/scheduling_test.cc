@@ -58,9 +58,7 @@ GRADED_TEST(Scheduling, FewTasksRunTwice, 1,
       Cluster cluster(world, {.workers = 5, .maps = 50, .reduces = 30, .task_time = task_time});
       cluster.start_job();
       cluster.expect_done();
-      EXPECT_LE(cluster.attempts(), max_attempts_for(cluster.tasks()))
-          << "the job made too many attempts to execute " << cluster.tasks()
-          << " tasks, without any fault" << cite("6b.6");
+      cluster.expect_attempts_at_most(max_attempts_for(cluster.tasks()));
       most_attempts = std::max(most_attempts, cluster.attempts());
     });
   }
@@ -86,10 +84,7 @@ GRADED_TEST(Scheduling, DataLocality, 1,
     cluster.expect_done();
 
     // Toward the end of the phase, a free worker often has none of the remaining inputs (6b.4).
-    const std::uint32_t min_local = maps * 2 / 3;
-    EXPECT_GE(cluster.local_attempts(), min_local)
-        << "too few of the " << maps << " map tasks ran on a worker that has their input"
-        << cite("6b.4");
+    cluster.expect_local_attempts_at_least(maps * 2 / 3);
   });
 }
 
@@ -115,10 +110,7 @@ void restart_local_workers(World& world, bool after_all_maps) {
 
   // We require less locality after a partial run, since the lost tasks might be discovered late and
   // have their inputs on the same worker.
-  const std::uint32_t min_local = after_all_maps ? maps * 2 / 3 : maps / 2;
-  EXPECT_GE(cluster.local_attempts(), min_local)
-      << "after the crashes, too few of the " << maps
-      << " map tasks ran on the worker that has their input" << cite("6b.4");
+  cluster.expect_local_attempts_at_least(after_all_maps ? maps * 2 / 3 : maps / 2);
 }
 
 GRADED_TEST(

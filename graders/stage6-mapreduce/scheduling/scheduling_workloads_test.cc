@@ -55,18 +55,14 @@ void run_without_faults(Cluster& cluster, const Workload& load, Random& random) 
 
   cluster.expect_done();
   constexpr std::size_t extra_per_worker = 6;  // 6b.6 leaves room for backups as each phase ends
-  EXPECT_LE(cluster.attempts(), max_attempts_for(cluster.tasks()) + extra_per_worker * load.workers)
-      << "the job made too many attempts to execute " << cluster.tasks()
-      << " tasks, without any fault" << cite("6b.6");
+  cluster.expect_attempts_at_most(max_attempts_for(cluster.tasks()) +
+                                  extra_per_worker * load.workers);
 
   // Locality (6b.4) shows only if the inputs are spread over all workers, and each has several.
   constexpr std::size_t min_maps_per_worker = 6;
   if (!has_splits || holders < load.workers || load.maps < min_maps_per_worker * load.workers)
     return;
-  const std::uint32_t min_local = load.maps / 2;
-  EXPECT_GE(cluster.local_attempts(), min_local)
-      << "too few of the " << load.maps << " map tasks ran on a worker that has their input"
-      << cite("6b.4");
+  cluster.expect_local_attempts_at_least(load.maps / 2);
 }
 
 /// Makes up to two tasks fail, but not often enough to fail the job. Returns the number of faults.

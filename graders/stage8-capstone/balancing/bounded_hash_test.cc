@@ -31,9 +31,12 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 3,
       const NodeId next = pick_one(*balancer, hosts, caller);
       balancer->finished(next);
       require(next == chosen, cite("8a.7"),
-              "client {} must stay with host {} even on a new connection or at another balancer, "
-              "but it was sent to host {}",
-              caller.address, chosen.value, next.value);
+              "client {} must stay with host {} {}, but it was sent to host {}", caller.address,
+              chosen.value,
+              balancer == one.get()
+                  ? "when it connects from another port"
+                  : "at a balancer with another seed and the same hosts in reverse order",
+              next.value);
     }
   }
 }
@@ -94,8 +97,8 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 2,
     const auto fresh = make_balancer(Algorithm::bounded_hash, {});
     for (AnyBalancer* const each : {balancer.get(), fresh.get()}) each->set_hosts(changed);
     require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*fresh, changed), cite("8a.7"),
-            "two balancers have the same hosts, so they must make the same choices, even if one "
-            "had other hosts or weights before");
+            "a new balancer and one that had other hosts or weights before now have the same list, "
+            "but they send some clients to different hosts");
   }
 }
 

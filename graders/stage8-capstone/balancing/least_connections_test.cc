@@ -45,13 +45,12 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 2,
             to_string(picks));
   }
 
-  // Ten requests that stay in progress leave the four hosts with loads of 2, 2, 3 and 3.
-  pick_many(*balancer, hosts, /*count=*/10);
+  const Picks loads = pick_many(*balancer, hosts, /*count=*/10);
   const Picks busy = pick_sequentially(*balancer, hosts, /*count=*/200);
   require(busy.size() == 2, cite("8a.5"),
-          "two hosts have 2 requests in progress and two have 3, so the less loaded pair must "
-          "share the next requests, but the counts were {}",
-          to_string(busy));
+          "10 requests in progress must leave two hosts with only 2, which must share the next 200 "
+          "short ones; the 10 went to {}, and the 200 to {}",
+          to_string(loads), to_string(busy));
 }
 
 GRADED_TEST(LeastConnections, WeightsAndRejoiningHosts, 2,

@@ -1,5 +1,8 @@
 #include "graders/stage8-capstone/box-office/ledger.h"
 
+#include <array>
+
+#include "graders/harness/world/witnesses.h"
 #include "graders/stage8-capstone/load.h"
 #include "runtime/describe.h"
 #include "runtime/text/untrusted_text.h"
@@ -47,6 +50,11 @@ Ledger::Evidence Ledger::journey_of(const RequestRecord& record, const Seat& sea
   return {order.placed, order.last_lost_charge[server], work,
           last_bad_call(server, {work.time, world_.now()}),
           receipt && receipt->time >= work.time ? receipt : std::nullopt};
+}
+
+/// Returns the witnesses of a conflict between the current output and an earlier one.
+Violation Ledger::contradicts(const std::optional<Event>& output) const {
+  return grading::witnessed_by({output ? output->step : 0, world_.latest_step()});
 }
 
 /// Fails the run with `what`, followed by the evidence and the seat's own events in order of time.
@@ -111,17 +119,18 @@ void Ledger::note_charge(NodeId server, const Charge& charge) {
     fail(seat, evidence, "no order is charged twice",
          describe("server {} charges order {} for the second time, under a new idempotency key",
                   server, order) +
-             cite("8k.2"));
+             cite("8k.2") + contradicts(found->second.charged));
   } else if (seat.paid) {
     fail(seat, evidence, "no seat is sold twice",
          describe("server {} charges order {} for {}, but order {} has already paid for it", server,
                   order, seat_name(buy), seat.paid->order) +
-             cite(total_crash_ ? "8k.3" : "8k.1"));
+             cite(total_crash_ ? "8k.3" : "8k.1") +
+             contradicts(orders_.at(seat.paid->order).charged));
   } else if (found->second.turned_away) {
     fail(seat, evidence, "SoldOut is final",
          describe("server {} charges order {}, which was told that {} is sold out", server, order,
                   seat_name(buy)) +
-             cite("8k.4"));
+             cite("8k.4") + contradicts(found->second.turned_away));
   }
 
   seat.paid = buy;
@@ -133,10 +142,11 @@ void Ledger::note_result(NodeId gateway, const RequestRecord& record, const Resu
   const auto* const map = std::get_if<SeatMap>(&result);
   const auto* const browse = std::get_if<Browse>(&request.operation);
   if ((map == nullptr) != (browse == nullptr)) {
+    constexpr std::array names = {"SeatMap", "Confirmed", "SoldOut", "Unavailable"};
     world_.fail(
         "a response matches its request",
-        describe("gateway {} responds to request {} with a result for another kind of request",
-                 gateway, request.id) +
+        describe("gateway {} responds to request {}, which is a {}, with {}", gateway, request.id,
+                 browse != nullptr ? "Browse" : "Buy", names.at(result.index())) +
             cite("8k.5"));
   } else if (browse != nullptr) {
     check_map(gateway, record, *map);
@@ -164,7 +174,7 @@ void Ledger::check_map(NodeId gateway, const RequestRecord& record, SeatMap map)
            describe("gateway {} shows {} as free, but its purchase was confirmed {:.3f} s "
                     "before the request",
                     gateway, seat_name(place), in_seconds(record.sent - seat.confirmed->time)) +
-               cite(total_crash_ ? "8k.3" : "8k.4"));
+               cite(total_crash_ ? "8k.3" : "8k.4") + contradicts(seat.confirmed));
     }
   }
 }
@@ -181,7 +191,7 @@ void Ledger::check_confirmed(NodeId gateway, const RequestRecord& record) {
     fail(seat, journey_of(record, seat), "no seat is sold twice",
          describe("gateway {} confirms {} for order {}, but order {} has paid for it", gateway,
                   seat_name(buy), buy.order, seat.paid->order) +
-             cite("8k.1"));
+             cite("8k.1") + contradicts(orders_.at(seat.paid->order).charged));
   }
 
   if (seat.confirmed) return;
@@ -202,7 +212,7 @@ void Ledger::check_sold_out(NodeId gateway, const RequestRecord& record) {
     fail(seat, journey_of(record, seat), "an order that has paid gets its seat",
          describe("gateway {} tells order {} that {} is sold out, but that order has paid for it",
                   gateway, buy.order, seat_name(buy)) +
-             cite("8k.2"));
+             cite("8k.2") + contradicts(orders_.at(buy.order).charged));
   } else if (seat.orders.size() == 1) {
     fail(seat, journey_of(record, seat), "a free seat is not sold out",
          describe(

@@ -7,11 +7,22 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage8-capstone/box-office/history.h"
 #include "runtime/sim/world.h"
 #include "stage8-capstone/api/box_office.h"
 
 namespace octet::box_office::grader {
+
+/// The field that a Request and its Response have in common.
+struct RequestFields {
+  std::uint64_t id = 0;
+};
+
+/// Tells the explanation to follow this request.
+inline Description about_request(std::uint64_t id) {
+  return grading::about_value(RequestFields{id});
+}
 
 /// Checks invariants 8k.1 to 8k.4 using only what users have requested, paid and been told, without
 /// ever inspecting the store. A failure lists only the events that bear on the violation.
@@ -50,6 +61,7 @@ class Ledger {
   struct Event {
     Duration time;
     std::string text;
+    std::uint64_t step = 0;  // the trace's number, if the event is an output
   };
   /// The events to show in a report, in any order. Those that haven't happened are skipped.
   using Evidence = std::vector<std::optional<Event>>;
@@ -69,9 +81,12 @@ class Ledger {
   };
 
   Seat& seat_of(const Buy& buy) { return seats_[buy.section * seats_per_section + buy.seat]; }
-  Event event(std::string text) const { return {world_.now(), std::move(text)}; }
+  Event event(std::string text) const {
+    return {world_.now(), std::move(text), world_.latest_step()};
+  }
   std::optional<Event> last_bad_call(NodeId server, Window began);
   Evidence journey_of(const RequestRecord& record, const Seat& seat);
+  Violation contradicts(const std::optional<Event>& output) const;
   void fail(const Seat& seat, Evidence evidence, std::string property, Violation what);
   void check_map(NodeId gateway, const RequestRecord& record, SeatMap map);
   void check_confirmed(NodeId gateway, const RequestRecord& record);

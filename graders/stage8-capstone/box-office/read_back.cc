@@ -30,13 +30,15 @@ Result send_with_retries(sim::World& world, Site& site, const Operation& operati
     if (world.run_until(is_answered, user_timeout)) return *site.record(id).result;
   }
 
-  // `trail` mentions only the last node that this request is known to have reached, because the
-  // failure report focuses on the first node mentioned.
+  // `trail` begins with the last node that this request is known to have reached, because the
+  // explanation follows the first node mentioned.
   const RequestRecord& last = site.record(id);
-  const Description trail =
-      last.work.empty()
-          ? describe("reached gateway {}, but no server emitted Work for it", last.gateway)
-          : describe("got as far as its Work at server {}", last.work.back().server);
+  Description trail = last.work.empty()
+                          ? "no server emitted Work for it"
+                          : describe("server {} emitted Work for it", last.work.back().server);
+  trail += describe(", and gateway {} {}", last.gateway,
+                    last.result ? "responded with Unavailable" : "has not responded");
+
   const auto* const buy = std::get_if<Buy>(&operation);
   const std::string purpose =
       buy != nullptr ? fmt::format("order {}", buy->order)
@@ -47,7 +49,8 @@ Result send_with_retries(sim::World& world, Site& site, const Operation& operati
       describe("a single user of a healthy service must be served, but her last {} requests got no "
                "useful response within 1s each",
                max_attempts) +
-          cite("8k.6") + describe("\nrequest {}, for {}, {}", id, purpose, trail));
+          cite("8k.6") + describe("\nrequest {} was for {}; {}", id, purpose, trail) +
+          about_request(id));
   return Unavailable{};
 }
 
@@ -75,8 +78,9 @@ void crash_and_read_back(sim::World& world, Site& site) {
     if (std::ranges::any_of(rivals, gets_seat)) continue;
     world.fail("a seat that is sold out has an owner",
                describe("all {} orders for seat {} of section {} are told that it is sold out, but "
-                        "one of them must have bought it",
+                        "none of them has paid for it",
                         rivals.size(), rivals.front().seat, rivals.front().section) +
+                   grading::about_value(rivals.back()) + grading::about_value(rivals.front()) +
                    cite("8k.4"));
   }
 

@@ -4,6 +4,7 @@
 
 #include "graders/harness/random.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/witnesses.h"
 #include "runtime/describe.h"
 #include "stage8-capstone/api/box-office/solution.h"
 
@@ -113,7 +114,7 @@ void Site::on_message(const sim::Envelope& message) {
       "the store is reached through calls",
       describe("node {} sends a message to node {}, but the only way to the store is kv::Call",
                message.from, message.to) +
-          cite("8k.5"));
+          cite("8k.5") + grading::witnessed_by({world_.latest_step()}));
 }
 
 RequestRecord* Site::find(NodeId node, std::uint64_t id) {
@@ -136,11 +137,10 @@ void Site::on_response(NodeId gateway, const Response& response) {
   if (std::holds_alternative<Unavailable>(response.result)) return;
   const auto is_done = [&](const WorkRecord& work) { return work.finished <= world_.now(); };
   if (std::ranges::none_of(record->work, is_done)) {
-    world_.fail(
-        "a result requires work",
-        describe("gateway {} responds to request {} before any server has finished its Work",
-                 gateway, response.id) +
-            cite("8k.5"));
+    world_.fail("a result requires work",
+                describe("gateway {} responds to request {} before any server has {} its Work",
+                         gateway, response.id, record->work.empty() ? "emitted" : "finished") +
+                    about_request(response.id) + cite("8k.5"));
   }
 
   ledger_.note_result(gateway, *record, response.result);

@@ -129,8 +129,7 @@ class BreakerFixture {
 
   [[noreturn]] void fail_for_rejection() const {
     log("admit() rejects a request");
-    grading::fail("the breaker is closed and must admit the request, but it rejects it" +
-                  cite("8b.5"));
+    grading::fail("the breaker must be closed, but admit() rejects a request" + cite("8b.5"));
   }
 
   std::unique_ptr<AnyBreaker> breaker_;

@@ -190,7 +190,8 @@ void play_rounds(const BreakerConfig& config, std::size_t threshold, bool has_st
     std::fill_n(results.begin(), failures, '-');
     grading::shuffle(results, random);
 
-    std::vector<Ticket> slow = expect(100, "the breaker is closed" + cite("8b.5", "8b.6", "8b.7"));
+    std::vector<Ticket> slow =
+        expect(100, "the breaker must be closed" + cite("8b.5", "8b.6", "8b.7"));
     fixture.run({results.begin(), results.end() - 1});
     fixture.now += surely_within_window;
     expect(100, fmt::format("the window must hold {}, and min_requests is {}",
@@ -218,8 +219,7 @@ void play_rounds(const BreakerConfig& config, std::size_t threshold, bool has_st
       // 3. Finish the trials one by one. A failure reopens the breaker and repeats step 2.
       for (is_open = false; !is_open && !slow.empty(); slow.pop_back()) {
         fixture.now += random.below(2) * 1h;
-        expect(0, "the breaker is half-open and its trial requests have not all finished" +
-                      cite("8b.6", "8b.7"));
+        expect(0, "the trial requests have not all finished" + cite("8b.6", "8b.7"));
         if (random.below(3) == 0) {
           fixture.finish_trial(slow.back(), '4', ", so another must take its place");
           slow.back() = expect(1, "a trial has ended with a client error" + cite("8b.6"))[0];
@@ -262,7 +262,7 @@ GRADED_TEST(Breaker, HalfOpen, 4,
   fixture.finish_trial(trials[0], '+');
   fixture.finish_trial(trials[1], '-');
   fixture.expect_admitted(
-      0, "a trial request has failed, so the breaker is open again" + cite("8b.6"));
+      0, "a trial request has failed, so the breaker must be open again" + cite("8b.6"));
 
   fixture.now += 6s;
   const Ticket late = trials[2];
@@ -279,7 +279,7 @@ GRADED_TEST(Breaker, HalfOpen, 4,
                           "the first round has failed" +
                               cite("8b.7", "8b.6"));
   fixture.run("---------");
-  fixture.expect_admitted(100, "9 requests have failed since the breaker closed" + cite("8b.6"));
+  fixture.expect_admitted(100, "9 requests have failed since the trials succeeded" + cite("8b.6"));
 }
 
 GRADED_TEST(Breaker, StaleResults, 2,

@@ -165,9 +165,11 @@ GRADED_TEST(Health, UnknownHostsAreIgnored, 1,
     health->responded(5, Outcome::failure, start);
 
     const auto full = std::ranges::count(health->usable(start), 100U, &Host::weight);
-    require(full == std::ssize(hosts) && weight_of(*health, 5) == 0, cite("8b.2"),
-            "only a host that is not in the list has failed, so all {} hosts of the list must get "
-            "requests, but {} do",
+    require(weight_of(*health, 5) == 0, cite("8b.2"),
+            "host 5 is not in the list, but usable() includes it");
+    require(full == std::ssize(hosts), cite("8b.2"),
+            "only a host that is not in the list has failed, so usable() must report all {} hosts "
+            "at full weight, but it reports {}",
             hosts.size(), full);
   }
 
@@ -233,7 +235,9 @@ GRADED_TEST(Health, PanicThreshold, 4,
   const auto health = make_health({.fall = 1, .min_healthy_percent = 100});
   health->set_hosts({{.id = 7}, {.id = 2, .weight = 0}});
   health->responded(7, Outcome::failure, start);
-  require(weight_of(*health, 2) == 0, cite("8a.1"), "a host with weight 0 must get no requests");
+  require(weight_of(*health, 2) == 0, cite("8a.1"),
+          "host 2 has weight 0, but when too few hosts are healthy, usable() gives it {}",
+          weight_of(*health, 2));
 }
 
 /// Checks three slow starts, ejecting the host in the middle of the first and after the end of the
@@ -277,7 +281,9 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
               "weight of {} to {}, but it gives {}",
               time / ramp_steps * step / 1ms, time / 1ms, weight, min_weight, max_weight, actual);
       require(weight_of(*health, 2, now) == 100, cite("8b.4"),
-              "a host that was never ejected must have its full weight");
+              "host 2 was never ejected, so usable() must give it its full weight of 100, but it "
+              "gives {}",
+              weight_of(*health, 2, now));
     }
   }
 }

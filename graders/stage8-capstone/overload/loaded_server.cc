@@ -82,19 +82,26 @@ void LoadedServer::arrive(int attempt) {
 }
 
 void LoadedServer::carry_out(const Admissions& admissions) {
-  for (const auto* const list : {&admissions.start, &admissions.reject}) {
-    for (const std::uint64_t number : *list) {
-      if (undecided_.erase(number) == 1) continue;
-      grading::fail(fmt::format("the controller {} request {}, which has not arrived or was "
-                                "already started or rejected",
-                                list == &admissions.start ? "starts" : "rejects", number) +
-                    cite("8j.1"));
-    }
+  for (const std::uint64_t number : admissions.start) note_decision(number, "starts");
+  for (const std::uint64_t number : admissions.reject) {
+    note_decision(number, "rejects");
+    requests_[number - 1].is_rejected = true;
   }
 
   started_.insert(started_.end(), admissions.start.begin(), admissions.start.end());
   occupy_workers();
   if (checks_waiting_) check_waiting();
+}
+
+void LoadedServer::note_decision(std::uint64_t number, const char* verb) {
+  if (undecided_.erase(number) == 1) return;
+
+  const char* reason = "has not arrived";
+  if (number >= 1 && number <= requests_.size())
+    reason =
+        requests_[number - 1].is_rejected ? "it has already rejected" : "it has already started";
+  grading::fail(fmt::format("the controller {} request {}, which {}", verb, number, reason) +
+                cite("8j.1"));
 }
 
 void LoadedServer::check_waiting() const {
@@ -202,6 +209,7 @@ void LoadedServer::fail_with_chart(const Violation& problem, Period period) cons
   const Series all = count_by_arrival([](const Request&) { return true; });
   const Series good = count_by_arrival([&](const Request& each) { return is_served(each); });
   const Series done = count_by_arrival([](const Request& each) { return each.finish.has_value(); });
+  const Series rejected = count_by_arrival([](const Request& each) { return each.is_rejected; });
   const auto in_period = [&](const Series& series) {
     return sum(series, period.first, period.last);
   };
@@ -213,17 +221,20 @@ void LoadedServer::fail_with_chart(const Violation& problem, Period period) cons
   };
   const std::int64_t peak = std::ranges::max(shown(all));
 
-  grading::fail(problem +
-                fmt::format("\nworkers: {}; service time: {}; one column: a timeout of {} ms\n",
-                            setup_.workers, describe_speed(period), in_ms(setup_.timeout)) +
-                chart_row("offered", shown(all), peak, "") +
-                chart_row("goodput", shown(good), peak, "") +
-                chart_row("backlog", shown(backlog_), " waiting") +
-                shaded_row("", period.last - first, period.first - first, period.last - first,
-                           "rule broken") +
-                fmt::format("of {} requests there, {} were rejected and {} were finished too late",
-                            in_period(all), in_period(all) - in_period(done),
-                            in_period(done) - in_period(good)));
+  const std::int64_t forgotten = in_period(all) - in_period(done) - in_period(rejected);
+  const std::string remark =
+      forgotten == 0 ? "" : fmt::format("; {} were neither started nor rejected", forgotten);
+
+  grading::fail(
+      problem +
+      fmt::format("\nworkers: {}; service time: {}; one column: a timeout of {} ms\n",
+                  setup_.workers, describe_speed(period), in_ms(setup_.timeout)) +
+      chart_row("offered", shown(all), peak, "") + chart_row("goodput", shown(good), peak, "") +
+      chart_row("backlog", shown(backlog_), " waiting") +
+      shaded_row("", period.last - first, period.first - first, period.last - first,
+                 "rule broken") +
+      fmt::format("of {} requests there, {} were rejected and {} were finished too late{}",
+                  in_period(all), in_period(rejected), in_period(done) - in_period(good), remark));
 }
 
 }  // namespace octet::service::grader

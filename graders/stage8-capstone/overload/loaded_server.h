@@ -64,6 +64,7 @@ class LoadedServer {
   struct Request {
     Duration arrival;
     int attempt = 1;
+    bool is_rejected = false;
     std::optional<Duration> finish = {};
   };
 
@@ -75,6 +76,7 @@ class LoadedServer {
   void run_until(Duration end);
   void arrive(int attempt);
   void carry_out(const Admissions& admissions);
+  void note_decision(std::uint64_t number, const char* verb);
   void check_waiting() const;
   void occupy_workers();
   void finish(std::uint64_t number);
