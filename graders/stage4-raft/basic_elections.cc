@@ -30,6 +30,7 @@ void measure_timeouts(World& world) {
   const auto heartbeats = measure(world, cluster.servers(), leader);
   world.run_for(cluster.heartbeats(intervals));
   EXPECT_GE(heartbeats->messages, (cluster.servers().size() - 1) * (intervals - 1))
+      << about_messages(heartbeats->scope)
       << "the leader sent its 6 followers too few heartbeats during 40 heartbeat intervals"
       << cite("4a.7");
 
@@ -48,19 +49,26 @@ void measure_timeouts(World& world) {
     const Duration waited = world.now() - since[id].time;
     ASSERT_TRUE(min_wait <= waited && waited <= max_wait)
         << "expected an election after 1000 to 2000 ms, because election_timeout is 1000 ms; "
-        << name(id) << " waited " << waited / 1ms << " ms" << cite("4a.6");
+        << name(id) << " changed its term after " << waited / 1ms << " ms"
+        << about_field(id, "term") << cite("4a.6");
     if (since[id].term != first) retries[id].insert(waited);
     since[id] = {cluster.view(id).term, world.now()};
   }
 
   const auto varies = [](const auto& each) { return each.second.size() > 1; };
   EXPECT_TRUE(retries.empty() || std::ranges::any_of(retries, varies))
+      << about_field(retries.begin()->first, "term")
       << "expected a new random time for each election; every candidate always waits for the same "
          "time"
       << cite("4a.6");
 }
 
 }  // namespace
+
+Description first_leader_of(const Cluster& cluster) {
+  const NodeId leader = cluster.figure3().leaders().begin()->second;
+  return name(leader) + about_field(leader, "role");
+}
 
 void expect_one_vote_of_each_server() {
   const auto reach = [](std::size_t size, std::size_t together) {
@@ -72,8 +80,8 @@ void expect_one_vote_of_each_server() {
       world.duplicate(every_message, 0ms);
       world.run_for(20s);
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
-          << "a server became leader, although only " << together << " of " << size
-          << " servers reached each other" << cite("4a.4");
+          << first_leader_of(cluster) << " became leader, although only " << together << " of "
+          << size << " servers reached each other" << cite("4a.4");
 
       world.heal();
       cluster.wait_for_stable_leader();

@@ -32,9 +32,8 @@ void lead_twice(World& world, Duration replies_late_by) {
   // With delayed replies, we accept missing entries, because a leader is allowed to wait for the
   // first reply before sending more.
   EXPECT_TRUE(has_arrived || replies_late_by > 0s)
-      << name(two)
-      << " is still missing entries after ten heartbeats, although it is connected to the leader"
-      << cite("4b.6");
+      << name(two) << " is still missing entries after ten heartbeats, although it is connected to "
+      << name(one) << about_field(two, "log") << cite("4b.6");
 
   world.run_for(50ms);
   is_late = false;
@@ -45,7 +44,7 @@ void lead_twice(World& world, Duration replies_late_by) {
   cluster.expect_agreement();
 
   EXPECT_FALSE(cluster.has_in_log(one, last))
-      << name(one) << " still has " << quote(last)
+      << about_field(one, "log") << name(one) << " still has " << quote(last)
       << ", which the new leader did not have and should have overwritten" << cite("4b.2");
 
   // 3. `one` is re-elected and reuses the indexes, but reaches just one follower. The old
@@ -57,7 +56,8 @@ void lead_twice(World& world, Duration replies_late_by) {
   const std::string here = cluster.propose(one);
   world.run_for(std::max<Duration>(acknowledged - world.now(), 500ms));
   EXPECT_FALSE(cluster.is_committed(here))
-      << quote(here) << " is committed, although only two of five servers have it" << cite("4b.5");
+      << about_field(one, "commit_index") << quote(here) << " is committed, although " << name(one)
+      << " could send it to only one of its four followers" << cite("4b.5");
 
   cluster.connect_all();
   cluster.expect_agreement();
@@ -71,12 +71,14 @@ void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t
 
   const auto check_size = [&](const AnyStep& step) {
     if (step.cause != AnyStep::Cause::message || step.bytes.size() <= limit) return;
-    world.fail("messages are small",
-               describe("{} sent {} a message of {} bytes, but max_bytes = {} leaves room for only "
-                        "{} of {} bytes, or {} bytes with overhead",
-                        name(step.from), name(step.id), step.bytes.size(), max_bytes,
-                        count_of(commands, "command"), size, limit) +
-                   cite("4b.7"));
+    const Violation violation =
+        describe(
+            "{} sent {} a message of {} bytes, but max_bytes = {} leaves room for only "
+            "{} of {} bytes, or {} bytes with overhead",
+            name(step.from), name(step.id), step.bytes.size(), max_bytes,
+            count_of(commands, "command"), size, limit) +
+        cite("4b.7");
+    world.fail("messages are small", violation + witnessed_by({world.latest_step()}));
   };
 
   Cluster cluster(world, /*size=*/3, with_max_bytes(max_bytes), /*spares=*/0,
@@ -100,6 +102,7 @@ void catch_up_in_small_messages(World& world, std::size_t max_bytes, std::size_t
   cluster.connect_all();
   cluster.expect_agreement();
   EXPECT_GE(traffic->bytes, 2 * size * static_cast<std::size_t>(count))
+      << about_messages(traffic->scope)
       << "the servers sent too few bytes to have copied every command to both followers"
       << cite("4b.6");
 }
@@ -128,6 +131,7 @@ void expect_duplicates_to_cause_nothing() {
     // Slow messages can cause an election, in which a leader may lose two rounds of proposals.
     constexpr std::size_t min_committed = 15;
     EXPECT_GE(cluster.committed().size(), min_committed)
+        << cluster.about_replication({})
         << "too few of 25 commands are committed, although no message was lost" << cite("4b.6");
   });
 }
@@ -154,13 +158,18 @@ void expect_followers_to_refuse_proposals() {
       world.run_for(cluster.heartbeats(20));
       const auto refused = refusals(world, id);
       EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
-          << "a proposal at " << name(id)
-          << ", which does not lead, must be either rejected once or committed"
-          << cite("4b.8").as(FailureKind::progress);
+          << "a proposal at a follower, " << name(id)
+          << ", must be either rejected once or committed, but "
+          << fate_of(cluster, command, refused.size()) << cite("4b.8").as(FailureKind::progress);
     }
 
     cluster.expect_agreement();
   });
+}
+
+Description fate_of(const Cluster& cluster, const std::string& command, std::size_t rejections) {
+  return describe("{} was rejected {} and is {}", in_quotes(command), count_of(rejections, "time"),
+                  cluster.is_committed(command) ? "committed" : "not committed");
 }
 
 std::vector<NotLeader> refusals(const World& world, NodeId id) {

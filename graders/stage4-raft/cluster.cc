@@ -4,6 +4,7 @@
 #include <array>
 
 #include "graders/stage4-raft/watched_node.h"
+#include "runtime/codec/json.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
 
@@ -76,6 +77,10 @@ bool Cluster::has_caught_up(NodeId id) const {
   return committed_at(id) == committed().size() && end_of_log(id) == end_of_log(servers_.front());
 }
 
+std::string Cluster::path_of(const std::string& field) const {
+  return field == "last_index" ? "log" : field;
+}
+
 bool Cluster::has_in_log(NodeId id, const std::string& command) const {
   const View now = view(id);
   return octet::contains(now.log, command, &Entry::command);
@@ -90,8 +95,8 @@ void Cluster::wait_until_in_log(const std::string& command, NodeId id, Duration 
   if (world_.run_until([&] { return has_in_log(id, command); }, within)) return;
   grading::fail(
       about_replication({id}) +
-      describe("{} is missing {}, although it is connected to a leader that has this entry",
-               name(id), in_quotes(command)) +
+      describe("the log of {} still lacks {} after {}, although it was proposed to a leader",
+               name(id), in_quotes(command), codec::duration_text(within)) +
       cite("4b.6").see("§5.3"));
 }
 

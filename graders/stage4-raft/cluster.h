@@ -50,6 +50,7 @@ class Cluster : public LogCluster {
   bool holds(NodeId id, const Committed& committed) const override;
   /// Additionally requires all logs to have the same length.
   bool has_caught_up(NodeId id) const override;
+  std::string path_of(const std::string& field) const override;
 
   Config config_;
   Figure3Checker figure3_;

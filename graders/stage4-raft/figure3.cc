@@ -16,31 +16,12 @@ std::size_t common_length(std::span<const Entry> one, std::span<const Entry> oth
   return static_cast<std::size_t>(differ.in1 - one.begin());
 }
 
-Violation lost_on_disk(NodeId id, const Committed& committed) {
-  return describe(
-             "{} restarted without {}, which is committed, and now fewer than a majority of the "
-             "servers have it",
-             name(id), entry_at(committed)) +
-         cite("4c.1", "4c.3").see("Figure 2");
-}
-
-/// Detects reports that count entries from 0. The first command then has index 0, or the index of a
-/// leader's empty entry.
-Violation check_first_index(NodeId id, const View& view, const std::vector<Committed>& committed) {
-  if (committed.empty()) return "";
-  const Committed& first = committed.front();
-
-  if (first.index == Index{0}) {
-    return describe("{} is reported as committed, but no log starts below index 1",
-                    entry_at(first)) +
-           cite("4b.4");
-  }
-
-  const bool is_in_log = first.index >= view.first && Figure3Checker::has(view, first);
-  if (!is_in_log || !view.log[first.index - view.first].command.empty()) return "";
-  return describe("{} is reported as committed, but {} has an empty entry at that index",
-                  entry_at(first), name(id)) +
-         cite("4b.4");
+/// Says where two commands differ, if they look the same once to_string() has shortened them.
+std::string hidden_difference(const Entry& one, const Entry& other) {
+  if (to_string(one) != to_string(other)) return "";
+  const auto differ = std::ranges::mismatch(one.command, other.command).in1;
+  return ", which differ after " +
+         count_of(static_cast<std::size_t>(differ - one.command.begin()), "byte");
 }
 
 }  // namespace
@@ -86,7 +67,7 @@ Violation Figure3Checker::check_node(NodeId id) {
   if (violation.empty()) violation = check_truncation(id, known, now, common_prefix);
   if (violation.empty()) violation = check_commit_index(id, known, now);
   if (violation.empty()) violation = check_leader(id, now);
-  if (violation.empty()) violation = check_first_index(id, now, agreement_.committed());
+  if (violation.empty()) violation = check_first_index(id, now);
   if (!violation.empty()) return violation;
 
   const bool has_restarted = known.is_new;
@@ -101,8 +82,7 @@ Violation Figure3Checker::check_node(NodeId id) {
 
   violation = check_log_matching(id, now, common_prefix);
   if (violation.empty() || !has_restarted) return violation;
-  return name(id) + " restarted with a log that it never had" + cite("4c.2", "4c.3") + ": " +
-         violation;
+  return name(id) + " restarted with an impossible log" + cite("4c.2", "4c.3") + ": " + violation;
 }
 
 void Figure3Checker::update(Observed& known, const View& view, std::size_t common_prefix) {
@@ -118,14 +98,49 @@ void Figure3Checker::update(Observed& known, const View& view, std::size_t commo
   std::ranges::copy(view.log.subspan(common_prefix), std::back_inserter(known.log));
 }
 
+Violation Figure3Checker::lost_on_disk(NodeId id, const Committed& committed) const {
+  return along_with(
+      agreement_.commit_of(committed).step,
+      about_entry(id, committed.index) +
+          describe(
+              "{} restarted without {}, which is committed, and now fewer than a majority of the "
+              "servers have it",
+              name(id), entry_at(committed)) +
+          cite("4c.1", "4c.3").see("Figure 2"));
+}
+
+/// Detects reports that count entries from 0. The first command then has index 0, or the index of a
+/// leader's empty entry.
+Violation Figure3Checker::check_first_index(NodeId id, const View& now) const {
+  if (agreement_.committed().empty()) return "";
+  const Committed& first = agreement_.committed().front();
+
+  if (first.index == Index{0}) {
+    return describe("{} is reported as committed, but no log starts below index 1",
+                    entry_at(first)) +
+           cite("4b.4") + witnessed_by({agreement_.commit_of(first).step});
+  }
+
+  const bool is_in_log = first.index >= now.first && has(now, first);
+  if (!is_in_log || !now.log[first.index - now.first].command.empty()) return "";
+  return along_with(
+      agreement_.commit_of(first).step,
+      about_entry(id, first.index) +
+          describe("{} is reported as committed, but {} has an empty entry at that index",
+                   entry_at(first), name(id)) +
+          cite("4b.4"));
+}
+
 Violation Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
   if (!known.is_new && now.term < known.term) {
-    return describe("terms never decrease, but {} went back from term {} to term {}", name(id),
+    return about_field(id, "term") +
+           describe("terms never decrease, but {} went back from term {} to term {}", name(id),
                     number(known.term), number(now.term)) +
            cite("4a.2").see("§5.1");
   }
   if (!now.log.empty() && now.log.back().term > now.term) {
-    return describe("{} is in term {}, but its last log entry is of the later term {}", name(id),
+    return about_field(id, "term") + about_entry(id, now.first + now.log.size() - 1) +
+           describe("{} is in term {}, but its last log entry is of the later term {}", name(id),
                     number(now.term), number(now.log.back().term)) +
            cite("4a.2").see("§5.1");
   }
@@ -135,12 +150,14 @@ Violation Figure3Checker::check_term(NodeId id, const Observed& known, const Vie
 Violation Figure3Checker::check_commit_index(NodeId id, const Observed& known,
                                              const View& now) const {
   if (!known.is_new && now.commit_index < known.commit_index) {
-    return describe("the commit index never decreases, but that of {} went back from {} to {}",
+    return about_field(id, "commit_index") +
+           describe("the commit index never decreases, but that of {} went back from {} to {}",
                     name(id), number(known.commit_index), number(now.commit_index)) +
            cite("4b.5").see("Figure 2");
   }
   if (now.commit_index >= now.first + now.log.size()) {
-    return describe("the commit index of {} is {}, which is past the end of its log", name(id),
+    return about_field(id, "commit_index") + about_field(id, "log") +
+           describe("the commit index of {} is {}, which is past the end of its log", name(id),
                     number(now.commit_index)) +
            cite("4b.5");
   }
@@ -152,18 +169,21 @@ Violation Figure3Checker::check_truncation(NodeId id, const Observed& known, con
   if (known.is_new || known.first != now.first) return "";
   if (common_prefix == known.log.size()) return check_term_order(id, now, common_prefix);
 
-  const Description entry = describe("{} at index {}", to_string(known.log[common_prefix]),
-                                     number(known.first + common_prefix));
-  if (known.first + common_prefix <= known.commit_index) {
-    return describe("{} removed {} from its log, although it knew that the entry is committed",
-                    name(id), entry) +
-           cite("4b.2").see("§5.4");
+  const Index index = known.first + common_prefix;
+  const auto entry = [&] {
+    return about_entry(id, index) +
+           describe("{} at index {}", to_string(known.log[common_prefix]), number(index));
+  };
+  if (index <= known.commit_index) {
+    return describe("{} removed {} from its log, although its commit index was {}", name(id),
+                    entry(), number(known.commit_index)) +
+           about_field(id, "commit_index") + cite("4b.2").see("§5.4");
   }
 
   const bool has_led = known.role == Role::leader && now.role == Role::leader;
   if (has_led && known.term == now.term) {
     return describe("{} leads in term {} and removed {} from its own log", name(id),
-                    number(now.term), entry) +
+                    number(now.term), entry()) +
            cite("4b.1").see("Leader Append-Only, §5.3");
   }
   return check_term_order(id, now, common_prefix);
@@ -174,7 +194,8 @@ Violation Figure3Checker::check_truncation(NodeId id, const Observed& known, con
 Violation Figure3Checker::check_term_order(NodeId id, const View& now, std::size_t from) const {
   for (std::size_t at = std::max<std::size_t>(from, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].term <= now.log[at].term) continue;
-    return describe(
+    return about_entry(id, now.first + at) + about_entry(id, now.first + at - 1) +
+           describe(
                "terms never decrease along a log, but {} has {} at index {} after an entry of term "
                "{}",
                name(id), to_string(now.log[at]), number(now.first + at),
@@ -202,18 +223,17 @@ Violation Figure3Checker::check_leader(NodeId id, const View& now) {
   if (!missing) return check_voters(id, now);
 
   const AgreementChecker::Commit& commit = agreement_.commit_of(*missing);
-  return along_with(
-      commit.step,
-      describe(
-          "{} leads in term {}, but its log lacks {}, which {} reported as committed in term {}",
-          name(id), number(now.term), entry_at(*missing), name(commit.by), number(commit.term)) +
-          cite("4b.3").see("Leader Completeness, §5.4"));
+  return along_with(commit.step, about_entry(id, missing->index) +
+                                     describe("{} leads in term {}, but its log lacks {}, which {} "
+                                              "reported as committed in term {}",
+                                              name(id), number(now.term), entry_at(*missing),
+                                              name(commit.by), number(commit.term)) +
+                                     cite("4b.3").see("Leader Completeness, §5.4"));
 }
 
 /// Names an earlier event as a witness of the violation, in addition to the current one.
 Violation Figure3Checker::along_with(std::uint64_t earlier_step, Violation violation) const {
-  if (earlier_step > 0) violation.witnesses = {earlier_step, world_.latest_step()};
-  return violation;
+  return std::move(violation) + witnessed_by({earlier_step, world_.latest_step()});
 }
 
 /// Checks that a new leader and the servers that it has heard from in its term form a majority. We
@@ -223,7 +243,8 @@ Violation Figure3Checker::check_voters(NodeId id, const View& now) const {
   const std::size_t others =
       known.term == now.term ? known.senders.size() - known.senders.count(id) : 0;
   if (others + 1 >= min_votes_ || !agreement_.has_fixed_members()) return "";
-  return describe(
+  return about_field(id, "role") + about_field(id, "term") +
+         describe(
              "{} became leader of term {} after hearing from only {}, which is too few for a "
              "majority",
              name(id), number(now.term), count_of(others, "other server")) +
@@ -247,16 +268,17 @@ Violation Figure3Checker::check_log_matching(NodeId id, const View& now,
     if (seen.entry == entry && (!before || before == seen.before)) continue;
 
     if (seen.entry != entry) {
-      const auto differ = std::ranges::mismatch(entry.command, seen.entry.command).in1;
-      return describe(
-                 "entries with the same index and term must be equal, but at index {}, {} has {} "
-                 "and {} has {}, which differ after {}",
+      return about_entry(id, index) + about_entry(seen.at, index) +
+             describe(
+                 "entries with the same index and term must be equal, but at index {}, {} had {} "
+                 "and {} has {}{}",
                  number(index), name(seen.at), to_string(seen.entry), name(id), to_string(entry),
-                 count_of(static_cast<std::size_t>(differ - entry.command.begin()), "byte")) +
+                 hidden_difference(entry, seen.entry)) +
              cite("4b.2").see("Log Matching, §5.3");
     }
 
-    return describe(
+    return about_entry(id, index) + about_entry(id, index - 1) + about_entry(seen.at, index - 1) +
+           describe(
                "{} has an entry of term {} at index {}, where {} had one of term {}; the two logs "
                "must match there, because both have {} at index {}",
                name(id), number(*before), number(index - 1),

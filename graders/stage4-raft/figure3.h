@@ -73,6 +73,8 @@ class Figure3Checker {
   Violation check_leader(NodeId id, const View& now);
   Violation check_voters(NodeId id, const View& now) const;
   Violation check_log_matching(NodeId id, const View& now, std::size_t common_prefix);
+  Violation check_first_index(NodeId id, const View& now) const;
+  Violation lost_on_disk(NodeId id, const Committed& committed) const;
 
   Violation along_with(std::uint64_t earlier_step, Violation violation) const;
   std::optional<Term> committed_term_at(Index index) const;

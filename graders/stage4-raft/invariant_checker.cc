@@ -41,8 +41,10 @@ void InvariantChecker::observe(const Step& seen) {
   }
 
   check_vote_lasts(step);
+  check_new_leader(step);
   check_election(step);
-  check_log(step);
+  check_removal(step);
+  check_commit(step);
   for (const Output& output : step.outputs<Output>()) check_output(step, output);
 
   // If the server dropped its vote, stop expecting that vote to survive a restart. Reporting the
@@ -80,6 +82,7 @@ InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
   const Term last_term = view.log.empty() ? Term{} : view.log.back().term;
   Server& server = servers_[seen.id];
   Change step{seen, server, {view.role, view.term, view.voted_for, {last_term, view.log.size()}}};
+  step.event = world_.trace().size();  // the handler's effects haven't been recorded yet
 
   server.active_time += std::min(step.now - server.last, config_.heartbeat_interval);
 
@@ -181,6 +184,7 @@ void InvariantChecker::note_message(const Change& step) {
   const bool is_heartbeat = message.is_request && (only_replicates_ || step.sends > 0);
   if (!is_heartbeat || message.sender.term != step.after.term) return;
   role_state.leader_contact = step.now;
+  server.contact_event = step.event;
   role_state.vote_requests.clear();
   server.lease_until = step.now + min_timeout();
   server.lease_term = step.after.term;
@@ -243,20 +247,32 @@ void InvariantChecker::note_hard_state(const Change& step) {
   exposed.entries = std::min(exposed.entries, step.kept);
   server.durable.entries = std::min(server.durable.entries, step.kept);
 
+  const auto expose_entries = [&](std::size_t count) {
+    if (count <= exposed.entries) return;
+    exposed.entries = count;
+    exposed.entries_event = step.event;
+    exposed.has_led = step.after.role == Role::leader;
+  };
+
   const bool commits = step.committed > server.committed;
   // The leader's own copy has to be durable unless the followers alone form a majority.
-  if (commits && step.after.role == Role::leader && 2 * copies(step) <= config_.servers.size()) {
-    exposed.entries = std::max(exposed.entries, step.committed);
-  }
+  if (commits && step.after.role == Role::leader && 2 * copies(step) <= config_.servers.size())
+    expose_entries(step.committed);
 
   if (step.sends == 0) return;
-  if (step.after.term > exposed.term)
-    exposed = {.term = step.after.term, .entries = exposed.entries};
-  if (step.campaigns || step.votes) exposed.vote = step.after.vote;
+  if (step.after.term > exposed.term) {
+    exposed.term = step.after.term;
+    exposed.term_event = step.event;
+    exposed.vote.reset();
+  }
+  if (step.campaigns || step.votes) {
+    exposed.vote = step.after.vote;
+    exposed.vote_event = step.event;
+  }
 
   if (step.after.role != Role::follower || !step.is_from_leader()) return;
-  if (commits) exposed.entries = std::max(exposed.entries, step.committed);
-  if (step.view.log.size() > step.kept) exposed.entries = step.view.log.size();
+  if (commits) expose_entries(step.committed);
+  if (step.view.log.size() > step.kept) expose_entries(step.view.log.size());
 }
 
 /// Returns how many other servers store the entry at this server's commit index.
@@ -273,6 +289,10 @@ void InvariantChecker::note_state(const Change& step) {
   if (step.is_from_leader() || step.after != server.state) server.quiet_since = step.now;
   if (step.is_from_leader() || server.state.role == Role::leader) server.leader_seen_at = step.now;
   if (server.state.role == Role::leader) server.active_time_as_leader = server.active_time;
+
+  if (step.after.role != server.state.role) server.role_event = step.event;
+  if (step.after.vote != server.state.vote || step.after.term != server.state.term)
+    server.vote_event = step.event;
 
   server.state = step.after;
   server.last = step.now;

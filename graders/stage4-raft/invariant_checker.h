@@ -87,6 +87,12 @@ class InvariantChecker {
     Term term{};
     std::optional<NodeId> vote = {};
     std::size_t entries = 0;
+
+    // The trace's events in which the server revealed each of them.
+    std::uint64_t term_event = 0;
+    std::uint64_t vote_event = 0;
+    std::uint64_t entries_event = 0;
+    bool has_led = false;  // it revealed the entries by committing them as leader
   };
 
   /// Observations that we reset when a server changes terms, or gains or loses leadership.
@@ -134,12 +140,18 @@ class InvariantChecker {
     /// Pending reads by number. For each read, we store when it arrived and the highest term that
     /// had a leader by then.
     std::map<std::uint64_t, std::pair<Timestamp, Term>> reads = {};
+
+    // The trace's events for the latest changes of role and vote, and for the leader's request.
+    std::uint64_t role_event = 0;
+    std::uint64_t vote_event = 0;
+    std::uint64_t contact_event = 0;
   };
 
   /// One step together with the changes it made, where `server` holds the state before the step.
   struct Change : Step {
     Server& server;
     State after;
+    std::uint64_t event = 0;     // number in the trace, or 0
     Message* message = nullptr;  // message being handled, if any
     std::size_t kept = 0;        // length of the log prefix that survived the step
     std::size_t committed = 0;
@@ -161,18 +173,26 @@ class InvariantChecker {
 
   void check_restart(const Change& step);
   void check_crash_points(const Change& step, HardState before);
-  void check_recovery(const Change& step, const HardState& promised);
+  void check_recovery(const Change& step, const HardState& promised, const char* when);
   void check_terms(const Change& step);
   void check_votes(const Change& step);
   void check_vote_lasts(const Change& step);
+  void check_new_leader(const Change& step);
   void check_election(const Change& step);
-  void check_log(const Change& step);
+  void check_removal(const Change& step);
+  void check_commit(const Change& step);
   void check_input(const Change& step);
   void check_output(const Change& step, const Output& output);
   void check_timers(const Change& step);
 
-  /// Fails the run, saying what the `rule` demands and what the server does `instead`.
-  void report(const Step& step, const Violation& rule, const Description& instead);
+  /// Fails the run, saying what the `rule` demands and what we have seen the server do `instead`.
+  /// `earlier` is an event at the same server that is part of the evidence.
+  void report(const Change& step, const Violation& rule, const Description& instead,
+              std::uint64_t earlier = 0);
+  static Description describe_change(const Change& step);
+  static Description describe_vote(const Change& step);
+  static std::string describe_promise(const HardState& promised);
+
   bool checks(ExtraRule rule) const { return extra_.contains(rule); }
   bool is_majority(std::size_t others) const { return 2 * (others + 1) > config_.servers.size(); }
   bool is_pre_vote_without_leader(const Change& step) const;

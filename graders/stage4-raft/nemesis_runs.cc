@@ -180,12 +180,16 @@ void expect_the_log_to_spread(World& world, Cluster& cluster, const std::vector<
 
   std::vector<NodeId> behind = healthy;
   std::erase_if(behind, has_all);
-  grading::fail(cluster.about_replication(behind) +
-                describe("{} leads a connected majority ({}), but has not replicated and committed "
-                         "its log up to index {}",
-                         name(leader), names({healthy.begin(), healthy.end()}),
-                         number(before.last_index)) +
-                cite("4b.6"));
+  const Description instead =
+      behind.empty()
+          ? describe("its commit index is {}", number(cluster.status(leader).commit_index))
+          : describe("the log of {} ends at index {}", name(behind.front()),
+                     number(cluster.status(behind.front()).last_index));
+  grading::fail(
+      cluster.about_replication(behind) +
+      describe("expected the leader, {}, to replicate and commit its log up to index {}, but {}",
+               name(leader), number(before.last_index), instead) +
+      cite("4b.6"));
 }
 
 /// Gives the current leader time to copy a long log, even if it sends one entry per heartbeat.

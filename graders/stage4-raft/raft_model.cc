@@ -17,6 +17,17 @@ namespace {
 
 using model_checker::Snapshot;
 
+/// Points to the votes that other servers currently show for this one.
+Description about_voters_of(const Snapshot& at, NodeId leader) {
+  Description votes;
+  for (const NodeId id : at.nodes()) {
+    const View* const view = at.view<View>(id);
+    if (id != leader && view != nullptr && view->voted_for == leader)
+      votes += about_field(id, "voted_for");
+  }
+  return votes;
+}
+
 Violation check_election_safety(const Snapshot& at) {
   std::map<Term, NodeId> leaders;
   for (const NodeId id : at.nodes()) {
@@ -24,7 +35,8 @@ Violation check_election_safety(const Snapshot& at) {
     if (view == nullptr || view->role != Role::leader) continue;
     const auto [leader, is_new] = leaders.emplace(view->term, id);
     if (is_new) continue;
-    return describe("{} and {} both lead in term {}", name(leader->second), name(id),
+    return about_voters_of(at, id) + about_field(leader->second, "role") + about_field(id, "role") +
+           describe("{} and {} both lead in term {}", name(leader->second), name(id),
                     number(view->term)) +
            cite("4a.1").see("Election Safety, §5.2");
   }
@@ -40,7 +52,8 @@ Violation check_state_machine_safety(const Snapshot& at) {
       const auto [known, is_new] = applied.try_emplace(committed->index, id, *committed);
       const auto& [other, same] = known->second;
       if (is_new || same == *committed) continue;
-      return describe("{} applies {} at index {}, and {} {}", name(other),
+      return about_entry(other, same.index) + about_entry(id, same.index) +
+             describe("{} applies {} at index {}, and {} {}", name(other),
                       to_string({same.term, same.command}), number(same.index), name(id),
                       to_string({committed->term, committed->command})) +
              cite("4b.4").see("State Machine Safety, §5.4");
@@ -122,8 +135,9 @@ Violation leader_without_quorum(const Snapshot& at) {
     const auto are_in_it = std::ranges::count_if(
         at.nodes(), [&](NodeId id) { return !at.is_up(id) || at.view<View>(id)->term >= term; });
     if (static_cast<std::size_t>(are_in_it) > at.nodes().size() / 2) continue;
-    return describe("{} leads in term {}, which only {} of {} servers have reached", name(leader),
-                    number(term), are_in_it, at.nodes().size()) +
+    return about_field(leader, "role") + about_field(leader, "term") +
+           describe("{} leads in term {}, which at most {} of {} servers have reached",
+                    name(leader), number(term), are_in_it, at.nodes().size()) +
            cite("4a.4").see("§5.2");
   }
   return "";
@@ -138,7 +152,11 @@ Violation committed_without_quorum(const Snapshot& at) {
         return !at.is_up(holder) || holds_entry(*at.view<View>(holder), *committed);
       });
       if (static_cast<std::size_t>(copies) > at.nodes().size() / 2) continue;
-      return describe("{} has committed {}, which is now on only {} of {} servers", name(id),
+
+      Description evidence = about_field(id, "commit_index");
+      for (const NodeId holder : at.nodes()) evidence += about_entry(holder, committed->index);
+      return evidence +
+             describe("{} has committed {}, which is now on at most {} of {} servers", name(id),
                       entry_at(*committed), copies, at.nodes().size()) +
              cite("4b.3", "4b.5");
     }

@@ -7,16 +7,20 @@
 #include <utility>
 
 #include "graders/harness/world/about.h"
+#include "runtime/codec/json.h"
 
 namespace octet::raft::grader {
 namespace {
 
 std::shared_ptr<Traffic> measure_matching(
-    World& world, const std::function<bool(const sim::SentMessage&)>& counts) {
+    World& world, const std::vector<NodeId>& receivers, std::optional<NodeId> sender,
+    const std::function<bool(const sim::SentMessage&)>& counts) {
   struct Measurement : Traffic {
     sim::Observation observation;
   };
   const auto measurement = std::make_shared<Measurement>();
+  measurement->scope = {.from = sender, .since = world.now()};
+  if (receivers.size() == 1) measurement->scope.to = receivers.front();
 
   measurement->observation =
       world.observe([counts, traffic = measurement.get()](const sim::SentMessage& sent) {
@@ -71,18 +75,27 @@ std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId
   return leader;
 }
 
-Violation with_roles(const Violation& failure, const World& world, const std::vector<NodeId>& among,
-                     const std::function<Status(NodeId)>& status) {
+Violation no_leader(const World& world, const std::vector<NodeId>& among,
+                    const std::function<Status(NodeId)>& status, const std::string& role_path,
+                    Duration within, const Citation& rule) {
+  const Violation expected =
+      fmt::format("expected a leader in the latest term within {}", codec::duration_text(within)) +
+      rule;
+
   std::vector<NodeId> running = among;
   std::erase_if(running, [&](NodeId id) { return !world.is_up(id); });
-  if (running.empty()) return failure;
+  if (running.empty()) return expected + ", but no server is up";
 
   std::map<std::pair<Term, Role>, std::set<NodeId>> groups;
   for (const NodeId id : running) groups[{status(id).term, status(id).role}].insert(id);
   Description roles;
   for (const auto& [standing, ids] : groups) {
-    roles += roles.empty() ? "\n  at the end, " : "; ";
+    roles += roles.empty() ? ", but " : "; ";
     roles += describe_role(ids, standing.second, standing.first);
+  }
+  if (const std::vector<NodeId> down = without(among, running); !down.empty()) {
+    roles += describe("; {} {} down", names({down.begin(), down.end()}),
+                      down.size() == 1 ? "is" : "are");
   }
 
   const NodeId subject = std::ranges::max(running, {}, [&](NodeId id) {
@@ -90,7 +103,8 @@ Violation with_roles(const Violation& failure, const World& world, const std::ve
     return std::tuple(now.role == Role::leader, now.role == Role::candidate, now.term);
   });
   const NodeId farthest_behind = *groups.begin()->second.begin();
-  return grading::about({subject, farthest_behind}) + failure + roles;
+  return grading::about({subject, farthest_behind}) + about_field(subject, role_path) + expected +
+         roles;
 }
 
 bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& servers,
@@ -104,14 +118,14 @@ bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& se
 
 std::shared_ptr<Traffic> measure(World& world, const std::vector<NodeId>& receivers,
                                  std::optional<NodeId> sender) {
-  return measure_matching(world, [=](const sim::SentMessage& sent) {
+  return measure_matching(world, receivers, sender, [=](const sim::SentMessage& sent) {
     return !sent.is_lost && contains(receivers, sent.to) && sent.from == sender.value_or(sent.from);
   });
 }
 
 std::shared_ptr<Traffic> measure_including_lost(World& world,
                                                 const std::vector<NodeId>& receivers) {
-  return measure_matching(world,
+  return measure_matching(world, receivers, /*sender=*/{},
                           [=](const Envelope& sent) { return contains(receivers, sent.to); });
 }
 

@@ -64,10 +64,12 @@ bool contains(const std::vector<NodeId>& servers, NodeId id);
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
                                     const std::function<Status(NodeId)>& status);
 
-/// Completes the `failure` after latest_leader() has found no leader, by listing the servers' roles
-/// and terms. The report will follow a stale leader, or else a candidate of the latest term.
-Violation with_roles(const Violation& failure, const World& world, const std::vector<NodeId>& among,
-                     const std::function<Status(NodeId)>& status);
+/// Describes a failure after latest_leader() has found no leader `within` this time, by listing the
+/// servers' roles and terms. The report will follow a stale leader, or else a candidate of the
+/// latest term. `role_path` says where a View has the role.
+Violation no_leader(const World& world, const std::vector<NodeId>& among,
+                    const std::function<Status(NodeId)>& status, const std::string& role_path,
+                    Duration within, const Citation& rule);
 
 /// Returns whether a diskless protocol can tolerate crashing `id` now. The servers that keep their
 /// state must still be a majority, and the record that `id` wrote at startup must be on disk.
@@ -78,7 +80,8 @@ bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& se
 struct Traffic {
   std::uint64_t messages = 0;
   std::uint64_t bytes = 0;
-  std::uint64_t largest = 0;  // bytes of the largest message
+  std::uint64_t largest = 0;     // bytes of the largest message
+  Mentions::Traffic scope = {};  // for about_messages()
 };
 
 /// Counts messages to `receivers`, optionally from one `sender`, until the result is destroyed.

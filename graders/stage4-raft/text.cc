@@ -50,4 +50,8 @@ Description entry_at(const Committed& committed) {
                   number(committed.index));
 }
 
+Description about_entry(NodeId id, Index index) {
+  return about_field(id, fmt::format("log[{}]", number(index)));
+}
+
 }  // namespace octet::raft::grader

@@ -4,11 +4,17 @@
 #include <set>
 #include <string>
 
+#include "graders/harness/world/about.h"
+#include "graders/harness/world/witnesses.h"
 #include "runtime/describe.h"
 #include "stage4-raft/api/raft.h"
 
-/// Formatting of servers, terms and entries for failure messages.
+/// Formatting of servers, terms and entries for failure messages, and the evidence behind them.
 namespace octet::raft::grader {
+
+using grading::about_field;
+using grading::about_messages;
+using grading::witnessed_by;
 
 inline std::uint64_t number(Term term) {
   return static_cast<std::uint64_t>(term);
@@ -37,5 +43,8 @@ Description to_string(const Entry& entry);
 
 /// Formats a committed entry as, for example, `"x" of term 3 at index 7`.
 Description entry_at(const Committed& committed);
+
+/// Like about_field(), for one entry of View::log.
+Description about_entry(NodeId id, Index index);
 
 }  // namespace octet::raft::grader

@@ -32,19 +32,22 @@ Recovered recovered_from(const View& view) {
 }
 
 /// Describes what has vanished from the disk although the running server still has it, if anything.
-Description lost_between(const Recovered& before, const Recovered& now, const View& running) {
-  if (now.term < std::min(before.term, running.term)) return "its term";
+Description lost_between(NodeId id, const Recovered& before, const Recovered& now,
+                         const View& running) {
+  if (now.term < std::min(before.term, running.term))
+    return about_field(id, "term") + describe("its term {}", number(before.term));
 
   const bool owes_vote =
       before.vote && before.term == running.term && before.vote == running.voted_for;
   if (owes_vote && now.term == before.term && now.vote != before.vote)
-    return describe("its vote for {} in term {}", name(*before.vote), number(before.term));
+    return about_field(id, "voted_for") +
+           describe("its vote for {} in term {}", name(*before.vote), number(before.term));
 
   if (now.end >= before.end) return "";
   const Committed last{
       .index = before.end - 1, .term = before.last_term.value_or(Term{}), .command = {}};
   if (before.last_term && !Figure3Checker::has(running, last)) return "";  // it was replaced
-  return describe("the entry at index {}", number(last.index));
+  return about_entry(id, last.index) + describe("the entry at index {}", number(last.index));
 }
 
 /// Returns the length of each padding in a message, ignoring short ones, which can be accidental.
@@ -80,10 +83,11 @@ std::size_t commit_burst(World& world, Cluster& cluster, grading::DrawnWorkload&
   const auto committed = [&] { return cluster.committed_at(leader) - before; };
   const Duration limit = cluster.heartbeats(heartbeats_per_command * static_cast<int>(count));
   if (world.run_until([&] { return committed() >= count; }, limit)) return bytes;
-  grading::fail(
-      describe("{} leads, and all faults have ended, but it reports only {} of {} new commands",
-               name(leader), committed(), count) +
-      cite("4b.6", "4b.8"));
+  grading::fail(cluster.about_replication({leader}) +
+                describe("{} reports only {} of the {} commands that were proposed to it as leader "
+                         "after all faults had ended",
+                         name(leader), committed(), count) +
+                cite("4b.6", "4b.8"));
 }
 
 void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
@@ -97,8 +101,8 @@ void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
   for (int i = 0; i < 2 * heartbeats_per_command && !is_answered(); ++i) {
     world.run_for(cluster.heartbeats(1));
   }
-  EXPECT_TRUE(is_answered()) << "a proposal at " << name(at)
-                             << " must be either rejected or committed"
+  EXPECT_TRUE(is_answered()) << in_quotes(command) << " was proposed at " << name(at)
+                             << ", but has been neither rejected nor committed"
                              << cite("4b.8").as(FailureKind::progress);
 }
 
@@ -139,7 +143,8 @@ void check_recovery_throughout(World& world, const Cluster& cluster, const Citat
                    NodeId id, const AnyNode& shadow) mutable -> Violation {
     const Recovered now = recovered_from(std::any_cast<View>(shadow.view()));
 
-    const Description lost = lost_between(std::exchange(latest[id], now), now, cluster.view(id));
+    const Description lost =
+        lost_between(id, std::exchange(latest[id], now), now, cluster.view(id));
     if (lost.empty()) return "";
     return describe("if {} crashed now, it would restart without {}, which was on its disk earlier",
                     name(id), lost) +
@@ -155,10 +160,12 @@ sim::Observation check_message_sizes(World& world, const Cluster& cluster) {
     std::size_t bytes = 0;
     for (const std::size_t length : paddings) bytes += length;
     if (paddings.size() < 2 || bytes <= max_bytes) return;
+
+    const std::uint64_t send_event = world.trace().size();
     world.fail("messages are small", describe("{} sends {} several commands with at least {} bytes "
                                               "in one message, but max_bytes is {}",
                                               name(sent.from), name(sent.to), bytes, max_bytes) +
-                                         cite("4b.7"));
+                                         cite("4b.7") + witnessed_by({send_event}));
   });
 }
 
@@ -174,20 +181,20 @@ void expect_a_quiet_cluster(World& world, Cluster& cluster) {
   world.run_for(cluster.heartbeats(intervals));
 
   EXPECT_TRUE(cluster.status(leader).role == Role::leader && cluster.status(leader).term == term)
-      << name(leader) << " must remain the leader of term " << number(term)
-      << ", because all faults have ended" << cite("4a.7");
+      << about_field(leader, "role") << name(leader) << " no longer leads term " << number(term)
+      << ", although all faults have ended" << cite("4a.7");
   EXPECT_GE(requests->messages, followers.size() * (intervals - max_missed_intervals))
-      << name(leader) << " sent too few heartbeats during " << intervals << " intervals"
-      << cite("4a.7");
+      << about_messages(requests->scope) << name(leader) << " sent too few heartbeats during "
+      << intervals << " intervals" << cite("4a.7");
 
   if (cluster.committed().empty()) return;
   EXPECT_LE(traffic->messages,
             max_messages_per_exchange * cluster.servers().size() * (intervals + 1))
-      << "idle servers sent too many messages in " << intervals << " heartbeat intervals"
-      << cite("4b.7");
+      << about_messages(traffic->scope) << "idle servers sent too many messages in " << intervals
+      << " heartbeat intervals" << cite("4b.7");
   EXPECT_LE(traffic->bytes, overhead * traffic->messages)
-      << "too many bytes in " << traffic->messages << " messages between idle servers"
-      << cite("4b.7");
+      << about_messages(traffic->scope) << "too many bytes in " << traffic->messages
+      << " messages between idle servers" << cite("4b.7");
 }
 
 void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWorkload& workload) {
@@ -207,7 +214,8 @@ void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWor
   // With so few commands, we allow twice what 4b.7 allows on average.
   const std::uint64_t max_command_bytes = 2 * max_traffic_factor * servers * bytes;
   EXPECT_LE(traffic->bytes, max_command_bytes + max_messages * overhead)
-      << "the servers sent too many bytes for " << commands << " commands" << cite("4b.7");
+      << about_messages(traffic->scope) << "the servers sent too many bytes for " << commands
+      << " commands" << cite("4b.7");
 
   commit_burst(world, cluster, workload, workload.magnitudes().burst, random);
   expect_an_answer_to_a_proposal(world, cluster, grading::one_of(random, cluster.servers()));

@@ -17,10 +17,11 @@ AgreementChecker::AgreementChecker(sim::World& world, std::vector<NodeId> server
       holds_(std::move(holds)) {}
 
 void AgreementChecker::on_output(NodeId id, const NotLeader& refused) {
+  const bool was_proposed = proposed_.contains(refused.command);
   if (proposed_[refused.command] == 0) {
     world_.fail("only proposals are refused, once each",
-                describe("{} rejects {}, which was never proposed or was already rejected",
-                         name(id), in_quotes(refused.command)) +
+                describe("{} rejects {}, which was {}", name(id), in_quotes(refused.command),
+                         was_proposed ? "already rejected" : "never proposed") +
                     citations_.refusal);
     return;
   }
@@ -38,10 +39,14 @@ void AgreementChecker::on_output(NodeId id, const Committed& committed, Term ter
 
   const Committed& agreed = committed_[position];
   if (agreed == committed) return;
+
+  const Commit& first = commits_[position];
+  const Description conflict =
+      about_entry(id, committed.index) +
+      describe("{} applies {} as command number {}, but {} applied {}", name(id),
+               entry_at(committed), position + 1, name(first.by), entry_at(agreed));
   world_.fail("state machine safety",
-              describe("{} applies {} as command number {}, but another server has applied {}",
-                       name(id), entry_at(committed), position + 1, entry_at(agreed)) +
-                  citations_.agreement);
+              conflict + citations_.agreement + witnessed_by({first.step, world_.latest_step()}));
 }
 
 void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
@@ -51,8 +56,10 @@ void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
   if (!is_on_majority(committed)) {
     world_.fail(
         "committed entries are on a majority",
-        describe("{} commits {}, but fewer than a majority of the servers have it at that index",
-                 name(id), entry_at(committed)) +
+        about_entry(id, committed.index) +
+            describe(
+                "{} commits {}, but fewer than a majority of the servers have it at that index",
+                name(id), entry_at(committed)) +
             citations_.majority);
   }
 
@@ -61,12 +68,28 @@ void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
 }
 
 void AgreementChecker::check_proposed(NodeId id, const std::string& command) {
+  const bool was_proposed = proposed_.contains(command);
   if (commit_counts_[command] <= proposed_[command]) return;
+
+  Violation earlier;
+  for (std::size_t position = 0; position < committed_.size(); ++position) {
+    const std::uint64_t step = commits_[position].step;
+    if (committed_[position].command == command && step != world_.latest_step())
+      earlier += witnessed_by({step});
+  }
+
+  Violation violation = describe("{} is committed {} (detected at {}), but was proposed only {}",
+                                 in_quotes(command), count_of(commit_counts_[command], "time"),
+                                 name(id), count_of(proposed_[command], "time")) +
+                        citations_.agreement + ", not counting rejected proposals" +
+                        citations_.refusal;
+  if (proposed_[command] == 0) {
+    violation = grading::about({id}) + in_quotes(command) + " is committed" + citations_.agreement +
+                (was_proposed ? ", but was also rejected" : ", but was never proposed") +
+                citations_.refusal;
+  }
   world_.fail("only proposals are committed, once each",
-              describe("{} is committed {} (detected at {}), but was proposed only {}",
-                       in_quotes(command), count_of(commit_counts_[command], "time"), name(id),
-                       count_of(proposed_[command], "time")) +
-                  citations_.agreement + ", not counting rejected proposals" + citations_.refusal);
+              violation + earlier + witnessed_by({world_.latest_step()}));
 }
 
 const AgreementChecker::Commit& AgreementChecker::commit_of(const Committed& committed) const {

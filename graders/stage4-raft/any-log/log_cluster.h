@@ -116,6 +116,8 @@ class LogCluster {
   /// Whether a server has this entry, or had it when it was last up.
   virtual bool holds(NodeId id, const Committed& committed) const = 0;
   virtual bool has_caught_up(NodeId id) const;
+  /// Returns where this protocol's View shows a field of Status.
+  virtual std::string path_of(const std::string& field) const { return "status." + field; }
 
   World& world_;
   std::vector<NodeId> servers_;

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "graders/harness/world/about.h"
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/basic_rules.h"
 #include "runtime/codec/json.h"
 
 namespace octet::raft::grader {
@@ -37,13 +37,15 @@ GRADED_TEST(Election, TheFirstElectionWaits, 1,
     const auto has_begun = [&] { return std::ranges::any_of(cluster.servers(), campaigns); };
     ASSERT_TRUE(world.run_until(has_begun, cluster.election_bound()))
         << grading::about(cluster.servers())
-        << "no server has started an election, although there is no leader" << cite("4a.6");
+        << "no server has become a candidate, although there is no leader" << cite("4a.6");
 
     // We insist on only half of the timeout, which leaves room for solutions that count ticks.
     if (world.now() >= cluster.election_timeout() / 2) return;
-    grading::fail(describe("{} starts an election after {} ms, although election_timeout is {}",
-                           name(*std::ranges::find_if(cluster.servers(), campaigns)),
-                           world.now() / 1ms, codec::duration_text(cluster.election_timeout())) +
+    const NodeId early = *std::ranges::find_if(cluster.servers(), campaigns);
+    grading::fail(about_field(early, "role") +
+                  describe("{} is a {} after {} ms, although election_timeout is {}", name(early),
+                           name_of(cluster.view(early).role), world.now() / 1ms,
+                           codec::duration_text(cluster.election_timeout())) +
                   cite("4a.6"));
   });
 }
@@ -68,11 +70,13 @@ GRADED_TEST(Election, InitialElection, 1,
       for (const NodeId id : cluster.servers()) {
         const View now = cluster.view(id);
         EXPECT_EQ(now.role, id == leader ? Role::leader : Role::follower)
-            << name(id) << " has the wrong role: one server leads, and all others follow it"
-            << grading::about({leader}) << cite("4a.7", "4a.2").as_timeout();
+            << name(id) << " is a " << name_of(now.role) << ", although " << name(leader)
+            << " has led for a second" << about_field(id, "role")
+            << cite("4a.7", "4a.2").as_timeout();
         EXPECT_EQ(number(now.term), number(cluster.view(leader).term))
-            << name(id) << " is connected to the leader, but has not adopted the leader's term"
-            << grading::about({leader}) << cite("4a.7", "4a.2").as_timeout();
+            << name(id) << " is not in the term of " << name(leader)
+            << ", which has led for a second" << about_field(id, "term")
+            << cite("4a.7", "4a.2").as_timeout();
       }
     });
   }
@@ -93,7 +97,8 @@ GRADED_TEST(Election, TheLeaderStays, 1,
       world.always("the term stays the same", [&]() -> Violation {
         for (const NodeId id : cluster.servers()) {
           if (cluster.status(id).term <= term) continue;
-          return describe(
+          return about_field(id, "term") +
+                 describe(
                      "{} changes its term, although it has been connected to the leader, {}, "
                      "the whole time",
                      name(id), name(leader)) +
@@ -105,10 +110,12 @@ GRADED_TEST(Election, TheLeaderStays, 1,
       world.run_for(120s);
       for (const NodeId id : cluster.servers()) {
         EXPECT_EQ(number(cluster.view(id).term), number(term))
-            << name(id) << " is not in the term of its leader" << cite("4a.7");
+            << name(id) << " is not in the term of its leader, " << name(leader)
+            << about_field(id, "term") << cite("4a.7");
       }
       EXPECT_EQ(cluster.view(leader).role, Role::leader)
-          << name(leader) << " has stepped down, although it reached all servers" << cite("4a.7");
+          << about_field(leader, "role") << name(leader)
+          << " has stepped down, although it is connected to all servers" << cite("4a.7");
     });
   }
 }
@@ -129,7 +136,8 @@ GRADED_TEST(Election, AMajorityElects, 1,
       world.partition(parts);
       world.run_for(70 * config.election_timeout);  // dozens of elections on each side
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
-          << "a server became leader, although none of them reached a majority" << cite("4a.4");
+          << first_leader_of(cluster) << " became leader, although it was cut off from a majority"
+          << cite("4a.4");
 
       world.heal();
       cluster.wait_for_stable_leader();
@@ -151,8 +159,8 @@ void expect_no_early_election(World& world, const Cluster& cluster, Term term) {
   for (const NodeId id : cluster.servers()) {
     if (!world.is_up(id)) continue;
     EXPECT_EQ(number(cluster.view(id).term), number(term))
-        << name(id) << " is in another term, although the followers have heard from their leader "
-        << "less than election_timeout ago" << cite("4a.6");
+        << name(id) << " is not in the term of the leader, which crashed only a third of "
+        << "election_timeout ago" << about_field(id, "term") << cite("4a.6");
   }
 }
 
@@ -166,7 +174,7 @@ void expect_an_election(World& world, const Cluster& cluster, Term term) {
   };
   EXPECT_TRUE(world.run_until(has_begun, 3 * cluster.config().election_timeout))
       << grading::about(cluster.servers())
-      << "no server has started an election, although none has heard from a leader for three "
+      << "no server has entered a new term, although the leader has been down for three "
       << "times election_timeout" << cite("4a.6");
 }
 
@@ -180,8 +188,8 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
       for (std::size_t up = size; up >= cluster.majority(); --up) {
         const NodeId leader = cluster.wait_for_stable_leader();
         EXPECT_GT(number(cluster.view(leader).term), number(last))
-            << name(leader) << " became leader, but not in a later term than its predecessor"
-            << cite("4a.1");
+            << about_field(leader, "role") << about_field(leader, "term") << name(leader)
+            << " became leader, but not in a later term than its predecessor" << cite("4a.1");
         last = cluster.view(leader).term;
 
         world.crash(leader);
@@ -195,7 +203,8 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
       // The last crash has left only a minority.
       world.run_for(10s);
       EXPECT_EQ(cluster.leaders().size(), 0U)
-          << "a server leads, although fewer than a majority are up" << cite("4a.4");
+          << about_field(cluster.leaders().front(), "role") << name(cluster.leaders().front())
+          << " leads, although fewer than a majority are up" << cite("4a.4");
     });
   }
 }
@@ -212,23 +221,24 @@ GRADED_TEST(Election, ADeposedLeaderStepsDown, 1,
       world.isolate(old);
       const NodeId leader = cluster.wait_for_stable_leader(cluster.others({old}));
       EXPECT_GT(number(cluster.view(leader).term), number(term))
-          << name(leader) << " became leader, but not in a later term than the isolated leader"
-          << cite("4a.1");
+          << about_field(leader, "role") << about_field(leader, "term") << name(leader)
+          << " became leader, but not in a later term than the isolated leader" << cite("4a.1");
 
       world.heal();
       const NodeId last = cluster.wait_for_stable_leader();
       const Citation steps_down = cite("4a.2").as(FailureKind::safety).as_timeout();
       if (const auto stale = grading::without(cluster.leaders(), {last}); !stale.empty()) {
         const NodeId other = stale.front();
-        grading::fail(describe("{} still leads term {}, although it has been connected to {}, the "
+        grading::fail(about_field(other, "role") +
+                      describe("{} still leads term {}, although it has been connected to {}, the "
                                "leader of term {}, for a second",
                                name(other), number(cluster.view(other).term), name(last),
                                number(cluster.view(last).term)) +
                       steps_down);
       }
       EXPECT_GT(number(cluster.view(old).term), number(term))
-          << name(old) << " has not adopted the later term of its successor, " << name(last)
-          << steps_down;
+          << about_field(old, "term") << name(old)
+          << " has not adopted the later term of its successor, " << name(last) << steps_down;
     });
   }
 }

@@ -86,6 +86,7 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
 
     if (!world.run_until([&] { return !cluster.leaders().empty(); }, cluster.election_bound())) {
       grading::fail(
+          about_field(candidate, "role") +
           describe(
               "{} wins no election in {}. The test delivers each of its vote requests twice "
               "and drops the first reply, so it expected {} or {} to grant the same vote again",

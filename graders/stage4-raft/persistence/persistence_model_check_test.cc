@@ -28,7 +28,8 @@ model_checker::Model after_the_winner_restarts() {
 
   return model.invariant("one winner in a term", [=](const Snapshot& at) -> Violation {
     if (!is_leader_in(at, rival, 1)) return "";
-    return describe("{} leads in a term that {} has already won", name(rival), name(winner)) +
+    return about_field(rival, "role") +
+           describe("{} leads in a term that {} has already won", name(rival), name(winner)) +
            cite("4a.1", "4c.1");
   });
 }

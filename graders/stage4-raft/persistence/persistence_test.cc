@@ -23,12 +23,14 @@ void restart_all(World& world, std::size_t size, std::size_t commands) {
   // Each round commits `commands` and one more in expect_progress(), and we have just added
   // another.
   EXPECT_GT(cluster.committed().size(), rounds * (commands + 1))
-      << "commands are lost, although a leader accepted them long before the restart"
+      << cluster.about_replication({})
+      << "too few commands are committed, although they were proposed to a leader long before a "
+         "restart"
       << cite("4c.1", "4c.3");
   for (const NodeId id : cluster.servers()) {
     EXPECT_EQ(cluster.committed_at(id), cluster.committed().size())
-        << name(id) << " has not applied all committed commands since it restarted"
-        << cite("4b.6", "4c.3");
+        << about_field(id, "commit_index") << name(id)
+        << " has not applied all committed commands since it restarted" << cite("4b.6", "4c.3");
   }
 }
 
@@ -86,8 +88,9 @@ GRADED_TEST(Persistence, TruncationIsDurable, 1,
     world.crash(old);
     world.restart(old);
     EXPECT_FALSE(cluster.has_in_log(old, removed))
-        << name(old) << " has " << quote(removed)
-        << " again, which it had removed before its restart" << cite("4c.3");
+        << about_field(old, "log") << name(old) << " restarts with " << quote(removed)
+        << ", although it had already applied the entries of a later leader that lacks it"
+        << cite("4c.3");
     cluster.expect_progress();
   });
 }
@@ -105,8 +108,9 @@ GRADED_TEST(Persistence, PersistBeforeReply, 1,
       const std::string command = cluster.propose(leader);
       world.run_for(1s);
       EXPECT_FALSE(cluster.is_committed(command))
-          << quote(command) << " is committed, although it is only on the disk of " << name(leader)
-          << cite("4c.2");
+          << about_field(leader, "commit_index") << quote(command)
+          << " is committed, although no follower of " << name(leader)
+          << " has had the time to write it to its disk" << cite("4c.2");
 
       for (const NodeId id : followers) {
         world.crash(id);

@@ -34,17 +34,19 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
     constexpr std::uint64_t max_messages = allowed_per_exchange * four_followers * (intervals + 1);
     const auto is_too_much = [&] { return traffic->messages > max_messages; };
     ASSERT_FALSE(world.run_until(is_too_much, cluster.heartbeats(intervals)))
+        << about_messages(traffic->scope)
         << "an idle leader and its 4 followers exchanged more than " << max_messages
         << " messages within 100 heartbeat intervals" << cite("4b.7");
 
     // 4a.7 asks for a heartbeat in every interval. We tolerate a timer that is 10% slow.
     constexpr std::uint64_t min_heartbeats = intervals * 9 / 10;
     EXPECT_GE(requests->messages, four_followers * min_heartbeats)
+        << about_messages({.from = leader, .since = requests->scope.since})
         << "the leader sent its 4 followers too few heartbeats during 100 heartbeat intervals"
         << cite("4a.7");
     EXPECT_LE(traffic->bytes, overhead * traffic->messages)
-        << "too many bytes in " << traffic->messages << " messages, although all logs are equal"
-        << cite("4b.7");
+        << about_messages(traffic->scope) << "too many bytes in " << traffic->messages
+        << " messages, although all logs are equal" << cite("4b.7");
   });
 }
 
@@ -64,7 +66,7 @@ GRADED_TEST(Replication, ANewLeaderResendsNothing, 1,
     cluster.wait_for_stable_leader(others);
 
     EXPECT_LE(traffic->bytes, overhead * traffic->messages)
-        << "too many bytes in " << traffic->messages
+        << about_messages(traffic->scope) << "too many bytes in " << traffic->messages
         << " messages after an election, although all logs are equal" << cite("4b.7");
   });
 }
@@ -89,12 +91,13 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
     const std::uint64_t max_messages =
         allowed_per_exchange * four_followers * (commands + beats + 1);
     EXPECT_LE(traffic->messages, max_messages)
-        << "too many messages for " << commands << " commands" << cite("4b.7");
+        << about_messages(traffic->scope) << "too many messages for " << commands << " commands"
+        << cite("4b.7");
 
     const std::uint64_t needed_bytes = four_followers * commands * (size + overhead);
     EXPECT_LE(traffic->bytes, allowed_factor * needed_bytes + max_messages * overhead)
-        << "too many bytes for " << commands << " commands of " << size << " bytes to 4 servers"
-        << cite("4b.7");
+        << about_messages(traffic->scope) << "too many bytes for " << commands << " commands of "
+        << size << " bytes to 4 servers" << cite("4b.7");
   });
 }
 
@@ -122,7 +125,7 @@ void propose_with_a_slow_follower(World& world, bool is_down) {
   }
 
   const Description to_the_follower =
-      grading::about({slow, leader}) +
+      grading::about({slow, leader}) + about_messages(sent->scope) +
       describe(" to {}, which {}, during {} heartbeat intervals with {} commands", name(slow),
                is_down ? "is unreachable" : "replies late", beats, commands);
 
@@ -141,7 +144,9 @@ void propose_with_a_slow_follower(World& world, bool is_down) {
   world.heal();
   cluster.expect_agreement();
   EXPECT_GE(cluster.committed().size(), commands)
-      << "commands are lost, although the leader always reached a majority" << cite("4b.6");
+      << cluster.about_replication({})
+      << "too few commands are committed, although the leader was always connected to a majority"
+      << cite("4b.6");
 }
 
 GRADED_TEST(Replication, ASlowFollowerIsNotFlooded, 1,
@@ -162,11 +167,16 @@ void mix_long_and_short_commands(World& world) {
   const NodeId leader = cluster.wait_for_stable_leader();
 
   std::ptrdiff_t too_many = 0;  // payload of the latest oversized message, if any
+  std::uint64_t send_event = 0;
+  NodeId sender;
   const auto observation = world.observe([&](const Envelope& sent) {
     const std::ptrdiff_t payload_bytes = std::ranges::count(sent.bytes, 'x');
     const bool fits = payload_bytes <= max_bytes + stray;
     const bool is_one_command = longest <= payload_bytes && payload_bytes <= longest + stray;
-    if (!fits && !is_one_command) too_many = payload_bytes;
+    if (fits || is_one_command) return;
+    too_many = payload_bytes;
+    send_event = world.trace().size();
+    sender = sent.from;
   });
 
   for (const std::size_t size :
@@ -177,7 +187,8 @@ void mix_long_and_short_commands(World& world) {
   cluster.expect_agreement();
   EXPECT_EQ(too_many, 0)
       << "a message may carry at most 1000 bytes of commands, or a single command of 3000 "
-      << "bytes, but one message carried " << too_many << cite("4b.7");
+      << "bytes, but one from " << name(sender) << " carried " << too_many << cite("4b.7")
+      << witnessed_by({send_event});
 }
 
 GRADED_TEST(

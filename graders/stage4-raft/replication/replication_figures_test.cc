@@ -40,8 +40,9 @@ void rejoin_with_uncommitted_entries(World& world, std::size_t new_commands,
   cluster.connect_all();
   cluster.expect_agreement();
   for (const NodeId id : cluster.servers()) {
-    EXPECT_FALSE(cluster.has_in_log(id, gone)) << name(id) << " still has " << quote(gone)
-                                               << ", which only the old leader had" << cite("4b.2");
+    EXPECT_FALSE(cluster.has_in_log(id, gone))
+        << about_field(id, "log") << name(id) << " still has " << quote(gone)
+        << ", which only the old leader had" << cite("4b.2");
   }
 }
 

@@ -32,8 +32,9 @@ GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
       return !cluster.has_in_log(reachable, first) || !cluster.has_in_log(reachable, second);
     };
     EXPECT_FALSE(world.run_until(is_gone, 500ms))
-        << name(reachable)
-        << " removed an entry that it had acknowledged and its leader has committed"
+        << about_field(reachable, "log") << name(reachable) << " lacks "
+        << quote(cluster.has_in_log(reachable, first) ? second : first)
+        << ", although the leader has committed " << quote(second) << " with no other follower"
         << cite("4b.2");
 
     cluster.expect_progress({leader, reachable});

@@ -27,7 +27,8 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
       cluster.propose_many(leader, 5);
       world.run_for(cluster.election_bound());
       EXPECT_EQ(cluster.committed().size(), before)
-          << "the leader committed commands that are on only " << minority.size() << " of " << size
+          << about_field(leader, "commit_index") << "commands are committed, although "
+          << name(leader) << " is cut off in a group of " << minority.size() << " of " << size
           << " servers" << cite("4b.5");
 
       cluster.connect_all();
@@ -55,13 +56,14 @@ GRADED_TEST(Replication, OnlyRepliesCount, 1,
     const std::string second = cluster.propose(leader);
     world.run_for(cluster.heartbeats(2));
     EXPECT_FALSE(cluster.is_committed(second))
-        << quote(second) << " is committed, although no other server has received it"
-        << cite("4b.5");
+        << about_field(leader, "commit_index") << quote(second)
+        << " is committed, although no other server has received it" << cite("4b.5");
 
     cluster.connect_all();
     cluster.expect_agreement();
     EXPECT_TRUE(cluster.is_committed(first))
-        << quote(first) << " is not committed, although a majority had it" << cite("4b.6", "4b.3");
+        << about_field(reachable, "log") << quote(first)
+        << " is not committed, although a majority had it" << cite("4b.6", "4b.3");
   });
 }
 
@@ -84,15 +86,14 @@ GRADED_TEST(
     if (cluster.figure3().leaders().size() > 1) return;  // a failover can legally lose entries
     world.run_for(cluster.heartbeats(20));
 
-    std::map<std::string, int> ends;
+    std::map<std::string, std::size_t> ends;
     for (const NodeId id : cluster.servers()) {
       for (const NotLeader& refusal : refusals(world, id)) ++ends[refusal.command];
     }
     for (const std::string& command : commands) {
-      EXPECT_EQ(ends[command] + (cluster.is_committed(command) ? 1 : 0), 1)
-          << quote(command)
-          << ", which was proposed before any server led, must be either rejected once or committed"
-          << cite("4b.8").as(FailureKind::progress);
+      EXPECT_EQ(ends[command] + (cluster.is_committed(command) ? 1 : 0), 1U)
+          << "a proposal before the first election must be either rejected once or committed, but "
+          << fate_of(cluster, command, ends[command]) << cite("4b.8").as(FailureKind::progress);
     }
   });
 }

@@ -162,7 +162,9 @@ GRADED_TEST(Replication, ModelCheckDelayedReplies, 1,
   model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> Violation {
     if (!has_committed_e(at)) return "";
     if (has_in_log(at, three, "e") && has_in_log(at, four, "e")) return "";
-    return name(one) + " commits \"e\", but fewer than a majority of the servers have it" +
+    return about_field(one, "commit_index") +
+           describe("{} commits {}, but fewer than a majority of the servers have it", name(one),
+                    quote("e")) +
            cite("4b.5").see("§5.3");
   });
 

@@ -33,7 +33,8 @@ GRADED_TEST(Replication, AllApplyTheSame, 1,
 
       cluster.expect_agreement();
       EXPECT_GE(cluster.committed().size(), commands)
-          << "commands are lost, although nothing failed" << cite("4b.6");
+          << cluster.about_replication({})
+          << "too few commands are committed, although nothing failed" << cite("4b.6");
     });
   }
 }
@@ -50,7 +51,8 @@ GRADED_TEST(Replication, ASingleServerCommits, 1,
     cluster.propose_many(leader, commands);
     cluster.expect_agreement();
     EXPECT_GT(cluster.committed().size(), commands)
-        << "commands are lost, although nothing failed" << cite("4b.6");
+        << cluster.about_replication({})
+        << "too few commands are committed, although nothing failed" << cite("4b.6");
   });
 }
 
@@ -95,7 +97,9 @@ GRADED_TEST(Replication, ConcurrentProposals, 1,
 
       cluster.expect_agreement();
       EXPECT_GE(cluster.committed().size(), 2 * commands)
-          << "some of the commands that were proposed at once are lost, although nothing failed"
+          << cluster.about_replication({})
+          << "too few of the commands that were proposed at once are committed, although nothing "
+             "failed"
           << cite("4b.6", "4b.8");
     });
   }

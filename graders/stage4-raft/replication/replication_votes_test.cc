@@ -24,8 +24,9 @@ void elect_from_a_long_and_a_new_log(World& world) {
   world.crash(leader);
   world.heal();
   const NodeId winner = cluster.wait_for_stable_leader({old, newer});
-  EXPECT_EQ(winner, newer) << "the wrong server won the election: the log of " << name(old)
-                           << " is longer, but its last term is older" << cite("4a.5");
+  EXPECT_EQ(winner, newer) << about_field(old, "role") << about_field(newer, "voted_for")
+                           << name(old) << " leads instead of " << name(newer)
+                           << ", whose log had the later last term" << cite("4a.5");
   cluster.wait_until_committed(cluster.propose(winner), {old, newer}, 2s);
 }
 
@@ -52,7 +53,8 @@ void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
   world.crash(leader);
   world.heal();
   EXPECT_EQ(cluster.wait_for_stable_leader({behind, ahead}), ahead)
-      << name(behind) << " has won, although it lacks committed entries" << cite("4a.5");
+      << about_field(behind, "role") << about_field(ahead, "voted_for") << name(behind)
+      << " leads instead of " << name(ahead) << ", which had the committed entries" << cite("4a.5");
   cluster.expect_progress({behind, ahead});
 }
 

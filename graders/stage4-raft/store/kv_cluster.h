@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "graders/harness/calls.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage4-raft/servers.h"
 #include "graders/stage4-raft/store/kv_history.h"
 #include "graders/stage4-raft/store/replica_checker.h"
+#include "graders/stage4-raft/store/wrong_result.h"
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/solution.h"
 
@@ -17,10 +17,6 @@ namespace octet::kv::grader {
 
 using namespace raft::grader;  // for the helpers in servers.h and text.h
 using grading::cut;
-
-/// The history of the clients' calls: each operation, when it began, and how it ended.
-using Calls = grading::Calls<sim::World, Operation, ClientOutput>;
-using CallRecord = Calls::Call;
 
 /// Scope guard that makes every new KvCluster use `algorithm` instead of Raft, which allows the
 /// challenges to run 4d's scenarios unchanged.
@@ -104,12 +100,13 @@ class KvCluster {
   /// Makes a final write and expects all servers to converge on the same values.
   void expect_agreement();
 
+  /// Expects that the first server's View has no key with an empty value.
+  void expect_no_empty_values() const;
+
  private:
   void on_output(NodeId client, const ClientOutput& output);
   void end(std::size_t call, const ClientOutput& how);
   std::uint32_t free_lane(NodeId client) const;
-  std::string explain_number(std::size_t call) const;
-  std::string explain_lanes(const std::string& key) const;
 
   sim::World& world_;
   raft::Config raft_;

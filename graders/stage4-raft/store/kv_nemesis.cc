@@ -170,8 +170,8 @@ bool checks_limits(const KvCluster& cluster) {
 /// Makes calls with the keys and values of a drawn workload, and checks how each one ends.
 class DrawnCalls {
  public:
-  DrawnCalls(KvCluster& cluster, grading::DrawnWorkload& workload)
-      : cluster_(cluster), workload_(workload) {}
+  DrawnCalls(const World& world, KvCluster& cluster, grading::DrawnWorkload& workload)
+      : world_(world), cluster_(cluster), workload_(workload) {}
 
   void get(Random& random) { call(Get{workload_.key(random)}, random); }
 
@@ -239,20 +239,24 @@ class DrawnCalls {
     const ClientConfig& config = cluster_.client_config(record.node);
     const Duration took = record.ended_at - record.at;
     if (is_oversized(record.what)) {
+      const bool has_failed = std::holds_alternative<Failed>(*record.end);
       // A call that took a minute was interrupted by one of the nemesis's silences.
-      EXPECT_TRUE(std::holds_alternative<Failed>(*record.end) &&
-                  (took < config.retry_interval || took > 1min))
-          << "client " << record.node.value << " must report Failed immediately for call "
-          << record.number << ", which exceeds max_bytes" << cite("4d.7");
+      EXPECT_TRUE(has_failed && (took < config.retry_interval || took > 1min))
+          << about_call(world_, record) << "client " << record.node.value
+          << " must report Failed immediately for call " << record.number
+          << ", which exceeds max_bytes, but "
+          << (has_failed ? fmt::format("it took {} ms", took / 1ms) : "it reported another outcome")
+          << cite("4d.7");
     } else if (!std::holds_alternative<Done>(*record.end)) {
       EXPECT_TRUE(took >= config.request_timeout - config.retry_interval)
-          << "client " << record.node.value << " gave up call " << record.number << " after "
-          << took / 1ms
+          << about_call(world_, record) << "client " << record.node.value << " gave up call "
+          << record.number << " after " << took / 1ms
           << " ms, although it fits into max_bytes and request_timeout had not expired"
           << cite("4d.6", "4d.7");
     }
   }
 
+  const World& world_;
   KvCluster& cluster_;
   grading::DrawnWorkload& workload_;
   std::map<std::string, std::vector<std::size_t>> calls_;  // by key
@@ -269,7 +273,7 @@ void run_drawn_store(World& world, const StoreRuns& options, const grading::Magn
   constexpr std::size_t loose_limit = 1'000'000;
   add_clients(cluster, checks_limits(cluster) ? tight_limit : loose_limit, draws);
 
-  DrawnCalls calls(cluster, workload);
+  DrawnCalls calls(world, cluster, workload);
   grading::Nemesis nemesis = nemesis_of(world, cluster, options.faults);
   const auto get_or_put = [&](NodeId, Random& random) {
     if (one_in(random, 2)) {
@@ -294,9 +298,7 @@ void run_drawn_store(World& world, const StoreRuns& options, const grading::Magn
   run_nemesis(world, nemesis, workload);
   cluster.expect_agreement();
 
-  if (!checks_limits(cluster)) return;
-  for (const auto& [key, value] : cluster.view(cluster.servers().front()).values)
-    EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty" << cite("4d.4");
+  if (checks_limits(cluster)) cluster.expect_no_empty_values();
 }
 
 }  // namespace

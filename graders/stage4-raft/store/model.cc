@@ -43,7 +43,8 @@ Violation append_executed_twice(const model_checker::Snapshot& at) {
     const std::string& value = at.view<View>(id)->values.at("x");
     for (const auto& [client, letter] : appenders) {
       if (std::ranges::count(value, letter) <= 1) continue;
-      return describe("x is {} at {}, so the one Append of client {} has taken effect twice",
+      return grading::about_field(id, "values.x") +
+             describe("x is {} at {}, so the one Append of client {} has taken effect twice",
                       raft::grader::in_quotes(value), raft::grader::name(id), client) +
              cite("4d.2");
     }
@@ -74,7 +75,8 @@ Violation replicas_differ(const model_checker::Snapshot& at) {
       const View* const second = at.view<View>(other);
       if (first == nullptr || second == nullptr) continue;
       if (first->applied != second->applied || first->values == second->values) continue;
-      return describe("{} and {} have applied the log up to index {}, but their values differ",
+      return grading::about_field(one, "values") + grading::about_field(other, "values") +
+             describe("{} and {} have applied the log up to index {}, but their values differ",
                       raft::grader::name(one), raft::grader::name(other),
                       raft::grader::number(first->applied)) +
              cite("4d.4");
@@ -93,7 +95,8 @@ Violation number_appended_twice(const model_checker::Snapshot& at) {
     std::set<std::string> seen;
     for (std::string number; numbers >> number;) {
       if (seen.insert(number).second) continue;
-      return describe("x is {} at {}, so an Append has taken effect twice",
+      return grading::about_field(id, "values.x") +
+             describe("x is {} at {}, so an Append has taken effect twice",
                       raft::grader::in_quotes(value), raft::grader::name(id)) +
              cite("4d.2");
     }

@@ -24,8 +24,10 @@ void wait_until_all_hold(World& world, const KvCluster& cluster, const std::stri
   const std::vector<NodeId>& servers = cluster.servers();
   if (world.run_until([&] { return std::ranges::all_of(servers, holds); }, cluster.bound())) return;
 
-  grading::fail(describe("expected all servers to apply a write; server {} still lacks it",
-                         *std::ranges::find_if_not(servers, holds)) +
+  const NodeId id = *std::ranges::find_if_not(servers, holds);
+  grading::fail(about_field(id, "values.x") +
+                describe("expected \"x\" to be {} at all servers, but it is {} at {}",
+                         in_quotes(value), in_quotes(cluster.view(id).values["x"]), name(id)) +
                 cite("4d.6"));
 }
 
@@ -61,6 +63,7 @@ GRADED_TEST(Once, ALostReply, 2,
     world.run_for(2s);
     world.heal();
     EXPECT_EQ(cluster.wait_until_done(swap), Result(Swapped{true}))
+        << about_call(world, cluster.record(swap))
         << "a retried Cas must return its original result" << cite("4d.2");
   });
 }

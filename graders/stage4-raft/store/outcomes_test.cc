@@ -20,8 +20,10 @@ void retry_until_the_deadline(World& world, Duration request_timeout) {
 
   const Duration retry_interval = cluster.client_config(client).retry_interval;
   EXPECT_TRUE(std::holds_alternative<Unknown>(*record.end))
-      << "a call without a response must end as Unknown" << cite("4d.5");
+      << about_call(world, record) << "a call without a response must end as Unknown"
+      << cite("4d.5");
   EXPECT_TRUE(request_timeout - retry_interval <= took && took <= request_timeout)
+      << about_call(world, record)
       << "expected a call without a response to end when request_timeout expires, after "
       << request_timeout / 1ms << " ms; it ended after " << took / 1ms << " ms" << cite("4d.6");
 }
@@ -46,9 +48,11 @@ GRADED_TEST(
     for (const std::size_t call : calls) {
       cluster.wait_for_end(call);
       EXPECT_FALSE(cluster.is_done(call))
+          << about_call(world, cluster.record(call))
           << "a call is done, although the leader reaches no majority" << cite("4d.5");
     }
     EXPECT_LE(world.now() - begin, request_timeout)
+        << about_call(world, cluster.record(calls.back()))
         << "a call took longer than request_timeout" << cite("4d.6");
 
     // Either outcome is legal, since the next leader may or may not have the entry.

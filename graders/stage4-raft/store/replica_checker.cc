@@ -1,5 +1,7 @@
 #include "graders/stage4-raft/store/replica_checker.h"
 
+#include <algorithm>
+
 #include "checker/linearizability/explain/value_text.h"
 #include "graders/harness/coverage.h"
 #include "graders/stage4-raft/text.h"
@@ -9,21 +11,23 @@
 namespace octet::kv::grader {
 namespace {
 
+using grading::about_field;
 using raft::grader::name;
 using Values = std::map<std::string, std::string>;
 
-std::string value_of(const Values& values, const std::string& key) {
-  const auto found = values.find(key);
-  return found == values.end() ? "" : found->second;
+/// Requires that the two differ.
+std::string key_that_differs(const Values& one, const Values& other) {
+  const auto [mine, theirs] = std::ranges::mismatch(one, other);
+  if (mine == one.end()) return theirs->first;
+  if (theirs == other.end()) return mine->first;
+  return std::min(mine->first, theirs->first);
 }
 
-std::string key_that_differs(const Values& one, const Values& other) {
-  for (const Values* all : {&one, &other}) {
-    for (const auto& [key, value] : *all) {
-      if (value_of(one, key) != value_of(other, key)) return key;
-    }
-  }
-  return "";
+std::pair<std::string, std::string> excerpts_of(const std::string& key, const Values& one,
+                                                const Values& other) {
+  if (!one.contains(key)) return {"absent", checker::short_text(other.at(key))};
+  if (!other.contains(key)) return {checker::short_text(one.at(key)), "absent"};
+  return checker::diff_excerpts(one.at(key), other.at(key));
 }
 
 }  // namespace
@@ -51,7 +55,8 @@ Violation ReplicaChecker::check_node(NodeId server) {
   known = {world_.handled(server), world_.incarnation(server), now.applied, now.log};
 
   if (is_same_incarnation && now.applied < before) {
-    return describe("View::applied of {} went back from {} to {}", name(server),
+    return about_field(server, "applied") +
+           describe("View::applied of {} went back from {} to {}", name(server),
                     raft::grader::number(before), raft::grader::number(now.applied)) +
            cite("4d.4");
   }
@@ -59,7 +64,8 @@ Violation ReplicaChecker::check_node(NodeId server) {
   if (now.log.role == consensus::Role::leader) {
     const NodeId first = leaders_.try_emplace(now.log.term, server).first->second;
     if (first != server) {
-      return describe("{} and {} both lead in term {}", name(first), name(server),
+      return about_field(server, "log.role") + about_field(first, "log.role") +
+             describe("{} and {} both lead in term {}", name(first), name(server),
                       raft::grader::number(now.log.term)) +
              cite("4a.1").see("Election Safety, §5.2");
     }
@@ -76,11 +82,11 @@ Violation ReplicaChecker::compare(NodeId server, View now) {
   if (values == now.values) return "";
 
   const std::string key = key_that_differs(values, now.values);
-  const auto [there, here] =
-      checker::diff_excerpts(value_of(values, key), value_of(now.values, key));
-  return describe(
-             "servers that have applied the log up to index {} differ: the value of {} is {} at {} "
-             "but {} at {}",
+  const auto [there, here] = excerpts_of(key, values, now.values);
+  return about_field(server, "values." + key) + about_field(other, "values." + key) +
+         about_field(server, "applied") +
+         describe(
+             "with the log applied up to index {}, the value of {} was {} at {}, but is {} at {}",
              raft::grader::number(now.applied), quote(printable(key)), there, name(other), here,
              name(server)) +
          cite("4d.4");

@@ -43,10 +43,7 @@ GRADED_TEST(
       cluster.get(client, "never written");
 
       cluster.expect_agreement();
-      for (const auto& [key, value] : cluster.view(cluster.servers().front()).values) {
-        EXPECT_NE(value, "") << "View::values must leave out keys whose value is empty"
-                             << cite("4d.4");
-      }
+      cluster.expect_no_empty_values();
     });
   }
 }
@@ -78,10 +75,11 @@ GRADED_TEST(
     for (const Operation& operation : too_long) {
       const CallRecord& record = cluster.wait_for_end(cluster.call(client, operation));
       EXPECT_TRUE(std::holds_alternative<Failed>(*record.end))
-          << "an operation whose key and values have " << max_bytes + 1
+          << about_call(world, record) << "an operation whose key and values have " << max_bytes + 1
           << " bytes together did not fail, although ClientConfig::max_bytes is " << max_bytes
           << cite("4d.7");
       EXPECT_LT(record.ended_at - record.at, cluster.client_config(client).retry_interval)
+          << about_call(world, record)
           << "an oversized operation must fail immediately, but the client waited" << cite("4d.7");
       world.run_for(1s);  // time to take effect, if it was sent
     }
@@ -112,7 +110,8 @@ GRADED_TEST(Store, BatchesAreBounded, 1,
     // requests, to which we add one for the encoding.
     constexpr std::size_t max_message_bytes = 13 * bytes;
     EXPECT_LE(traffic->largest, max_message_bytes)
-        << "too many large requests were batched into one command" << cite("4d.7");
+        << about_messages(traffic->scope) << name(leader)
+        << " sent a message that is larger than any one command may be" << cite("4d.7");
   });
 }
 
