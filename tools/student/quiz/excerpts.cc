@@ -236,6 +236,35 @@ class Finder {
     }
 
     std::ranges::sort(earlier, {}, &Step::number);
+    add_outages(earlier, past);
+  }
+
+  /// Ensures that a crash never appears without its restart or vice versa, and that the latest
+  /// outage since the first of the `earlier` steps is among them.
+  void add_outages(std::vector<Step>& earlier, std::span<const Step> past) const {
+    if (earlier.empty()) return;
+    const std::uint64_t first = earlier.front().number;
+    const auto is_shown = [&](const Step& step) {
+      return contains(earlier, step.number, &Step::number);
+    };
+
+    bool is_latest = true;
+    for (std::size_t end = past.size(); end > 0; --end) {
+      const Step& crash = past[end - 1];
+      if (at(crash.number).kind != Kind::crash) continue;
+
+      // The next step is the restart, unless that is what the question is about.
+      const auto outage = past.subspan(end - 1, end < past.size() ? 2 : 1);
+      const bool is_needed =
+          (is_latest && crash.number > first) || std::ranges::any_of(outage, is_shown);
+      is_latest = false;
+
+      for (const Step& step : outage) {
+        if (is_needed && !is_shown(step)) earlier.push_back(step);
+      }
+    }
+
+    std::ranges::sort(earlier, {}, &Step::number);
   }
 
   const trace::Trace& run_;

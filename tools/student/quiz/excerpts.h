@@ -32,7 +32,7 @@ struct Excerpt {
   Topic topic = Topic::other;
   std::string situation;  // equal for excerpts that differ only in numbers and values
   Step step;
-  std::vector<Step> earlier = {};  // a few preceding steps, crashes and losses, in order
+  std::vector<Step> earlier = {};  // a few preceding steps, outages and losses, in order
 };
 
 /// Returns the first excerpt for each situation. We skip steps that are too large to read, or whose

@@ -2,13 +2,14 @@
 
 #include <fmt/format.h>
 
-#include <regex>
 #include <sstream>
 
 #include "runtime/html/templates.h"
+#include "runtime/random.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/text.h"
+#include "tools/shared/lessons/markdown.h"
 #include "tools/student/hints/pages.h"
 #include "viewer/picture/figure.h"
 #include "viewer/picture/label.h"
@@ -19,6 +20,7 @@ extern const html::Templates templates;
 
 namespace {
 
+namespace markdown = lab::markdown;
 using nlohmann::json;
 using trace::Event;
 using Kind = Event::Kind;
@@ -98,20 +100,42 @@ std::string answer(const Step& step, const trace::Trace& run) {
       {{"node", actor_of(event)}, {"effects", effects}, {"changes", shortened(changes)}});
 }
 
-/// Converts the inline code and lists used in rules and claims from Markdown to HTML.
-std::string from_markdown(const std::string& text) {
-  static const std::regex code("`([^`]*)`");
-  static const std::regex item("&#10; +- ");
-  return regex_replace(regex_replace(xml_escaped(text), code, "<code>$1</code>"), item, "<br>– ");
+std::string to_html(const markdown::Node& node) {
+  std::string content = xml_escaped(node.literal);
+  for (const markdown::Node& child : node.children) content += to_html(child);
+
+  const auto inside = [&](std::string_view tag) {
+    return fmt::format("<{0}>{1}</{0}>", tag, content);
+  };
+  switch (node.kind) {
+    case markdown::Kind::list:
+      return inside("ul");
+    case markdown::Kind::item:
+      return inside("li");
+    case markdown::Kind::code:
+    case markdown::Kind::fenced_code:
+      return inside("code");
+    case markdown::Kind::emphasis:
+      return inside("em");
+    case markdown::Kind::strong:
+      return inside("b");
+    case markdown::Kind::line_break:
+      return " ";
+    default:
+      return content;
+  }
 }
 
-json rules_of(const Question& question, const std::filesystem::path& root) {
-  json rules;
-  for (const std::string& number : question.rules) {
-    const std::string rule = hints::find_rule(root, number).text;
-    if (!rule.empty()) rules.push_back(from_markdown(rule.substr(2)));
-  }
-  return rules;
+/// Converts a claim or a rule. Links become their text, and HTML is shown rather than obeyed.
+std::string from_markdown(const std::string& text) {
+  return to_html(markdown::parse(text));
+}
+
+/// Returns a list of the cited rules, each followed by its tolerances.
+std::string rules_of(const Question& question, const std::filesystem::path& root) {
+  std::string items;
+  for (const std::string& number : question.rules) items += hints::find_rule(root, number).text;
+  return from_markdown(items);
 }
 
 }  // namespace
@@ -138,6 +162,7 @@ std::string sheet(const std::string& title, const std::vector<Question>& questio
   for (const Question& question : questions) {
     sections.push_back({{"number", sections.size() + 1},
                         {"part", question.part},
+                        {"key", fmt::format("{:x}", mix(0, question.html))},
                         {"question", question.html},
                         {"answer", question.answer},
                         {"claim", from_markdown(question.claim)},
@@ -147,6 +172,7 @@ std::string sheet(const std::string& title, const std::vector<Question>& questio
   return templates.render("sheet.html", {{"title", title},
                                          {"questions", sections},
                                          {"has_answers", answers != Answers::none},
+                                         {"is_practice", answers == Answers::folded},
                                          {"is_open", answers == Answers::shown}});
 }
 

@@ -7,8 +7,7 @@
 #include "tools/shared/grading/grades.h"
 #include "tools/student/quiz/excerpts.h"
 
-/// Renders questions as a self-contained HTML file without scripts, suitable for printing or
-/// mailing.
+/// Renders questions as a self-contained HTML file, suitable for printing or mailing.
 namespace octet::quiz {
 
 struct Question {
@@ -23,6 +22,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Question, part, html, answer, claim, rules)
 /// `test` is the test that made the run.
 Question question_about(const Excerpt& excerpt, trace::Trace run, const lab::TestResult& test);
 
+/// Folded answers are for practice, so that page also has a box for the student's own answer to
+/// each question, and a script that saves it. The other pages have no script.
 enum class Answers { none, folded, shown };
 
 /// Returns a complete page, in which the answers quote rules from the lessons under `root`.

@@ -71,6 +71,44 @@ TEST(Excerpts, ANestedFalseIsNotARejection) {
   EXPECT_EQ(std::ranges::count(find_excerpts(run), Topic::refusal, &Excerpt::topic), 0);
 }
 
+TEST(Excerpts, ShowTheRestartAfterACrashEvenIfTheViewIsUnchanged) {
+  trace::Trace run = election();
+  run.events.push_back({.kind = fire, .at = 7s, .node = 1, .name = "Resign", .state = "{}"});
+
+  const std::vector<Excerpt> excerpts = find_excerpts(run);
+  const auto last =
+      std::ranges::max_element(excerpts, {}, [](const Excerpt& each) { return each.step.number; });
+  ASSERT_EQ(last->step.number, 14U);
+
+  std::vector<std::uint64_t> earlier;
+  for (const Step& step : last->earlier) earlier.push_back(step.number);
+  EXPECT_EQ(earlier, (std::vector<std::uint64_t>{2, 10, 12, 13}));
+}
+
+TEST(Sheet, RendersTheMarkdownOfARuleAndItsTolerance) {
+  const TemporaryFolder root;
+  lab::write_with_folders(root.path() / "stage9/9a.md",
+                          "- **9a.1 Votes.** A *voter* keeps `set<Id>`:\n"
+                          "  - on disk\n"
+                          "- **9a.1:** within <b>a\n"
+                          "  second\n");
+
+  const std::string page = sheet("Ann", {question_at(8)}, Answers::shown, root.path());
+  EXPECT_TRUE(has(page,
+                  "<li>9a.1 Votes. A <em>voter</em> keeps <code>set&lt;Id&gt;</code>:"
+                  "<ul><li>on disk</li></ul></li><li>9a.1: within &lt;b&gt;a second</li>"))
+      << page.substr(page.rfind("<details"));
+}
+
+TEST(Sheet, OnlyThePracticePageSavesTheStudentsAnswers) {
+  const TemporaryFolder root;
+  for (const Answers answers : {Answers::none, Answers::folded, Answers::shown}) {
+    const std::string page = sheet("Ann", {question_at(8)}, answers, root.path());
+    EXPECT_EQ(has(page, "<textarea"), answers == Answers::folded);
+    EXPECT_EQ(has(page, "<script"), answers == Answers::folded);
+  }
+}
+
 TEST(Sheet, OnlyTheStaffsCopyHasTheAnswerAndTheRule) {
   const TemporaryFolder root;
   lab::write_with_folders(root.path() / "stage9/9a.md", "- **9a.1 Votes.** Never twice.\n");
