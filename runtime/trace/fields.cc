@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "runtime/contains.h"
+#include "runtime/parse.h"
 #include "runtime/random.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/utf8.h"
@@ -113,7 +114,11 @@ std::string items_text(const Json& value, std::size_t limit, const Focus& focus)
 
   if (all.size() == value.size()) return fmt::to_string(fmt::join(all, ", "));
   if (kept.empty() && value.is_object()) kept = all;
-  if (kept.empty()) return count_of(value.size(), "item");
+  if (kept.empty()) {
+    const bool lacks_focus = focus.size() == 1 && to_integer<std::uint64_t>(focus.front()) &&
+                             value.is_array() && value.front().is_object();
+    return count_of(value.size(), "item") + (lacks_focus ? " without " + focus.front() : "");
+  }
   if (kept.size() < value.size())
     kept.push_back(fmt::format("{} more", value.size() - kept.size()));
   return fmt::to_string(fmt::join(kept, ", "));
@@ -169,7 +174,11 @@ Json without_dull_fields(const Json& value, const std::set<std::string>& constan
                          (item.is_string() && is_time(item.dump())) || item == "" ||
                          (item.is_object() && item.empty());
     if (value.is_array()) {
-      rest.push_back(without_dull_fields(item, constants, focus));
+      rest.push_back(is_in_focus("", item, focus) && item.is_object()
+                         ? item
+                         : without_dull_fields(item, constants, focus));
+    } else if (contains(focus, name)) {
+      rest[name] = item;
     } else if (!is_dull || is_in_focus(name, item, focus)) {
       rest[name] = without_dull_fields(item, constants, focus);
     }

@@ -45,6 +45,8 @@ std::vector<Tally> tally_types(const Run& run, const Mentions::Traffic& counted)
 
 std::string describe_type(const Tally& type, const Mentions::Traffic& counted) {
   constexpr std::size_t max_listed = 8;
+  if (counted.from && counted.to) return fmt::format("{} {}", type.count, type.name);
+
   const char* const direction = counted.from ? "to" : "from";
   if (type.by_node.size() > max_listed)
     return fmt::format("{} {} {} {} nodes", type.count, type.name, direction, type.by_node.size());

@@ -30,18 +30,19 @@ class Sources {
     for (const Number witness : trace.witnesses | std::views::reverse) {
       const bool is_last = distance == 0;
       search_.add(distance, {.event = witness, .remark = is_last ? "fails here" : ""});
-      distance = has_faults_as_witnesses ? 5 : 1;
+      distance = has_faults_as_witnesses ? 7 : 1;
     }
   }
 
-  void add_fields() {
-    int distance = 1;
+  void add_fields(int distance) {
+    const Number end = last_witness() > 0 ? last_witness() + 1 : end_;
     for (const auto& [node, path] : about_.fields) {
-      const Number step = run_.views().last_change(node, path, end_);
-      const bool is_change = step > 0 && run_.views().is_changed_by(node, step);
-      if (is_change) {
-        search_.add(distance++, {.event = step, .remark = "last change of " + path, .path = path});
-      }
+      const Number step = run_.views().last_change(node, path, end);
+      if (step == 0 || !run_.views().is_changed_by(node, step)) continue;
+
+      // In a long run, it is news that nothing has touched the field since.
+      const std::string remark = run_.is_minimal() ? "" : "last change of " + path;
+      search_.add(distance++, {.event = step, .remark = remark, .path = path});
     }
   }
 
@@ -88,7 +89,7 @@ class Sources {
       nodes.push_back(run_.at(witness).node);
     nodes.resize(std::min(nodes.size(), max_subjects));
 
-    search_.add_fact(is_stall ? 6 : 5, describe_logs(run_, nodes));
+    search_.add_fact(is_stall ? 3 : 5, describe_logs(run_, nodes));
     if (is_stall) return;
 
     int distance = 8;
@@ -164,10 +165,11 @@ std::vector<Finding> findings_of(const Run& run) {
 
   add_counts(run, search);
   sources.add_witnesses();
-  sources.add_fields();
   if (has_stalled) {
     add_stall(run, search);
+    sources.add_fields(2);
   } else {
+    sources.add_fields(1);
     sources.add_nodes();
   }
   sources.add_values();

@@ -19,24 +19,19 @@ namespace {
 
 constexpr std::size_t row_width = 66;  // what 80 columns leave beside a label, after wrapping
 
-/// Besides the quoted values, these are the keys in the check's fields, or else its nodes.
-trace::Focus focus_of(const Run& run) {
-  trace::Focus focus = run.quoted_values();
-  const Mentions& about = run.trace().violation.mentions;
-  const std::size_t values = focus.size();
-
+/// Returns the keys in the paths of the check's fields, in JSON: 40 for "members.40.status".
+trace::Focus keys_of(const Mentions& about) {
+  trace::Focus keys;
   for (const Mentions::ViewField& field : about.fields) {
     const std::size_t dot = field.path.find('.');
     if (dot == std::string::npos) continue;
 
-    const std::string key =
-        field.path.substr(dot + 1, field.path.find_first_of(".[", dot + 1) - dot - 1);
-    focus.push_back(to_integer<std::uint64_t>(key) ? key : codec::to_json(key));
+    const std::string rest = field.path.substr(dot + 1);
+    const std::string key = rest.substr(0, rest.find_first_of(".["));
+    const std::string json = to_integer<std::uint64_t>(key) ? key : codec::to_json(key);
+    if (!contains(keys, json)) keys.push_back(json);
   }
-  if (focus.size() > values) return focus;
-
-  for (const NodeId node : about.nodes) focus.push_back(codec::id_text(node));
-  return focus;
+  return keys;
 }
 
 std::size_t limit_for(Narrator::Rows rows) {
@@ -94,8 +89,11 @@ std::string debugger_command(const trace::Trace& trace) {
 
 Narrator::Narrator(const Run& run)
     : run_(run),
-      focus_(focus_of(run)),
-      constant_fields_(trace::constant_fields(std::span(run.trace().events).first(run.size()))) {}
+      keys_(keys_of(run.trace().violation.mentions)),
+      focus_(run.quoted_values()),
+      constant_fields_(trace::constant_fields(std::span(run.trace().events).first(run.size()))) {
+  focus_.insert(focus_.end(), keys_.begin(), keys_.end());
+}
 
 std::string Narrator::describe(const Finding& finding, Rows rows) const {
   if (finding.ending) return describe_ending(finding, rows);
@@ -151,8 +149,11 @@ std::string Narrator::describe_details(const Finding& finding, Rows rows) const 
   const std::size_t room = rows.details * row_width;
 
   std::vector<Phrase> phrases = changes_of(step, finding.path, rows);
-  const bool has_changed = std::ranges::any_of(
-      phrases, [](const Phrase& change) { return change.priority != Priority::time; });
+  const auto is_time = [](const Phrase& change) { return change.priority == Priority::time; };
+  const bool has_changed = !std::ranges::all_of(phrases, is_time);
+  const bool is_same = phrases.empty();
+  if (!has_changed && rows.details < on_page.details) phrases.clear();
+
   const std::vector<Phrase> effects = effects_of(finding, rows);
   phrases.insert(phrases.end(), effects.begin(), effects.end());
   if (has_changed) return fit(phrases, room);
@@ -166,14 +167,20 @@ std::string Narrator::describe_details(const Finding& finding, Rows rows) const 
   }
 
   const bool is_known = has_returned && !run_.members().after(event.node, step - 1).empty();
-  const std::string done = phrases.empty() && is_known ? "changes nothing" : fit(phrases, room / 2);
-  const std::vector<Phrase> state =
-      state_of(event.node, step - 1, run_.entries_addressed_by(step), rows);
+  const std::string done = phrases.empty() && is_known && is_same
+                               ? "changes nothing"
+                               : fit(phrases, std::max(room / 2, row_width * 2 / 3));
+
+  std::vector<std::string> entries = run_.entries_with_keys(event.node, step - 1, keys_);
+  if (entries.empty()) entries = run_.entries_addressed_by(step);
+  rows.details = std::max(rows.details, ample.details);
+  const std::vector<Phrase> state = state_of(event.node, step - 1, entries, rows);
   if (state.empty()) return done;
 
   const std::string lead =
       (done.empty() ? "" : done + "; ") + (has_returned ? "has " : "before that, it had ");
-  return lead + fit(state, room - std::min(room / 2, lead.size()));
+  const std::size_t all = rows.details * row_width;
+  return lead + fit(state, all - std::min(all / 2, lead.size()));
 }
 
 std::string Narrator::describe_changes(Number step) const {
@@ -275,9 +282,16 @@ std::vector<Phrase> Narrator::state_of(NodeId node, Number event, std::vector<st
 
 std::string Narrator::describe_ending(const Finding& finding, Rows rows) const {
   const NodeId node = *finding.ending;
-  rows.details += rows.message - 1;
+  rows.details = std::max<std::size_t>(rows.details, 3);
 
-  const std::vector<std::string> entries = run_.entries_with_keys(node, run_.size(), focus_);
+  std::vector<std::string> entries = run_.entries_with_keys(node, run_.size(), focus_);
+  if (entries.empty()) {
+    std::vector<std::string> others;
+    for (const NodeId other : run_.trace().violation.mentions.nodes) {
+      if (other != node) others.push_back(codec::to_json(other));
+    }
+    entries = run_.entries_with_keys(node, run_.size(), others);
+  }
   const std::string fields =
       fit(state_of(node, run_.size(), entries, rows), rows.details * row_width);
 

@@ -55,6 +55,7 @@ class Narrator {
   std::set<std::string> routine_before(Number step) const;
 
   const Run& run_;
+  trace::Focus keys_;
   trace::Focus focus_;
   std::set<std::string> constant_fields_;
 };

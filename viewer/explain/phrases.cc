@@ -128,7 +128,8 @@ std::string fit(const std::vector<Phrase>& phrases, std::size_t room) {
   if (!chosen.empty()) return join(phrases, chosen);
 
   const std::string& first = phrases[order.front()].text;
-  return first.substr(0, character_boundary(first, room - std::min(room, omitted.size())))
+  const std::size_t end = room - std::min(room, omitted.size());
+  return first.substr(0, std::min(first.rfind(' ', end), character_boundary(first, end)))
       .append(omitted);
 }
 
@@ -206,7 +207,7 @@ std::vector<Phrase> state_phrases(std::string_view state, trace::Layer layer,
       continue;
     }
 
-    Priority priority = priority_of(variable, interest);
+    Priority priority = priority_of(variable, {});
     const bool is_container = variable.after.starts_with('[') || variable.after.starts_with('{');
     if (priority == Priority::variable && is_container)
       priority = items == 0 ? Priority::routine : Priority::container;

@@ -102,6 +102,7 @@ bool Run::is_restart(Number event) const {
 Number Run::step_of(Number event) const {
   if (event == 0 || event > size()) return 0;
   if (is_step(event)) return event;
+  if (event < size() && is_restart(event + 1)) return event + 1;
   if (at(event).kind == Kind::call)
     return effects_[event].empty() ? event : effects_[event].front();
 

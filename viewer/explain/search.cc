@@ -12,9 +12,9 @@ namespace {
 
 /// The lengths of the edges. The more a dependency usually explains, the shorter it is.
 namespace edge {
+constexpr int restart = 1;
 constexpr int message = 2;
 constexpr int duplicate = 2;
-constexpr int restart = 2;
 constexpr int variable = 3;
 constexpr int fault = 4;
 constexpr int timer = 5;

@@ -16,6 +16,17 @@
 namespace octet::explain {
 namespace {
 
+/// Orders groups of like steps, with the greatest shown first.
+struct Relevance {
+  bool repeats_quoted_value = false;
+  bool repeats_with_named_node = false;
+  bool repeats_an_exchange = false;
+  std::ptrdiff_t count = 0;
+  Number last = 0;
+
+  auto operator<=>(const Relevance&) const = default;
+};
+
 class Stall {
  public:
   Stall(const Run& run, Search& search) : run_(run), search_(search), values_(run.quoted_values()) {
@@ -36,6 +47,10 @@ class Stall {
 
   /// Adds the request that has no answer, or else the last thing that the node has achieved.
   void add_beginning() {
+    for (const NodeId node : run_.trace().violation.mentions.nodes) {
+      search_.add(3, {.event = run_.outage_of(node)});
+    }
+
     if (!awaited_) return;
     const Numbers calls = run_.open_calls();
     const auto call = std::ranges::find_if(calls, [&](Number each) {
@@ -57,7 +72,8 @@ class Stall {
     int distance = 1;
     for (const Numbers& steps : groups_of_steps()) {
       if (shown_.contains(likeness_of(run_.at(steps.back())))) continue;
-      add_round(example_of(steps), distance, repetitions_of(steps));
+      const Numbers round = add_round(example_of(steps), distance, repetitions_of(steps));
+      if (first_round_.empty()) first_round_ = round;
       distance += 4;
     }
   }
@@ -65,15 +81,23 @@ class Stall {
   void add_ending() {
     search_.add_fact(3, describe_faults_at_end(run_));
     if (!awaited_) return;
-    search_.add_ending(2, *awaited_);
+    add_state_of(*awaited_, 2);
     search_.add_fact(3, describe_timers_of(run_, *awaited_));
 
     const auto other = std::ranges::find_if(named_, [&](NodeId node) { return node != *awaited_; });
-    if (other != named_.end()) search_.add_ending(6, *other);
+    if (other != named_.end()) add_state_of(*other, 3);
   }
 
  private:
   Number end() const { return run_.size() + 1; }
+
+  /// A step that changes nothing comes with its node's state, which we needn't repeat soon.
+  void add_state_of(NodeId node, int distance) {
+    const bool is_shown = std::ranges::any_of(first_round_, [&](Number step) {
+      return run_.at(step).node == node && !run_.changes_state(step);
+    });
+    search_.add_ending(is_shown ? distance + 4 : distance, node);
+  }
 
   bool has_restarted_since(Number call) const {
     const NodeId node = run_.at(call).peer;
@@ -89,8 +113,7 @@ class Stall {
         values_, [&](const std::string& value) { return trace::has_value(event.json, value); });
   }
 
-  /// Groups the steps of the awaited node, or of all nodes if the check has named none. First come
-  /// those that involve what the check has named, then the most frequent, and then the latest.
+  /// Groups the steps of the awaited node, or of all nodes if the check has named none.
   std::vector<Numbers> groups_of_steps() const {
     std::map<Likeness, Numbers> alike;
     for (Number step = 1; step <= run_.size(); ++step) {
@@ -100,24 +123,35 @@ class Stall {
         alike[likeness_of(event)].push_back(step);
     }
 
-    std::multimap<std::tuple<bool, bool, std::ptrdiff_t, Number>, Numbers, std::greater<>> ranked;
-    for (auto& [likeness, steps] : alike) {
-      const trace::Event& example = run_.at(example_of(steps));
-      const bool is_named = example.kind != Kind::deliver || contains(named_, example.peer);
-      const std::ptrdiff_t count = repetitions_in(steps);
-      const std::tuple rank(has_quoted_value(example) && count > 0, is_named && count > 0, count,
-                            steps.back());
-      ranked.emplace(rank, std::move(steps));
-    }
+    std::multimap<Relevance, Numbers, std::greater<>> ranked;
+    for (const auto& [likeness, steps] : alike) ranked.emplace(relevance_of(steps), steps);
 
     std::vector<Numbers> groups;
     for (auto& [rank, steps] : ranked) groups.push_back(std::move(steps));
     return groups;
   }
 
+  Relevance relevance_of(const Numbers& steps) const {
+    const Number example = example_of(steps);
+    const trace::Event& event = run_.at(example);
+    const std::ptrdiff_t count = repetitions_in(steps);
+
+    const Number receiver = receiver_of(example);
+    const bool is_with_named = (event.kind == Kind::deliver && contains(named_, event.peer)) ||
+                               (receiver > 0 && contains(named_, run_.at(receiver).node));
+    const bool is_exchange = event.kind == Kind::deliver || receiver > 0 || loss_in(example) > 0;
+    return {.repeats_quoted_value = count > 0 && has_quoted_value(event),
+            .repeats_with_named_node = count > 0 && is_with_named,
+            .repeats_an_exchange = count > 0 && is_exchange,
+            .count = count,
+            .last = steps.back()};
+  }
+
   /// Returns how many of the steps follow the last fault, or 0 if they are too few for a pattern.
   std::ptrdiff_t repetitions_in(const Numbers& steps) const {
     constexpr std::ptrdiff_t min_count = 3;
+    if (run_.at(steps.front()).kind == Kind::input) return 0;  // the test repeats those
+
     const std::ptrdiff_t count = steps.end() - std::ranges::upper_bound(steps, calm_);
     return count >= min_count ? count : 0;
   }
@@ -143,7 +177,7 @@ class Stall {
   }
 
   /// Adds `step` with the messages that lead to it and away from it, as far as they are new.
-  void add_round(Number step, int distance, std::string remark) {
+  Numbers add_round(Number step, int distance, std::string remark) {
     constexpr int max_hops = 2;
     shown_.insert(likeness_of(run_.at(step)));
     search_.add(distance, {.event = step, .remark = std::move(remark), .effect = loss_in(step)});
@@ -151,9 +185,11 @@ class Stall {
     const auto is_new = [&](Number each) {
       return each > 0 && run_.is_step(each) && shown_.insert(likeness_of(run_.at(each))).second;
     };
+    Numbers round = {step};
     Number later = step;
     for (int hop = 1; hop <= max_hops && is_new(later = receiver_of(later)); ++hop) {
       search_.add(distance + hop - 1, {.event = later, .effect = loss_in(later)});
+      round.push_back(later);
     }
 
     Number earlier = step;
@@ -161,7 +197,9 @@ class Stall {
       if (!is_new(earlier = run_.step_of(run_.trigger_of(earlier)))) break;
       search_.add(distance + (run_.at(earlier).kind == Kind::fire ? 2 : 0) + hop - 1,
                   {.event = earlier});
+      round.push_back(earlier);
     }
+    return round;
   }
 
   /// Returns a step that gets a message from this one, preferably at a named node, or 0.
@@ -192,6 +230,7 @@ class Stall {
   std::optional<NodeId> awaited_;
   Number calm_ = 0;  // the last fault or unanswered call
   std::set<Likeness> shown_;
+  Numbers first_round_;
 };
 
 }  // namespace
