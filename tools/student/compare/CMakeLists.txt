@@ -18,5 +18,5 @@ add_executable(print_step_diff print_step_diff.cc)
 target_link_libraries(print_step_diff PRIVATE octet_step_diffs octet_strict)
 set_target_properties(print_step_diff PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tools)
 
-add_unit_tests(compare_test tests/compare_test.cc LIBRARIES octet_causes octet_compare)
+add_unit_tests(compare_test tests/compare_test.cc LIBRARIES octet_causes octet_compare octet_step_diffs)
 set_source_files_properties(tests/compare_test.cc PROPERTIES COMPILE_DEFINITIONS OCTET_ROOT="${CMAKE_SOURCE_DIR}")

@@ -23,4 +23,8 @@ inline std::filesystem::path released_step_diff(const lab::Part& part, int step)
 void release_step_diffs(const lab::StageFolder& stage, const lab::Part& part,
                         const std::filesystem::path& tree);
 
+/// Removes the comment above each function that differs from its `finished` version, since the
+/// comment describes that version. It thus appears in the step that completes the function.
+std::string without_premature_comments(const std::string& source, const std::string& finished);
+
 }  // namespace octet::compare

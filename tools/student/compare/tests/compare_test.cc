@@ -12,6 +12,7 @@
 #include "tools/student/compare/causes.h"
 #include "tools/student/compare/reading_list.h"
 #include "tools/student/compare/released.h"
+#include "tools/student/compare/step_diffs.h"
 #include "tools/student/compare/table.h"
 
 namespace octet::compare {
@@ -175,6 +176,46 @@ TEST(Released, MeasurementsAreInTheStagesFolder) {
 
   std::ofstream(folder.path() / "measured.json") << "{\"tests\": ";
   EXPECT_THROW(released_measurements(stage(folder.path())), lab::Failure);
+}
+
+TEST(StepDiffs, ACommentWaitsUntilItsFunctionIsFinished) {
+  const std::string finished = R"(/// Counts.
+class Counter {
+  /// Never negative.
+  int value() const { return std::max(value_, 0); }
+  /// Starts over.
+  void reset() {
+    value_ = 0;
+  }
+};
+
+/// Compares incarnations first.
+bool is_newer(State one, State other) {
+  return one.incarnation > other.incarnation;
+}
+)";
+  const std::string draft = R"(/// Counts.
+class Counter {
+  /// Never negative.
+  int value() const { return value_; }
+  /// Starts over.
+  void reset() {
+    value_ = 0;
+  }
+};
+
+/// Compares incarnations first.
+bool is_newer(State one, State other) {
+  return one.status > other.status;
+}
+)";
+  EXPECT_EQ(without_premature_comments(finished, finished), finished);
+
+  const std::string shown = without_premature_comments(draft, finished);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "/// Counts.", shown);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "/// Starts over.", shown);
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "negative", shown);
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "incarnations", shown);
 }
 
 }  // namespace
