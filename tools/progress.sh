@@ -21,9 +21,14 @@ terminal_width() {
   fi
 }
 
+# Whether stderr understands escape sequences. Programs ask runtime/terminal/capabilities.h instead.
+can_redraw() {
+  [[ -t 2 && ${TERM:-} != dumb ]]
+}
+
 # say TEXT: updates a single status line on a terminal, and prints ordinary lines elsewhere.
 say() {
-  if [ ! -t 2 ]; then
+  if ! can_redraw; then
     printf '%s\n' "$1" >&2
     return
   fi
@@ -35,7 +40,7 @@ say() {
 }
 
 clear_line() {
-  if [ -t 2 ]; then
+  if can_redraw; then
     printf '\r\033[K' >&2
   fi
 }
@@ -72,7 +77,7 @@ log_lines() {
       *'unchecked iterators: '*) complain "warning:${line#*iterators:} (.lab/build.log)" ;;
     esac
 
-    if [ -t 2 ]; then
+    if can_redraw; then
       say "$what: $line"
     elif ! $is_announced; then
       say "$what"

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <cstdlib>
 #include <filesystem>
@@ -31,6 +32,8 @@ class FreshTree {
     fs::create_directories(tree_ / "stage2-left-out");
     for (const char* const program : {"apt-get", "apt-cache"}) break_program(program);
   }
+
+  const fs::path& path() const { return tree_; }
 
   void break_program(const char* program) const { fake_program(program, "exit 1"); }
 
@@ -82,11 +85,34 @@ class FreshTree {
   fs::path programs_ = folder_.path() / "programs";
 };
 
+/// Returns what a line of progress prints on a terminal of six columns.
+std::string progress_on(const std::string& terminal) {
+  const std::string script = "stty cols 6; source tools/progress.sh; say 123456789; clear_line";
+  return capture({"env", "-C", OCTET_ROOT, "SHELL=/bin/bash", "TERM=" + terminal, "script", "-qc",
+                  script, "/dev/null"})
+      .output;
+}
+
 TEST(Launcher, ProgressFitsTheTerminal) {
-  const std::string script = "stty cols 6; source tools/progress.sh; say 123456789";
-  const Captured shown =
-      capture({"env", "-C", OCTET_ROOT, "SHELL=/bin/bash", "script", "-qc", script, "/dev/null"});
-  EXPECT_TRUE(shown.output.ends_with("\033[K12345\n")) << shown.output;
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "\033[K12345\r", progress_on("xterm"));
+}
+
+TEST(Launcher, ADumbTerminalGetsNoEscapeSequences) {
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "123456789", progress_on("dumb"));
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "\033", progress_on("dumb"));
+}
+
+TEST(Launcher, WhatItCreatesAsRootBelongsToTheOwnerOfTheTree) {
+  if (geteuid() != 0) GTEST_SKIP() << "only root can give files away";
+  const FreshTree tree;
+  tree.write("tools/student/view/tour",
+             "#!/bin/sh\ncd \"$LAB_ROOT\" && mkdir drills && touch -t 200001010000 drills/a.cc\n");
+  fs::permissions(tree.path() / "tools/student/view/tour", fs::perms::owner_all);
+  must_run({"chown", "-R", "4242", tree.path()});
+
+  EXPECT_EQ(tree.lab({"view", "2a"}).status, 0);
+  EXPECT_TRUE(exists(tree.path() / "drills/a.cc"));
+  EXPECT_EQ(capture({"find", tree.path(), "-user", "0"}).output, "");
 }
 
 TEST(Launcher, AnswersHelpAndAWrongSubcommandWithoutABuild) {

@@ -24,6 +24,7 @@
 #include "graders/harness/runner/shown_failure.h"
 #include "runtime/contains.h"
 #include "runtime/support/exit_status.h"
+#include "runtime/terminal/capabilities.h"
 
 namespace octet::grading {
 namespace {
@@ -189,7 +190,7 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   Results results = all_results(*finished);
   if (!options.keeps_schedule) shrink_shown_failure(results, options);
 
-  const bool color = isatty(STDOUT_FILENO) != 0 && !std::getenv("NO_COLOR");
+  const bool color = stdout_has_colors();
   if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));
   fmt::print("{}", scorecard(results, {color, options.full ? std::nullopt : stdout_screen()}));
   std::fflush(stdout);

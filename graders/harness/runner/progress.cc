@@ -5,12 +5,13 @@
 
 #include <cstdio>
 
+#include "runtime/terminal/capabilities.h"
 #include "runtime/terminal/status_line.h"
 
 namespace octet::grading {
 
 Progress::Progress(const std::vector<RegisteredTest>& tests)
-    : terminal_(isatty(STDERR_FILENO) != 0), total_(tests.size()) {
+    : terminal_(can_redraw(STDERR_FILENO)), total_(tests.size()) {
   for (const RegisteredTest& registered : tests) ++remaining_[registered.part];
 }
 

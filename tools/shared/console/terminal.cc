@@ -7,13 +7,10 @@
 #include <cmath>
 #include <cstdio>
 
+#include "runtime/terminal/capabilities.h"
 #include "runtime/terminal/status_line.h"
 
 namespace octet::lab {
-
-bool stdout_is_terminal() {
-  return isatty(STDOUT_FILENO) == 1;
-}
 
 void print_now(std::string_view line) {
   fmt::print("{}\n", line);
@@ -27,7 +24,7 @@ std::string bar(double done, double total, int width) {
 }
 
 void Progress::at(int done, int total) {
-  if (isatty(STDERR_FILENO) == 1) {
+  if (can_redraw(STDERR_FILENO)) {
     show_status_line(fmt::format("{} {}/{}", what_, done, total));
     drawn_ = true;
   } else if (done * 4 >= total * next_quarter_) {

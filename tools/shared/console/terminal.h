@@ -5,8 +5,6 @@
 
 namespace octet::lab {
 
-bool stdout_is_terminal();
-
 /// Prints a line and flushes it, so that a pipe or a log shows it without delay.
 void print_now(std::string_view line);
 

@@ -15,6 +15,7 @@
 #include "runtime/contains.h"
 #include "runtime/net/options.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/terminal/capabilities.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/terminal.h"
@@ -263,7 +264,7 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
   }
 
   if (nodes.has_operator) {
-    setup.operator_program = {.program = built("operator"), .on_terminal = stdout_is_terminal()};
+    setup.operator_program = {.program = built("operator"), .on_terminal = stdout_has_colors()};
     if (supports_resp(setup.program)) setup.serve = resp;
     // If nodes join simply by starting, we provide one spare node by default, since a spare uses no
     // resources until it is started.

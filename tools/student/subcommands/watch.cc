@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "tools/shared/console/terminal.h"
+#include "runtime/terminal/capabilities.h"
 #include "tools/shared/project/sources.h"
 
 namespace octet::lab {
@@ -73,7 +73,7 @@ void watch(const std::vector<std::filesystem::path>& folders, const GradeOnce& g
       if (now != graded && now == before) break;
       before = now;
     }
-    fmt::print("{}\ngrading again\n", stdout_is_terminal() ? "\x1b[H\x1b[2J" : "");
+    fmt::print("{}\ngrading again\n", can_redraw(STDOUT_FILENO) ? "\x1b[H\x1b[2J" : "");
   }
 }
 
