@@ -36,6 +36,16 @@ TEST(Grades, ATestThatNoLongerExistsEarnsNothing) {
   EXPECT_EQ(merged(grade_passing({"A.Renamed"}), grade_passing({"A.One"})).tests.size(), 1U);
 }
 
+TEST(Grades, ATimeLimitLeavesTheTestsThatHadFinished) {
+  Grade grade = grade_passing({"A.One"});
+  grade.complete = false;
+  grade.tests.push_back({.name = "A.Two", .part = "1a"});
+  grade.tests.push_back({.name = "A.Three", .part = "1a", .seeds_run = 0});
+
+  EXPECT_EQ(without_unfinished_tests(nlohmann::json(grade)).failed_tests(),
+            std::vector<std::string>{"A.Two"});
+}
+
 TEST(Grades, HiddenTestsKeepTheirShare) {
   const Grade grade = grade_passing({"A.One", "A.Two", "A.Three"}, 1);
   EXPECT_EQ(grade.score().value(), 7.5);

@@ -71,5 +71,88 @@ TEST(NextStep, AStepIncludesTheTestsOfEarlierOnes) {
   EXPECT_THROW(tests_through(stage, stage.parts[0], 3), UsageError);
 }
 
+/// A student who grades a part of three steps, each with one test.
+class History : public testing::Test {
+ protected:
+  History() {
+    write_file(stage_.folder / "lessons/1a-a/README.md",
+               "### Step 1: Count\n**Tests:** `A.One`\n\n### Step 2: Add\n**Tests:** `A.Two`\n\n"
+               "### Step 3: Carry\n**Tests:** `A.Three`\n");
+  }
+
+  static TestResult passed(const char* name) {
+    return {.name = name, .part = "1a", .passed = true};
+  }
+  static TestResult failed(const char* name) { return {.name = name, .part = "1a"}; }
+
+  /// Records a run, passing it through a file as ./lab does.
+  void grade(const std::vector<TestResult>& tests, std::optional<int> step = {}) {
+    const PartWeights part{.weights = {{"A.One", 1}, {"A.Two", 1}, {"A.Three", 1}}};
+    Grade now = merged(saved_, {.parts = {part}, .tests = tests});
+    record_history(stage_, saved_, step, now);
+
+    write_stored_grade(tree_.path() / "grade.json", now);
+    saved_ = read_stored_grade(tree_.path() / "grade.json").value();
+  }
+
+  NextStep next() const { return next_step(stage_, saved_, stage_.parts).value(); }
+
+ private:
+  TemporaryFolder tree_;
+  StageFolder stage_ = two_steps(tree_);
+  Grade saved_;
+};
+
+TEST_F(History, ABrokenTestKeepsTheStudentAtHerStepUntilItPasses) {
+  grade({passed("A.One")}, /*step=*/1);
+
+  grade({failed("A.One"), passed("A.Two")}, /*step=*/2);
+  EXPECT_TRUE(next().text().starts_with(
+      "part 1a, step 2 of 3: Add\n  fix   A.One of step 1, which passed before\n"))
+      << next().text();
+
+  grade({failed("A.One")});
+  EXPECT_EQ(next().headline, "part 1a, step 2 of 3");
+
+  grade({passed("A.One")});
+  EXPECT_TRUE(next().text().starts_with("part 1a, step 3 of 3: Carry\n  read ")) << next().text();
+}
+
+TEST_F(History, WithoutAStepTheStudentIsAtTheOneThatWeSuggested) {
+  grade({passed("A.One"), failed("A.Two"), failed("A.Three")});
+  grade({failed("A.One"), failed("A.Two"), failed("A.Three")});
+  EXPECT_EQ(next().headline, "part 1a, step 2 of 3");
+}
+
+TEST_F(History, SurvivesACompileError) {
+  grade({passed("A.One")}, /*step=*/1);
+
+  grade({{.name = "A.One", .part = "1a", .part_state = PartState::broken}}, /*step=*/2);
+  EXPECT_TRUE(next().text().starts_with("part 1a, step 2 of 3: Add\n  read ")) << next().text();
+
+  grade({failed("A.One"), failed("A.Two")}, /*step=*/2);
+  EXPECT_EQ(next().headline, "part 1a, step 2 of 3");
+}
+
+TEST_F(History, ATestThatNeverPassedIsNoRegression) {
+  grade({failed("A.One")}, /*step=*/1);
+  grade({failed("A.One"), passed("A.Two")}, /*step=*/2);
+  EXPECT_EQ(next().headline, "part 1a, step 1 of 3");
+}
+
+TEST_F(History, AFailureWithAnotherSeedIsNoRegression) {
+  grade({passed("A.One")}, /*step=*/1);
+  grade({{.name = "A.One", .part = "1a", .seed = 7}}, /*step=*/2);
+  EXPECT_EQ(next().headline, "part 1a, step 1 of 3");
+}
+
+TEST_F(History, TheStudentCanStartOver) {
+  grade({passed("A.One"), passed("A.Two"), failed("A.Three")});
+  grade({failed("A.One"), failed("A.Two"), failed("A.Three")});
+
+  grade({passed("A.One")}, /*step=*/1);
+  EXPECT_EQ(next().headline, "part 1a, step 2 of 3");
+}
+
 }  // namespace
 }  // namespace octet::lab

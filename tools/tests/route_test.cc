@@ -28,12 +28,24 @@ class Route : public testing::Test {
     }
   }
 
+  lab::StageFolder stage_of(const std::string& id) const { return project.stage(id.substr(0, 1)); }
+  lab::Part part(const std::string& id) const { return select_parts(stage_of(id), {id}).at(0); }
+
+  void begin(const std::string& id) const {
+    lab::write_with_folders(stage_of(id).folder / "starter" / part(id).folder / "a.cc", "int a;");
+  }
+
+  void give_up(const std::string& id) const {
+    remove_all(stage_of(id).folder / "starter" / part(id).folder);
+  }
+
   /// Saves a grading run of one stage's parts, each with whether its tests passed.
   void grade(const std::map<std::string, bool>& parts, const std::string& options = "") const {
     const lab::StageFolder stage = project.stage(parts.begin()->first.substr(0, 1));
     lab::Grade result{.stage = stage.number};
     result.options = options;
     for (const auto& [id, passed] : parts) {
+      if (passed) begin(id);
       for (const lab::Step& step : steps_of(stage, select_parts(stage, {id}).front())) {
         for (const std::string& test : step.tests) result.tests.push_back({test, id, passed});
       }
@@ -60,6 +72,12 @@ TEST_F(Route, ContinuesAnUnfinishedElective) {
 TEST_F(Route, IgnoresAnElectiveThatOnlySharesFiles) {
   grade({{"5b", true}, {"5g", false}});
   EXPECT_EQ(next_part(), "part 6a");
+}
+
+TEST_F(Route, ReturnsToAPartThatWasGivenUp) {
+  grade({{"1a", true}});
+  give_up("1a");
+  EXPECT_EQ(next_part(), "part 1a");
 }
 
 TEST_F(Route, FollowsASavedPlan) {
@@ -110,9 +128,6 @@ TEST_F(Route, EndsIfNothingWasSkipped) {
 /// The same tree, once a part has full marks.
 class Offers : public Route {
  protected:
-  lab::StageFolder stage_of(const std::string& id) const { return project.stage(id.substr(0, 1)); }
-  lab::Part part(const std::string& id) const { return select_parts(stage_of(id), {id}).at(0); }
-
   void release_solutions(const std::string& id) const {
     const lab::StageFolder stage = stage_of(id);
     remove(stage.folder / "reference");
@@ -120,10 +135,6 @@ class Offers : public Route {
   }
   void withhold_solutions(const std::string& id) const {
     remove(stage_of(id).folder / "reference");
-  }
-
-  void begin(const std::string& id) const {
-    lab::write_with_folders(stage_of(id).folder / "starter" / part(id).folder / "a.cc", "int a;");
   }
 
   /// Adds full marks for a part to the saved grade of its stage.
@@ -142,6 +153,16 @@ class Offers : public Route {
     return things_to_try(project, stage_of(id), part(id)).find(text) != std::string::npos;
   }
 };
+
+TEST_F(Offers, APartThatWasGivenUpHasNoPoints) {
+  finish("2a");
+  EXPECT_TRUE(is_done(project, part("2a")));
+
+  give_up("2a");
+  EXPECT_FALSE(is_done(project, part("2a")));
+  const lab::Grade saved = lab::SavedGrades(project).last(2).value();
+  EXPECT_EQ(without_abandoned_parts(saved, stage_of("2a")).score(), 0);
+}
 
 TEST_F(Offers, NameTheDemoOfThePartAndItsSection) {
   withhold_solutions("2d");

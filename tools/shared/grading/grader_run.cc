@@ -3,9 +3,13 @@
 #include <fmt/format.h>
 
 #include <csignal>
+#include <cstdio>
 
 #include "runtime/temporary_folder.h"
+#include "runtime/terminal/capabilities.h"
+#include "runtime/terminal/screen.h"
 #include "tools/shared/console/errors.h"
+#include "tools/shared/files/files.h"
 
 namespace octet::lab {
 namespace {
@@ -31,6 +35,38 @@ std::string machine_fault_of(const GraderRun& ran, const std::optional<Grade>& r
   }
 }
 
+/// Runs a grader whose report is meant for the `screen`. The report passes through `file` so that
+/// we can count its rows, whereas the progress on stderr appears at once.
+GraderRun run_on_screen(const Command& grader, Screen screen, const std::filesystem::path& file) {
+  Command command = {"env", fmt::format("COLUMNS={}", screen.columns),
+                     fmt::format("LINES={}", screen.rows)};
+  if (stdout_has_colors()) command.push_back(fmt::format("{}=1", relayed_colors_variable));
+  add_words(command, {"sh", "-c", R"(exec "$@" >"$0")", file});
+  add_words(command, grader);
+  GraderRun ran{.status = run(command)};
+
+  const std::string report = try_read_file(file).value_or("");
+  fmt::print("{}", report);
+  std::fflush(stdout);
+
+  // Commands are never wrapped, so a line can take several rows.
+  for (const std::string& line : lines_of(report)) {
+    ran.rows_shown += wrap_line(line, screen.columns, /*indent=*/0).size();
+  }
+  return ran;
+}
+
+GraderRun run_with(const Command& grader, GraderOutput output, const TemporaryFolder& folder) {
+  if (output == GraderOutput::captured) {
+    const Captured ended = capture(grader);
+    return {.status = ended.status, .output = ended.output};
+  }
+
+  const std::optional<Screen> screen = stdout_screen();
+  if (!screen) return {.status = run(grader)};
+  return run_on_screen(grader, *screen, folder.path() / "report.txt");
+}
+
 }  // namespace
 
 Grade GraderRun::grade() const {
@@ -47,10 +83,9 @@ GraderRun run_grader(Command grader, GraderOutput output) {
   const TemporaryFolder folder;
   const std::filesystem::path file = folder.path() / "results.json";
   add_words(grader, {"--json", file});
-  const Captured ended =
-      output == GraderOutput::shown ? Captured{run(grader), ""} : capture(grader);
 
-  GraderRun ran{ended.status, ended.output, try_read_file(file).value_or("")};
+  GraderRun ran = run_with(grader, output, folder);
+  ran.json = try_read_file(file).value_or("");
   const std::optional<Grade> results = read_grade(file);
   ran.machine_fault = machine_fault_of(ran, results);
   if (ran.status <= 1 && ran.machine_fault.empty()) ran.verdict = results;

@@ -17,6 +17,7 @@ struct GraderRun {
   std::string json = {};    // the results file, as the grader wrote it
   std::optional<Grade> verdict = {};
   std::string machine_fault = {};
+  std::size_t rows_shown = 0;  // how much of the screen, if there is one, the report has taken
 
   /// Returns the verdict or, if there is none, throws NoResult (machine fault) or UsageError.
   Grade grade() const;

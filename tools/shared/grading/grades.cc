@@ -3,23 +3,26 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "graders/harness/results/work_json.h"
 #include "runtime/contains.h"
 #include "tools/shared/files/stored_json.h"
+#include "tools/shared/project/parts.h"
 
 namespace octet::lab {
 
 NLOHMANN_JSON_SERIALIZE_ENUM(PartState, {{PartState::compiled, "compiled"},
                                          {PartState::not_begun, "not begun"},
                                          {PartState::broken, "does not compile"}})
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Violation, rule, rules, kind, property)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Violation, rule, rules, kind, property, location)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TestResult, name, part, passed, challenge, earlier,
                                                 part_state, claim, seed, fingerprint, seconds, work,
                                                 output, messages, trace, steps, violation,
                                                 missing_code, exhausted, suspects_memory, printed,
                                                 trace_file, triggers_cap, fails_audit, is_withdrawn,
-                                                claimed_rules, later_violations)
+                                                claimed_rules, later_violations, seeds_run,
+                                                passed_before, is_outdated)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PartWeights, id, points, weights, hidden_weight, challenge)
 
 namespace {
@@ -84,9 +87,14 @@ bool Grade::has_tests_of(const std::string& part) const {
   return contains(tests, part, &TestResult::part);
 }
 
-bool Grade::has_passed(const std::string& name) const {
+const TestResult* Grade::find(const std::string& name) const {
   const auto test = std::ranges::find(tests, name, &TestResult::name);
-  return test != tests.end() && test->passed;
+  return test == tests.end() ? nullptr : &*test;
+}
+
+bool Grade::has_passed(const std::string& name) const {
+  const TestResult* const test = find(name);
+  return test != nullptr && test->passed;
 }
 
 std::vector<std::string> Grade::failed_tests() const {
@@ -119,6 +127,7 @@ void from_json(const nlohmann::json& json, Grade& grade) {
   grade.options = json.value("options", "");
   grade.safety_cap = json.value("safety_cap", grade.safety_cap);
   grade.first_failure = json.value("first_failure", "");
+  grade.working_steps = json.value("working_steps", grade.working_steps);
 }
 
 std::optional<Grade> read_stored_grade(const std::filesystem::path& file) try {
@@ -131,6 +140,7 @@ std::optional<Grade> read_stored_grade(const std::filesystem::path& file) try {
 void write_stored_grade(const std::filesystem::path& file, const Grade& grade) {
   nlohmann::json json = grade;
   json["first_failure"] = grade.first_failure;  // so that a hint is about the failure on the screen
+  json["working_steps"] = grade.working_steps;
   write_stored_json(file, grade_format, std::move(json));
 }
 
@@ -153,6 +163,31 @@ Grade merged(const Grade& previous, Grade partial) {
 
   partial.tests = tests;
   return partial;
+}
+
+Grade without_unfinished_tests(Grade grade) {
+  if (grade.complete) return grade;
+  std::erase_if(grade.tests, [](const TestResult& test) {
+    return test.part_state == PartState::compiled && test.seeds_run == 0;
+  });
+  return grade;
+}
+
+Grade without_abandoned_parts(Grade grade, const StageFolder& stage) {
+  const std::vector<Part> begun = started_parts(stage);
+  std::set<std::string> abandoned;
+  for (const TestResult& test : grade.tests) {
+    if (test.passed && !contains(begun, test.part, &Part::id)) abandoned.insert(test.part);
+  }
+
+  for (TestResult& test : grade.tests) {
+    if (!abandoned.contains(test.part)) continue;
+    test = {.name = test.name,
+            .part = test.part,
+            .challenge = test.challenge,
+            .part_state = PartState::not_begun};
+  }
+  return grade;
 }
 
 std::optional<std::filesystem::file_time_type> SavedGrades::saved_at(int stage) const {

@@ -26,6 +26,7 @@ struct Violation {
   std::vector<std::string> rules = {};  // `rule`, followed by related ones
   std::string kind = {};                // "safety", "progress", "cost" or "crash"
   std::string property = {};            // violated property; the same for runs that fail alike
+  std::string location = {};            // the file and line of the check, if it belongs to a test
 };
 
 struct TestResult {
@@ -55,6 +56,9 @@ struct TestResult {
   bool triggers_cap = false;  // the failure shows a safety violation or a crash
   bool fails_audit = false;   // a node depends on more than its own events
   bool is_withdrawn = false;  // it passed, but other tests of its part fail the audit
+  std::uint64_t seeds_run = 1;
+  bool passed_before = false;  // it fails, but has passed with this seed (see record_history())
+  bool is_outdated = false;    // it is `earlier`, and the student has edited her files since
 
   std::string first_message() const { return messages.empty() ? "" : messages.front(); }
 
@@ -82,6 +86,9 @@ struct Grade {
   int safety_cap = grading::default_safety_cap;
   std::string first_failure = {};  // the test that the scorecard shows first
 
+  /// For each part, the lesson's step that the student was working on when she last graded it.
+  std::map<std::string, int> working_steps = {};
+
   Points score_of(const std::string& part) const;
   Points score() const;  // the sum over the core parts
   Points bonus() const;  // the sum over the challenges
@@ -93,6 +100,7 @@ struct Grade {
   const TestResult* capped_by(const std::string& part) const;
 
   bool has_tests_of(const std::string& part) const;
+  const TestResult* find(const std::string& test) const;  // null if the test hasn't run
   bool has_passed(const std::string& test) const;
   std::vector<std::string> failed_tests() const;
 };
@@ -122,6 +130,12 @@ void write_stored_grade(const std::filesystem::path& file, const Grade& grade);
 
 /// Completes `partial` with the previous results of any skipped tests that still exist.
 Grade merged(const Grade& previous, Grade partial);
+
+/// Removes the tests that the grader's time limit stopped before they had a result.
+Grade without_unfinished_tests(Grade grade);
+
+/// Marks a part as not begun if it has passed tests, but its files are now the starter's again.
+Grade without_abandoned_parts(Grade grade, const StageFolder& stage);
 
 /// Stores the student's most recent grade for each stage in .lab/grades/.
 class SavedGrades {

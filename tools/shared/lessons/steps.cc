@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "runtime/contains.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/lessons/lesson.h"
 
@@ -27,6 +28,43 @@ std::vector<std::string> pages_to_read(const StageFolder& stage, const Part& par
   return pages;
 }
 
+/// Returns the number of the step that the student has to do next, or nullopt if all of them pass.
+std::optional<int> current_step(const std::vector<Step>& steps, const Grade& grade,
+                                const std::string& part) {
+  const auto recorded = grade.working_steps.find(part);
+  const int last = static_cast<int>(steps.size());  // an update can remove steps
+  const int working = recorded == grade.working_steps.end() ? 0 : std::min(recorded->second, last);
+
+  std::optional<int> unfinished;
+  for (int number = 1; number <= last; ++number) {
+    for (const std::string& name : steps[number - 1].tests) {
+      if (grade.has_passed(name)) continue;
+
+      const TestResult* const test = grade.find(name);
+      const bool has_regressed = test != nullptr && test->passed_before && number < working;
+      if (!has_regressed) return number;
+      unfinished = working;
+    }
+    if (unfinished == number) break;
+  }
+  return unfinished;
+}
+
+/// Returns a line about the part's first regression, or "" if it has none.
+std::string regression_note(const std::vector<Step>& steps, const Grade& grade) {
+  for (const Step& step : steps) {
+    for (const std::string& name : step.tests) {
+      const TestResult* const test = grade.find(name);
+      if (test == nullptr) continue;
+      if (const std::optional<Regression> regression = find_regression(steps, grade, *test)) {
+        return fmt::format("  fix   {} of step {}, which passed before\n", name,
+                           regression->step_of_test);
+      }
+    }
+  }
+  return "";
+}
+
 }  // namespace
 
 std::vector<Step> steps_of(const StageFolder& stage, const Part& part) {
@@ -45,26 +83,61 @@ std::vector<std::string> tests_through(const StageFolder& stage, const Part& par
   return tests;
 }
 
+void record_history(const StageFolder& stage, const Grade& previous, std::optional<int> step,
+                    Grade& grade) {
+  // With another seed or other options, a failure needn't have anything to do with an edit.
+  for (TestResult& test : grade.tests) {
+    const TestResult* const before = previous.find(test.name);
+    if (test.earlier || test.passed || before == nullptr) continue;
+    const bool is_same_run = before->seed == test.seed && previous.options == grade.options;
+    test.passed_before = is_same_run && (before->passed || before->passed_before);
+  }
+
+  grade.working_steps = previous.working_steps;
+  for (const Part& part : stage.parts) {
+    const auto has_just_run = [&](const TestResult& test) {
+      return test.part == part.id && !test.earlier;
+    };
+    if (std::ranges::none_of(grade.tests, has_just_run)) continue;
+
+    const std::optional<int> working =
+        step ? step : current_step(steps_of(stage, part), previous, part.id);
+    grade.working_steps.erase(part.id);
+    if (working) grade.working_steps[part.id] = *working;
+  }
+}
+
+std::optional<Regression> find_regression(const std::vector<Step>& steps, const Grade& grade,
+                                          const TestResult& test) {
+  const bool has_failed =
+      !test.passed && test.part_state == PartState::compiled && !test.is_withdrawn;
+  if (!has_failed || !test.passed_before) return std::nullopt;
+
+  const int current = current_step(steps, grade, test.part).value_or(0);
+  for (int number = 1; number < current; ++number) {
+    if (contains(steps[number - 1].tests, test.name)) return Regression{number, current};
+  }
+  return std::nullopt;
+}
+
 std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
                                   const std::vector<Part>& parts) {
   const std::string options = grade.options.substr(0, grade.options.find(" --sanitizer "));
   for (const Part& part : parts) {
     const std::vector<Step> steps = steps_of(stage, part);
-    const auto open = std::ranges::find_if_not(steps, [&](const Step& step) {
-      return std::ranges::all_of(step.tests, [&](auto& name) { return grade.has_passed(name); });
-    });
-    if (open == steps.end()) continue;
+    const std::optional<int> number = current_step(steps, grade, part.id);
+    if (!number) continue;
 
-    const auto number = open - steps.begin() + 1;
     const std::vector<std::string> pages = pages_to_read(stage, part, grade, number == 1);
     return NextStep{
-        .headline = fmt::format("part {}, step {} of {}", part.id, number, steps.size()),
+        .headline = fmt::format("part {}, step {} of {}", part.id, *number, steps.size()),
         .details = fmt::format("{}\n"
+                               "{}"
                                "  read  {}\n"
                                "  or    ./lab book {}, to read it in a browser\n"
                                "  then  ./lab grade {} --step {}{}",
-                               open->title, fmt::join(pages, "\n  and   "), part.id, part.id,
-                               number, options)};
+                               steps[*number - 1].title, regression_note(steps, grade),
+                               fmt::join(pages, "\n  and   "), part.id, part.id, *number, options)};
   }
   return std::nullopt;
 }

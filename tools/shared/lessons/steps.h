@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,21 @@ std::vector<Step> steps_of(const StageFolder& stage, const Part& part);
 /// steps have no tests.
 std::vector<std::string> tests_through(const StageFolder& stage, const Part& part, int last);
 
+/// Notes in a new `grade` which step the student is working on, and which of the failing tests have
+/// passed before. Unless she names her `step`, it is the one that `previous` had told her to do.
+void record_history(const StageFolder& stage, const Grade& previous, std::optional<int> step,
+                    Grade& grade);
+
+/// A test that has passed before, but has broken while the student was working on a later step.
+struct Regression {
+  int step_of_test = 0;
+  int current_step = 0;
+};
+
+/// Returns nullopt for any other result. `steps` are those of the test's part.
+std::optional<Regression> find_regression(const std::vector<Step>& steps, const Grade& grade,
+                                          const TestResult& test);
+
 /// Tells a student what to do next.
 struct NextStep {
   std::string headline;  // "part 4a, step 2 of 5"
@@ -25,7 +41,8 @@ struct NextStep {
   std::string text() const { return headline + ": " + details; }
 };
 
-/// Describes the first unfinished step of `parts`. Returns nullopt if every step passes.
+/// Describes the first unfinished step of `parts`, where a regression counts against the step that
+/// brought it about. Returns nullopt if every step passes.
 std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
                                   const std::vector<Part>& parts);
 

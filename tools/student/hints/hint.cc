@@ -11,7 +11,9 @@
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
 #include "tools/shared/files/files.h"
+#include "tools/shared/grading/open_drills.h"
 #include "tools/shared/lessons/lesson.h"
+#include "tools/shared/lessons/steps.h"
 #include "tools/student/hints/lesson_hints.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/hints/pages.h"
@@ -48,11 +50,12 @@ Tests failures_to_explain(const lab::Grade& grade, const std::string& part,
 
   Tests failures;
   for (const TestResult& test : grade.tests) {
-    if (is_failure(test) && parts.contains(test.part)) failures.push_back(test);
+    if (is_failure(test) && !test.is_outdated && parts.contains(test.part))
+      failures.push_back(test);
   }
   if (failures.empty()) return {};
 
-  // Prefer the latest run, since the student might already have fixed the earlier failures.
+  // Prefer the latest run, whose report is on the student's screen.
   if (!std::ranges::all_of(failures, &TestResult::earlier))
     std::erase_if(failures, std::mem_fn(&TestResult::earlier));
   const std::string first = failures.front().part;
@@ -206,10 +209,28 @@ const TestResult& failure_on_screen(const lab::Grade& grade, const Tests& failur
   return failures.front();
 }
 
+/// Returns the failure that the hints are about, if there is one.
+std::optional<TestResult> failure_to_explain(const lab::Grade& grade, const fs::path& stage,
+                                             const std::string& part) {
+  const std::string mistaken = part_with_mistake(grade, part);
+  const Tests failures = failures_to_explain(grade, mistaken.empty() ? part : mistaken, has_failed);
+  if (failures.empty()) return std::nullopt;
+  return failure_on_screen(grade, failures, stage);
+}
+
+std::string regression_hint(const TestResult& test, const lab::Regression& regression) {
+  return fmt::format(
+      "{0} belongs to step {1} and has passed before, with the same seed.\n\n"
+      "It has broken during your work on step {2}, so you are still at step {2}. Begin with what "
+      "you "
+      "have\nchanged since then. Which of those changes plays a part in the failing run?\n",
+      test.name, regression.step_of_test, regression.current_step);
+}
+
 /// Returns the hints about `shown`, which is one of the tests that reveal `mistakes`.
 std::vector<std::string> hints_about_mistake(const lab::Grade& grade, const TestResult& shown,
-                                             const Tests& mistakes, const fs::path& stage) {
-  const LessonHints lesson = lesson_hints(shown, stage);
+                                             const Tests& mistakes, const LessonHints& lesson,
+                                             const fs::path& stage) {
   const Evidence evidence = evidence_of(grade, mistakes);
   const std::vector<Mistake> known = read_mistakes(stage);
 
@@ -230,34 +251,54 @@ std::vector<std::string> hints_about_mistake(const lab::Grade& grade, const Test
 
 }  // namespace
 
-std::optional<lab::Grade> latest_grade(const lab::Project& project,
-                                       const std::vector<int>& stages) {
-  const lab::SavedGrades saved(project);
-  const auto saved_at = [&](int stage) { return saved.saved_at(stage); };
-  const int stage = std::ranges::max(stages, {}, saved_at);
+std::optional<Graded> latest_grade(const lab::Project& project,
+                                   const std::vector<lab::StageFolder>& stages,
+                                   const std::string& part) {
+  std::map<fs::file_time_type, Graded> by_time;
 
-  const fs::path file = project.state() / program_grade_file;
-  const std::optional<lab::Grade> of_program = lab::read_stored_grade(file);
-  const bool is_program_later = of_program && contains(stages, of_program->stage) &&
-                                fs::last_write_time(file) > saved_at(stage);
-  return is_program_later ? of_program : saved.last(stage);
+  const fs::path program_file = project.state() / program_grade_file;
+  const std::optional<lab::Grade> of_program = lab::read_stored_grade(program_file);
+  if (of_program && contains(stages, of_program->stage, &lab::StageFolder::number)) {
+    by_time[fs::last_write_time(program_file)] = {.grade = *of_program};
+  }
+
+  for (const lab::StageFolder& stage : stages) {
+    const std::optional<lab::OpenDrill> drill = find_open_drill(project, stage);
+    const auto grade = drill ? lab::read_stored_grade(drill->grade_file) : std::nullopt;
+    if (!grade || (!part.empty() && !grade->has_tests_of(part))) continue;
+    by_time[fs::last_write_time(drill->grade_file)] = {.grade = *grade, .drill = drill->name};
+  }
+
+  // Of the starter's grades we read only the latest, since any of the others might be refused.
+  const lab::SavedGrades saved(project);
+  const auto saved_at = [&](const lab::StageFolder& stage) { return saved.saved_at(stage.number); };
+  const lab::StageFolder stage = std::ranges::max(stages, {}, saved_at);
+  if (const std::optional<lab::Grade> grade = saved.last(stage.number)) {
+    by_time[saved_at(stage).value()] = {.grade = without_abandoned_parts(*grade, stage),
+                                        .is_of_starter = true};
+  }
+
+  if (by_time.empty()) return std::nullopt;
+  return by_time.rbegin()->second;
 }
 
 std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stage,
                                    const std::string& part) {
-  const Tests mistakes = failures_to_explain(grade, part, &TestResult::shows_mistake);
-  const Tests failures =
-      failures_to_explain(grade, mistakes.empty() ? part : mistakes.front().part, has_failed);
-  if (failures.empty()) return {};
+  const std::optional<TestResult> shown = failure_to_explain(grade, stage, part);
+  if (!shown) return {};
 
-  const TestResult& shown = failure_on_screen(grade, failures, stage);
-  std::vector<std::string> hints = contains(mistakes, shown.name, &TestResult::name)
-                                       ? hints_about_mistake(grade, shown, mistakes, stage)
-                                       : lesson_hints(shown, stage).best;
+  const auto regression = find_regression(find_steps(stage, shown->part), grade, *shown);
+  const LessonHints lesson = lesson_hints(*shown, stage, regression);
+  const Tests mistakes = failures_to_explain(grade, part, &TestResult::shows_mistake);
+
+  std::vector<std::string> hints = contains(mistakes, shown->name, &TestResult::name)
+                                       ? hints_about_mistake(grade, *shown, mistakes, lesson, stage)
+                                       : lesson.best;
+  if (regression) hints.insert(hints.begin(), regression_hint(*shown, *regression));
 
   for (std::size_t i = 0; i < hints.size(); ++i) {
-    hints[i].insert(
-        0, fmt::format("Hint {} of {} for part {}: ", i + 1, hints.size(), failures.front().part));
+    hints[i].insert(0,
+                    fmt::format("Hint {} of {} for part {}: ", i + 1, hints.size(), shown->part));
   }
   return hints;
 }
@@ -267,13 +308,24 @@ std::string part_with_mistake(const lab::Grade& grade, const std::string& part) 
   return mistakes.empty() ? "" : mistakes.front().part;
 }
 
-std::string next_hint(const std::vector<std::string>& hints, const fs::path& shown) {
+std::string failure_key(const lab::Grade& grade, const fs::path& stage, const std::string& part) {
+  const std::optional<TestResult> shown = failure_to_explain(grade, stage, part);
+  if (!shown) return "";
+
+  const lab::Violation& violation = shown->violation;
+  return fmt::format("failure: {} | {} | {} | {}\n", violation.rule, violation.property,
+                     violation.location, shown->missing_code);
+}
+
+std::string next_hint(const std::string& key, const std::vector<std::string>& hints,
+                      const fs::path& shown) {
+  // We compare the texts too, so that no hint is skipped if the same failure gets other hints.
   const std::string before = try_read_file(shown).value_or("");
   std::string all;
   for (const std::string& hint : hints) {
     all += (all.empty() ? "" : "\n") + hint;
-    if (before.starts_with(all)) continue;
-    lab::write_with_folders(shown, all);
+    if (before.starts_with(key + all)) continue;
+    lab::write_with_folders(shown, key + all);
     return &hint == &hints.back() ? hint : hint + "\nFor the next hint, run this command again.\n";
   }
   return all;

@@ -21,9 +21,11 @@ struct Candidate {
   Fit fit = Fit::none;
   std::string origin;  // "step 2 of the lesson"
   lab::StepHint hint;
+  bool is_of_breaking_step = false;
 };
 
-/// `is_its_step` says whether the hint is in the step that lists the failed test.
+/// `is_its_step` says whether the hint is in the step that lists the failed test, or that has
+/// broken it.
 Fit fit_of(const lab::HintKeys& keys, bool is_its_step, const TestResult& failure) {
   const bool has_test = contains(keys.tests, failure.name);
   const bool is_in_scope = has_test || (keys.whole_step && is_its_step);
@@ -47,36 +49,46 @@ Fit fit_of(const lab::HintKeys& keys, bool is_its_step, const TestResult& failur
   return is_expected ? Fit::rule : Fit::surprising_rule;
 }
 
-/// Adds the hints of `steps` that fit, starting with the latest step.
+/// Adds the hints of `steps` that fit, starting with the latest step, which has broken the test if
+/// it `has_regressed`.
 void add_candidates(std::span<const lab::Step> steps, const std::string& lesson,
-                    const TestResult& failure, std::vector<Candidate>& candidates) {
+                    const TestResult& failure, bool has_regressed,
+                    std::vector<Candidate>& candidates) {
   for (std::size_t number = steps.size(); number > 0; --number) {
     const lab::Step& step = steps[number - 1];
+    const bool has_broken_it = has_regressed && number == steps.size();
+    const bool is_its_step = has_broken_it || contains(step.tests, failure.name);
+
     for (const lab::StepHint& hint : step.hints) {
       if (!hint.keys) continue;
-      const Fit fit = fit_of(*hint.keys, contains(step.tests, failure.name), failure);
+      const Fit fit = fit_of(*hint.keys, is_its_step, failure);
       if (fit == Fit::none) continue;
-      candidates.push_back({fit, fmt::format("step {} of {}", number, lesson), hint});
+      candidates.push_back(
+          {fit, fmt::format("step {} of {}", number, lesson), hint, has_broken_it});
     }
   }
 }
 
-/// Chooses among the hints that name their tests and rules. `steps` ends with the failing step,
+/// Chooses among the hints that name their tests and rules. `steps` ends with the student's step,
 /// since the hints of later ones are about code that the student hasn't written.
 LessonHints keyed_hints(std::span<const lab::Step> steps, const TestResult& failure,
-                        const fs::path& stage) {
+                        bool has_regressed, const fs::path& stage) {
   std::vector<Candidate> candidates;
-  add_candidates(steps, "the lesson", failure, candidates);
+  add_candidates(steps, "the lesson", failure, has_regressed, candidates);
 
   const std::string& rule = failure.violation.rule;
   const std::string part_of_rule = rule.substr(0, rule.find('.'));
   if (!rule.empty() && part_of_rule != failure.part) {
-    add_candidates(find_steps(stage, part_of_rule), "lesson " + part_of_rule, failure, candidates);
+    add_candidates(find_steps(stage, part_of_rule), "lesson " + part_of_rule, failure,
+                   /*has_regressed=*/false, candidates);
   }
   std::ranges::stable_sort(candidates, {}, &Candidate::fit);
+  std::ranges::stable_partition(candidates, &Candidate::is_of_breaking_step);
 
   LessonHints hints;
-  for (const auto& [fit, origin, hint] : candidates) {
+  for (const Candidate& candidate : candidates) {
+    const std::string& origin = candidate.origin;
+    const lab::StepHint& hint = candidate.hint;
     if (hints.best.empty()) {
       hints.best = {fmt::format("about {}.\n\n{}\n\n{}", failure.name, hint.topic, hint.nudge()),
                     fmt::format("the full advice, from {}.\n\n{}", origin, hint.advice())};
@@ -106,13 +118,16 @@ std::string earlier_topics(std::span<const lab::Step> earlier) {
 
 }  // namespace
 
-LessonHints lesson_hints(const TestResult& failure, const fs::path& stage) {
+LessonHints lesson_hints(const TestResult& failure, const fs::path& stage,
+                         std::optional<lab::Regression> regression) {
   const std::vector<lab::Step> steps = find_steps(stage, failure.part);
-  const auto step = std::ranges::find_if(
-      steps, [&](const lab::Step& each) { return contains(each.tests, failure.name); });
+  const auto has_test = [&](const lab::Step& each) { return contains(each.tests, failure.name); };
+  const auto step = regression ? steps.begin() + regression->current_step - 1
+                               : std::ranges::find_if(steps, has_test);
   if (step == steps.end()) return {};
 
-  LessonHints hints = keyed_hints({steps.begin(), step + 1}, failure, stage);
+  LessonHints hints =
+      keyed_hints({steps.begin(), step + 1}, failure, regression.has_value(), stage);
 
   // A hint without keys is about every failure in its step.
   for (const lab::StepHint& hint : step->hints) {

@@ -1,10 +1,12 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "tools/shared/grading/grades.h"
+#include "tools/shared/lessons/steps.h"
 
 /// Chooses the folded hints of the lessons that fit a failure (docs/maintain/lessons.md).
 namespace octet::hints {
@@ -15,7 +17,9 @@ struct LessonHints {
   std::vector<std::string> others = {};  // hints that fit less closely
 };
 
-LessonHints lesson_hints(const lab::TestResult& failure, const std::filesystem::path& stage);
+/// After a `regression`, we prefer the hints of the student's current step to those of the test's.
+LessonHints lesson_hints(const lab::TestResult& failure, const std::filesystem::path& stage,
+                         std::optional<lab::Regression> regression = {});
 
 /// Whether a test generates its own scenarios, and therefore catches all kinds of mistakes.
 bool is_general(const std::string& test);

@@ -21,7 +21,8 @@ bool is_begun(const StageFolder& stage, const std::string& id) {
 }
 
 lab::Grade last_grade(const lab::Project& project, const StageFolder& stage) {
-  return lab::SavedGrades(project).last(stage.number).value_or(lab::Grade());
+  const std::optional<lab::Grade> grade = lab::SavedGrades(project).last(stage.number);
+  return grade ? without_abandoned_parts(*grade, stage) : lab::Grade();
 }
 
 /// Returns the stage that the student has graded or edited most recently.
@@ -140,7 +141,8 @@ std::vector<std::string> route_of(const lab::Project& project) {
 
 bool is_done(const lab::Project& project, const Part& part) {
   const auto grade = lab::SavedGrades(project).last(std::stoi(part.id));
-  return grade && grade->score_of(part.id) + grade->hidden_points(part.id) >= part.points;
+  return grade && grade->score_of(part.id) + grade->hidden_points(part.id) >= part.points &&
+         is_begun(project.stage(part.id.substr(0, 1)), part.id);
 }
 
 fs::file_time_type last_edit(const StageFolder& stage) {

@@ -5,6 +5,7 @@
 #include "tools/shared/building/build.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/yaml_value.h"
+#include "tools/shared/grading/open_drills.h"
 #include "tools/student/drill/hunt.h"
 #include "tools/student/drill/working_folder.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -14,8 +15,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto answer_file = "answer.txt";  // marks a drill as finished
-
 struct Options {
   std::string what;  // "4b", "4b-2" or a folder
   bool give_up = false;
@@ -24,8 +23,7 @@ struct Options {
 };
 
 fs::path folder_of(const Project& project, const Part& part, std::size_t number) {
-  return fs::proximate(project.state().parent_path() / "drills" /
-                       fmt::format("{}-{}", part.id, number));
+  return fs::proximate(drills_folder(project) / fmt::format("{}-{}", part.id, number));
 }
 
 /// Returns the folders bug-1, bug-2 and so on, which exist only in an exam's tree.

@@ -28,7 +28,6 @@ struct Options {
   GraderRequest build;
   std::string submission;
   GradingJob::Selection selection;
-  std::optional<int> step;
   GradingJob::Settings settings;
   bool unsealed = false;
   bool watch = false;
@@ -64,18 +63,18 @@ GradingJob resolve(const Project& project, const Options& options) {
 
   if (job.kind == Kind::submission) job.build.sealed = !options.unsealed;
 
-  auto& [parts, tests, seeds] = job.selection;
+  auto& [parts, tests, seeds, step] = job.selection;
   parts = named;
   if (job.kind == Kind::drill && parts.empty() && !are_my_tests(job.parts())) {
     parts = {
         YamlValue::load(project.solution(stage, job.build.kind) / incident_file).at("part").text()};
   }
 
-  job.settings.has_safety_cap = !options.step && job.kind != Kind::drill;
-  if (options.step) {
+  job.settings.has_safety_cap = !step && job.kind != Kind::drill;
+  if (step) {
     if (parts.size() != 1) throw UsageError("--step needs exactly one part, such as 1a");
     check_part_ids(stage, parts);
-    tests = tests_through(stage, job.parts().front(), *options.step);
+    tests = tests_through(stage, job.parts().front(), *step);
   }
   if (job.kind == Kind::program) parts = program_parts(stage, parts, tests);
 
@@ -137,7 +136,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("STAGE", options.stage)->required();
   app.add_option("--part", options.selection.parts)->allow_extra_args(false);
   app.add_option("--test", options.selection.tests)->allow_extra_args(false);
-  app.add_option("--step", options.step)->excludes("--test");
+  app.add_option("--step", options.selection.step)->excludes("--test");
 
   for (const char* const name : {"--seed", "--seeds", "--soak"}) {
     add_forwarded_option(app, name, options.selection.seeds);

@@ -10,10 +10,10 @@
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/console/errors.h"
-#include "tools/shared/files/files.h"
 #include "tools/shared/files/stored_json.h"
 #include "tools/shared/files/yaml_value.h"
 #include "tools/shared/grading/grader_run.h"
+#include "tools/shared/grading/open_drills.h"
 #include "tools/shared/grading/sealed.h"
 #include "tools/shared/lessons/steps.h"
 #include "tools/shared/submission/submission.h"
@@ -54,8 +54,8 @@ int safety_cap_of(const Project& project) {
 void link_latest_failure(const Project& project, const Grade& grade) {
   std::error_code other_run;  // ignored, since a concurrent run might race with us
   fs::remove(project.latest_failure(), other_run);
-  const auto test = std::ranges::find(grade.tests, grade.first_failure, &TestResult::name);
-  if (test == grade.tests.end() || test->trace_file.empty()) return;
+  const TestResult* const test = grade.find(grade.first_failure);
+  if (test == nullptr || test->trace_file.empty()) return;
   fs::create_symlink(fs::relative(test->trace_file, project.latest_failure().parent_path()),
                      project.latest_failure(), other_run);
 }
@@ -86,19 +86,38 @@ void add_steps(Command& command, const StageFolder& stage) {
   }
 }
 
-/// Saves and returns the grade, merged with earlier results if only some of the starter's tests
-/// ran.
-Grade save_grade(const GradingJob& job, Grade grade) {
+/// Completes a partial grade of the starter with the `previous` results of the other tests.
+Grade with_earlier_results(const GradingJob& job, const Grade& partial, const Grade& previous) {
+  Grade grade = merged(previous, partial);
+
+  const auto last_graded = SavedGrades(job.project).saved_at(job.stage.number);
+  if (last_graded && plan::last_edit(job.stage) > *last_graded) {
+    for (TestResult& test : grade.tests) test.is_outdated = test.earlier;
+  }
+  return grade;
+}
+
+/// Saves and returns the grade of the starter or of a --program.
+Grade save_grade(const GradingJob& job, Grade grade, const Grade& previous) {
   grade.safety_cap = safety_cap_of(job.project);
+  if (job.kind == Kind::starter && (job.selection.is_partial() || !grade.complete)) {
+    grade = with_earlier_results(job, grade, previous);
+  }
+  record_history(job.stage, previous, job.selection.step, grade);
+
   if (job.kind == Kind::program) {
     write_stored_grade(job.project.state() / hints::program_grade_file, grade);
-    return grade;
+  } else {
+    SavedGrades(job.project).save(grade);
   }
-
-  const SavedGrades saved(job.project);
-  if (job.selection.is_partial()) grade = merged(saved.last(grade.stage).value_or(Grade()), grade);
-  saved.save(grade);
   return grade;
+}
+
+/// Keeps the grade of a practice drill for ./lab hint.
+void save_drill_grade(const GradingJob& job, const Grade& grade) {
+  if (job.kind != Kind::drill || are_my_tests(job.parts())) return;
+  const std::optional<OpenDrill> drill = find_open_drill(job.project, job.stage);
+  if (drill) write_stored_grade(drill->grade_file, grade);
 }
 
 /// Tells the student if a test stopped at another part of this stage, which she could borrow.
@@ -118,37 +137,11 @@ void offer_our_parts(const GradingJob& job, const Grade& grade) {
   }
 }
 
-/// Returns the warnings to show if one of `parts` fails, wrapped to fit the screen. The fields of
-/// plain structs are included only if the failure `has_garbage`.
-std::string warnings_for(const GradingJob& job, const std::vector<Part>& parts, bool has_garbage) {
-  constexpr std::size_t max_on_screen = 2;
-  if (job.kind != Kind::starter) return {};
-
-  std::vector<Warning> warnings = find_warnings(job.project, job.stage, parts);
-  if (!has_garbage) {
-    std::erase_if(warnings,
-                  [](const Warning& each) { return each.rank == Warning::Rank::unset_field; });
-  }
-
-  const std::optional<Screen> screen = stdout_screen();
-  if (!screen || contains(job.settings.forwarded, "--full"))
-    return warnings_text(warnings, SIZE_MAX);
-  return wrap_text(warnings_text(warnings, max_on_screen), screen->columns);
-}
-
-/// Tells the grader that the screen is smaller than it is, so that warnings fit below its report.
-Command with_room_for_warnings(const GradingJob& job, const Command& grader) {
-  const std::optional<Screen> screen = stdout_screen();
-  if (!screen || contains(job.settings.forwarded, "--full")) return grader;
-
-  const std::size_t needed = lines_of(warnings_for(job, job.parts(), /*has_garbage=*/true)).size();
-  if (needed == 0) return grader;
-
-  const std::size_t rows = screen->rows - std::min(needed, screen->rows / 2);
-  Command command = {"env", fmt::format("COLUMNS={}", screen->columns),
-                     fmt::format("LINES={}", rows)};
-  add_words(command, grader);
-  return command;
+/// Returns the screen that the grader has fitted a failure report to, if it has done so.
+std::optional<Screen> screen_of_failure(const GradingJob& job, const Grade& grade) {
+  if (grade.first_failure.empty() || contains(job.settings.forwarded, "--full"))
+    return std::nullopt;
+  return stdout_screen();
 }
 
 /// Mentions the bugs that are nearly certain, which the tests can miss by luck.
@@ -163,15 +156,21 @@ void print_hidden_bugs(const GradingJob& job) {
   for (const Warning& warning : warnings) print_wrapped("  " + printable_line(warning.text));
 }
 
-/// Prints the warnings about the part whose failure the scorecard shows.
-void print_warnings(const GradingJob& job, const Grade& grade) {
-  const auto test = std::ranges::find(grade.tests, grade.first_failure, &TestResult::name);
-  if (test == grade.tests.end() || !test->shows_mistake()) return;
+/// Returns the warnings about the part whose failure the scorecard shows.
+std::vector<Warning> warnings_about_failure(const GradingJob& job, const Grade& grade) {
+  const TestResult* const test = grade.find(grade.first_failure);
+  if (job.kind != Kind::starter || test == nullptr || !test->shows_mistake()) return {};
 
   std::vector<Part> parts = job.parts();
   std::erase_if(parts, [&](const Part& part) { return part.id != test->part; });
+  std::vector<Warning> warnings = find_warnings(job.project, job.stage, parts);
+
   const bool has_garbage = test->output.find("uninitialized") != std::string::npos;
-  fmt::print("{}", warnings_for(job, parts, has_garbage));
+  if (!has_garbage) {
+    std::erase_if(warnings,
+                  [](const Warning& each) { return each.rank == Warning::Rank::unset_field; });
+  }
+  return warnings;
 }
 
 /// A rerun ends with the score of its one test, which must not be mistaken for the real one.
@@ -184,11 +183,12 @@ void repeat_score(const GraderRun& ran) {
 }
 
 /// Reruns the first test that appears to have a memory error under AddressSanitizer, which can
-/// pinpoint the line. The score is unaffected.
-void repeat_with_sanitizer(const GradingJob& job, const GraderRun& ran) {
+/// pinpoint the line. The score is unaffected. Returns the number of rows in the report that is now
+/// on the screen.
+std::size_t repeat_with_sanitizer(const GradingJob& job, const GraderRun& ran) {
   const Grade grade = ran.grade();
   const auto test = std::ranges::find_if(grade.tests, &TestResult::suspects_memory);
-  if (test == grade.tests.end()) return;
+  if (test == grade.tests.end()) return ran.rows_shown;
 
   fmt::print(stderr,
              "\n{} may have a memory error, so it runs again with the sanitizer. This does not "
@@ -201,10 +201,12 @@ void repeat_with_sanitizer(const GradingJob& job, const GraderRun& ran) {
         {.kind = job.build.kind, .parts = {test->part}, .sanitizer = "address"});
     Command command = program.command();
     add_words(command, {"--test", test->name, "--seed", std::to_string(test->seed)});
-    run(with_room_for_warnings(job, command));
+    const GraderRun again = run_grader(command, GraderOutput::shown);
     repeat_score(ran);
+    return again.rows_shown + 1;
   } catch (const Failure& problem) {
     fmt::print(stderr, "The sanitizer cannot run: {}\n", problem.what());
+    return stdout_screen().value_or(Screen()).rows;
   }
 }
 
@@ -237,8 +239,8 @@ void print_things_to_try(const GradingJob& job, const Grade& grade, const Grade&
 /// worse. A test that runs for the first time can cap the score too, but that is no step backward.
 bool has_lost_points(const GradingJob& job, const Grade& known, const Grade& previous) {
   const auto is_worse = [&](const TestResult& now) {
-    const auto before = std::ranges::find(previous.tests, now.name, &TestResult::name);
-    if (before == previous.tests.end() || now.passed) return false;
+    const TestResult* const before = previous.find(now.name);
+    if (before == nullptr || now.passed) return false;
     return before->passed || (now.triggers_cap && !before->triggers_cap);
   };
   if (std::ranges::none_of(known.tests, is_worse)) return false;
@@ -248,38 +250,80 @@ bool has_lost_points(const GradingJob& job, const Grade& known, const Grade& pre
   });
 }
 
+/// What we tell the student after the scorecard.
+struct Advice {
+  std::optional<NextStep> step = {};
+  std::optional<Regression> regression = {};  // of the failure that the scorecard shows
+  bool has_score_fallen = false;
+  bool has_hint = false;
+};
+
+std::optional<Regression> shown_regression(const GradingJob& job, const Grade& known) {
+  const TestResult* const shown = known.find(known.first_failure);
+  if (shown == nullptr) return std::nullopt;
+  const Part part = select_parts(job.stage, {shown->part}).at(0);
+  return find_regression(steps_of(job.stage, part), known, *shown);
+}
+
 /// Suggests the next step based on `known`, which includes earlier results. We omit the step if the
 /// scorecard already shows where to start or a compile error has to be fixed first.
-void print_advice(const GradingJob& job, const Grade& grade, const Grade& known,
-                  const Grade& previous) {
+Advice advice_after(const GradingJob& job, const Grade& grade, const Grade& known,
+                    const Grade& previous) {
   const bool has_mistake = std::ranges::any_of(grade.tests, &TestResult::shows_mistake);
   const bool has_begun = has_mistake || std::ranges::any_of(grade.tests, &TestResult::passed);
   const bool compiles = !contains(grade.tests, PartState::broken, &TestResult::part_state);
 
-  // For a --program, we suggest steps only from the parts that it is graded on.
-  const std::optional<NextStep> step =
-      job.kind == Kind::program
-          ? next_step(job.stage, known, select_parts(job.stage, job.selection.parts))
-          : plan::what_next(job.project);
-  const bool has_step = has_begun && compiles && step.has_value();
-  const bool has_hint = has_mistake && hints::has_hints(job.stage.folder);
+  Advice advice;
+  advice.regression = shown_regression(job, known);
+  advice.has_score_fallen = has_mistake && !advice.regression && job.kind == Kind::starter &&
+                            has_lost_points(job, known, previous);
+  advice.has_hint = has_mistake && hints::has_hints(job.stage.folder);
+  if (!has_begun || !compiles) return advice;
 
-  // A failure report can fill all but one row of the screen, so we keep the advice to one line.
-  const bool is_screen_full = stdout_screen() && !grade.first_failure.empty();
-  if (has_mistake && job.kind == Kind::starter && has_lost_points(job, known, previous)) {
-    fmt::print("Your score fell, but even a correct fix can expose another bug.{}\n",
-               is_screen_full && has_hint ? " Try ./lab hint" : "");
-    if (is_screen_full) return;
+  // For a --program, we suggest steps only from the parts that it is graded on.
+  advice.step = job.kind == Kind::program
+                    ? next_step(job.stage, known, select_parts(job.stage, job.selection.parts))
+                    : plan::what_next(job.project);
+  return advice;
+}
+
+/// Says where the student stands, briefly enough to share a row with the count of warnings.
+std::string standing(const Advice& advice) {
+  if (advice.regression) {
+    return fmt::format("You are at step {}; this test of step {} passed before.",
+                       advice.regression->current_step, advice.regression->step_of_test);
   }
-  if (is_screen_full) {
-    fmt::print("{}{}\n", has_step ? "You are at " + step->headline + ". " : "",
-               has_hint ? "If you are stuck: ./lab hint" : "");
+  if (advice.has_score_fallen) return "Your score fell, but a fix can expose another bug.";
+  return advice.step ? "You are at " + advice.step->headline + "." : "";
+}
+
+/// Prints what fits below a failure report of `report_rows`, without scrolling any of it away.
+void print_below_report(const Advice& advice, std::vector<Warning> warnings, Screen screen,
+                        std::size_t report_rows) {
+  constexpr std::size_t last_rows = 2;  // the grader leaves these for our advice and the prompt
+  const std::size_t free_rows = screen.rows - std::min(screen.rows, report_rows + last_rows);
+  const std::string listed = warnings_within(warnings, {screen.columns, free_rows});
+  fmt::print("{}", listed);
+  if (!listed.empty()) warnings.clear();
+
+  // A likely bug says more than our usual advice does, but only a nearly certain one says more than
+  // a regression.
+  const auto needed =
+      advice.regression ? Warning::Rank::near_certain_bug : Warning::Rank::likely_bug;
+  if (!warnings.empty() && warnings.front().rank <= needed) {
+    fmt::print("{}\n", in_one_row(warnings.front(), screen.columns));
     return;
   }
 
-  print_things_to_try(job, grade, previous);
-  if (has_step) fmt::print("{}Next: {}\n", plan::why_go_back(job.project), step->text());
-  if (has_hint) fmt::print("If you are stuck: ./lab hint\n");
+  const std::string offer = advice.has_hint ? "Try ./lab hint" : "";
+  const std::string row = advice_row(standing(advice), warnings.size(), offer, screen.columns);
+  if (!row.empty()) fmt::print("{}\n", row);
+}
+
+void print_in_full(const GradingJob& job, const Advice& advice) {
+  if (advice.has_score_fallen) fmt::print("{}\n", standing(advice));
+  if (advice.step) fmt::print("{}Next: {}\n", plan::why_go_back(job.project), advice.step->text());
+  if (advice.has_hint) fmt::print("If you are stuck: ./lab hint\n");
 }
 
 /// Runs the selected tests, showing the grader's output. Throws NoResult after a machine fault,
@@ -288,7 +332,7 @@ GraderRun run_tests(const GradingJob& job, const Command& grader) {
   const fs::path traces = job.project.state() / "traces" / std::to_string(job.stage.number);
   fs::create_directories(traces);
   const Command command = grading_command(grader, job, fs::proximate(traces));
-  GraderRun ran = run_grader(with_room_for_warnings(job, command), GraderOutput::shown);
+  GraderRun ran = run_grader(command, GraderOutput::shown);
 
   const bool is_on_scorecard = ran.status == exit_status::no_result;
   if (!ran.machine_fault.empty() && !is_on_scorecard) throw NoResult(ran.machine_fault);
@@ -306,30 +350,45 @@ bool has_sanitizer(const GradingJob& job) {
          !job.build.on_reference;
 }
 
-/// Returns the stage's saved grade if the job will update it. Reading it before the tests run means
+/// Returns the saved grade that the job will update, if any. Reading it before the tests run means
 /// that we refuse a later release's file before there is a verdict to lose.
 Grade previous_grade(const GradingJob& job) {
   if (!tracks_progress(job)) return {};
-  if (job.kind == Kind::program) read_stored_grade(job.project.state() / hints::program_grade_file);
-  return SavedGrades(job.project).last(job.stage.number).value_or(Grade());
+  if (job.kind == Kind::program) {
+    return read_stored_grade(job.project.state() / hints::program_grade_file).value_or(Grade());
+  }
+
+  const Grade saved = SavedGrades(job.project).last(job.stage.number).value_or(Grade());
+  return without_abandoned_parts(saved, job.stage);
 }
 
-/// Records a complete grade, and then prints the advice that follows the scorecard.
+/// Records the tests that have finished, and then prints the advice that follows the scorecard.
 void follow_up(const GradingJob& job, const GraderRun& ran, const Grade& previous) {
-  const Grade grade = ran.grade();
-  gradescope::add_leaderboard(job.settings.gradescope, job.stage, grade);
+  const Grade grade = without_unfinished_tests(ran.grade());
+  if (grade.complete) gradescope::add_leaderboard(job.settings.gradescope, job.stage, grade);
   std::optional<Grade> saved;
-  if (tracks_progress(job)) saved = save_grade(job, grade);
+  if (tracks_progress(job)) saved = save_grade(job, grade, previous);
+  save_drill_grade(job, grade);
 
   offer_our_parts(job, grade);
-  if (has_sanitizer(job)) repeat_with_sanitizer(job, ran);
-  print_warnings(job, grade);
-  if (grade.failed_tests().empty()) print_hidden_bugs(job);
+  const bool may_repeat = grade.complete && has_sanitizer(job);
+  const std::size_t report_rows = may_repeat ? repeat_with_sanitizer(job, ran) : ran.rows_shown;
+  if (grade.complete && grade.failed_tests().empty()) print_hidden_bugs(job);
+
+  const std::optional<Screen> screen = screen_of_failure(job, grade);
+  const std::vector<Warning> warnings = warnings_about_failure(job, grade);
+  if (!screen) fmt::print("{}", warnings_text(warnings, SIZE_MAX));
 
   try {
-    if (saved) print_advice(job, grade, *saved, previous);
-  } catch (
-      const RefusedFile& refusal) {  // the plan or another stage's grade, so the verdict stands
+    const Advice advice = saved ? advice_after(job, grade, *saved, previous) : Advice();
+    if (screen) {
+      print_below_report(advice, warnings, *screen, report_rows);
+    } else if (saved) {
+      print_things_to_try(job, grade, previous);
+      print_in_full(job, advice);
+    }
+  } catch (const RefusedFile& refusal) {
+    // It is the plan or another stage's grade, so the verdict stands.
     fmt::print(stderr, "lab: {}\n", refusal.what());
   }
 }
@@ -348,7 +407,7 @@ int grade_with(const GradingJob& job, Command grader) {
   const Grade previous = previous_grade(job);
   const GraderRun ran = run_tests(job, grader);
   if (ran.verdict) link_latest_failure(job.project, *ran.verdict);
-  if (ran.verdict && ran.verdict->complete) follow_up(job, ran, previous);
+  if (ran.verdict) follow_up(job, ran, previous);
   return ran.status;
 }
 

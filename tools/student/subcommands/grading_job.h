@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,7 @@ struct GradingJob {
     std::vector<std::string> parts = {};
     std::vector<std::string> tests = {};  // patterns
     Command seeds = {};                   // passed through to the grader
+    std::optional<int> step = {};         // from --step, for which `tests` has been filled in
 
     bool is_partial() const { return !parts.empty() || !tests.empty(); }
   };

@@ -29,20 +29,21 @@ struct Options {
 };
 
 /// Returns the stage identified by a word such as "4" or "4a", or all stages if `word` is empty.
-std::vector<int> stages_of(const Project& project, const std::string& word) {
-  if (!word.empty()) return {resolve_stage(project, word).stage.number};
-  std::vector<int> numbers;
-  for (const StageFolder& stage : project.stages()) numbers.push_back(stage.number);
-  return numbers;
+std::vector<StageFolder> stages_of(const Project& project, const std::string& word) {
+  if (word.empty()) return project.stages();
+  return {resolve_stage(project, word).stage};
 }
 
 /// Reads the grade from a --results file, which must belong to one of the `named` stages.
-Grade read_results(const Project& project, const std::string& file, const std::vector<int>& named) {
+hints::Graded read_results(const Project& project, const std::string& file,
+                           const std::vector<StageFolder>& named) {
   if (!std::filesystem::is_regular_file(file)) throw Failure("there is no file " + file);
   const std::optional<Grade> grade = read_stored_grade(file);
   if (!grade) throw Failure(file + " does not contain results from ./lab grade --json");
   const StageFolder stage = project.stage(std::to_string(grade->stage));
-  if (contains(named, stage.number)) return *grade;
+  if (contains(named, stage.number, &StageFolder::number)) {
+    return {.grade = without_unfinished_tests(*grade)};
+  }
   throw UsageError(fmt::format("{} has results of stage {}", file, stage.number));
 }
 
@@ -53,34 +54,47 @@ void print_hint(const std::string& hint) {
   std::fflush(stdout);
 }
 
+void ask_for_failure(const std::optional<hints::Graded>& graded, const std::string& subject) {
+  if (graded && !graded->drill.empty()) {
+    fmt::print("A hint needs a test that fails in your open drill: ./lab drill {}\n",
+               graded->drill);
+    return;
+  }
+  fmt::print("A hint needs a test that fails in code that you have written: ./lab grade {}{}\n",
+             subject, graded ? printable_line(graded->grade.options) : "");
+}
+
 int hint(const Project& project, const Options& options) {
-  const std::vector<int> named = stages_of(project, options.subject);
-  const auto grade = options.results.empty() ? hints::latest_grade(project, named)
-                                             : read_results(project, options.results, named);
-  const StageFolder stage = project.stage(std::to_string(grade ? grade->stage : named.front()));
+  const std::vector<StageFolder> named = stages_of(project, options.subject);
+  const bool names_stage = options.subject == std::to_string(named.front().number);
+  const std::string part = names_stage ? "" : options.subject;
+
+  const auto graded = options.results.empty() ? hints::latest_grade(project, named, part)
+                                              : read_results(project, options.results, named);
+  const StageFolder stage =
+      graded ? project.stage(std::to_string(graded->grade.stage)) : named.front();
   if (!hints::has_hints(stage.folder)) {
     fmt::print(
         "Your course gives no hints. docs/learn/failures.md explains how to read a failure.\n");
     return 0;
   }
 
-  const std::string part = options.subject == std::to_string(stage.number) ? "" : options.subject;
-  auto steps = grade ? hints::hints_for(*grade, stage.folder, part) : std::vector<std::string>();
+  const Grade grade = graded ? graded->grade : Grade();
+  std::vector<std::string> steps = hints::hints_for(grade, stage.folder, part);
   if (steps.empty()) {
-    fmt::print("A hint needs a test that fails in code that you have written: ./lab grade {}{}\n",
-               part.empty() ? std::to_string(stage.number) : part,
-               grade ? printable_line(grade->options) : "");
+    ask_for_failure(graded, part.empty() ? std::to_string(stage.number) : part);
     return 0;
   }
 
-  // A results file or a --program may have nothing to do with the files in starter/.
-  const bool is_of_starter =
-      options.results.empty() && grade->options.find("--program") == std::string::npos;
-  const std::string mistaken = hints::part_with_mistake(*grade, part);
-  if (is_of_starter && contains(stage.parts, mistaken, &Part::id)) steps.emplace_back(last_resort);
+  const std::string mistaken = hints::part_with_mistake(grade, part);
+  if (graded->is_of_starter && contains(stage.parts, mistaken, &Part::id)) {
+    steps.emplace_back(last_resort);
+  }
 
+  if (!graded->drill.empty()) fmt::print("These hints are about drill {}.\n\n", graded->drill);
+  const std::string key = graded->drill + hints::failure_key(grade, stage.folder, part);
   const std::string text = options.all ? fmt::to_string(fmt::join(steps, "\n"))
-                                       : hints::next_hint(steps, project.state() / "hints");
+                                       : hints::next_hint(key, steps, project.state() / "hints");
   print_hint(text);
   if (text.ends_with(last_resort)) {
     print_hint('\n' + hints::analyze(project, stage, select_parts(stage, {mistaken}).front()));

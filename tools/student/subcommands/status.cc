@@ -7,6 +7,7 @@
 #include "tools/shared/console/terminal.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/grading/grades.h"
+#include "tools/shared/grading/open_drills.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/plan/pace.h"
 #include "tools/student/plan/route.h"
@@ -65,6 +66,13 @@ void show_route(const Project& project, const std::vector<std::string>& route) {
   fmt::print("\n");
 }
 
+void show_open_drills(const Project& project) {
+  for (const StageFolder& stage : project.stages()) {
+    const std::optional<OpenDrill> drill = find_open_drill(project, stage);
+    if (drill) fmt::print("Drill {0} is open. To continue: ./lab drill {0}\n", drill->name);
+  }
+}
+
 }  // namespace
 
 int show_status(const Project& project) {
@@ -72,7 +80,10 @@ int show_status(const Project& project) {
   const std::vector<std::string> route = plan::route_of(project);
   for (const StageFolder& stage : project.stages()) {
     if (stage.parts.empty()) continue;
-    show(stage, saved.last(stage.number), route);
+    std::optional<Grade> grade = saved.last(stage.number);
+    if (grade) grade = without_abandoned_parts(*grade, stage);
+    show(stage, grade, route);
+
     const auto graded = saved.saved_at(stage.number);
     if (graded && plan::last_edit(stage) > *graded)
       fmt::print("           (your files have changed since)\n");
@@ -87,8 +98,10 @@ int show_status(const Project& project) {
   const std::string pace = plan::pace(project, floor<std::chrono::days>(now));
   if (!pace.empty()) fmt::print("\n{}\n", pace);
   const std::optional<NextStep> next = plan::what_next(project);
-  fmt::print("\n{}Next: {}\nAll commands: ./lab --help\n", plan::why_go_back(project),
+  fmt::print("\n{}Next: {}\n", plan::why_go_back(project),
              next ? next->text() : "nothing; you have finished every part on your path");
+  show_open_drills(project);
+  fmt::print("All commands: ./lab --help\n");
   return 0;
 }
 

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "runtime/read_file.h"
+#include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/files/files.h"
@@ -29,7 +30,8 @@ std::optional<Warning::Rank> rank_of_option(const std::string& option) {
   static const std::regex harmless(
       "unused-(function|const|lambda|local|member).*|unneeded-.*|missing-.*-initializers|"
       "pedantic|extra-semi|gnu-.*|c(99|\\+\\+..)-.*|deprecated-.*");
-  static const std::regex often_harmless("unused-(variable|but-set.*)|sign-compare|reorder.*");
+  static const std::regex often_harmless(
+      "unused-(variable|but-set.*)|sign-compare|shorten-.*|reorder.*");
   static const std::regex undefined(
       "(sometimes-)?uninitialized|dangling(-field|-gsl|-assignment.*)?|return-(stack-address|"
       "type)");
@@ -154,6 +156,44 @@ std::string warnings_text(const std::vector<Warning>& warnings, std::size_t max)
     text += fmt::format("  {}\n", printable_line(warnings[i].text));
   }
   return text;
+}
+
+std::string in_one_row(const Warning& warning, std::size_t columns) {
+  const std::size_t file_name = warning.text.rfind('/', warning.text.find(':')) + 1;
+  std::string line = "Warning: " + printable_line(warning.text.substr(file_name));
+  if (line.size() <= columns) return line;
+
+  const std::string ellipsis = "...";
+  const std::size_t room = columns - std::min(columns, ellipsis.size());
+  return wrap_line(line, room, /*indent=*/0).front() + ellipsis;
+}
+
+std::string warnings_within(const std::vector<Warning>& warnings, Screen room) {
+  constexpr std::size_t max_on_screen = 2;
+  if (warnings.empty() || room.rows == 0) return "";
+
+  for (std::size_t count = max_on_screen; count > 0; --count) {
+    std::string text = wrap_text(warnings_text(warnings, count), room.columns);
+    if (lines_of(text).size() <= room.rows) return text;
+  }
+  return in_one_row(warnings.front(), room.columns) + '\n';
+}
+
+std::string advice_row(const std::string& standing, std::size_t unshown_warnings,
+                       const std::string& offer, std::size_t columns) {
+  const std::string count =
+      unshown_warnings > 0 ? fmt::format("--full shows {}.", count_of(unshown_warnings, "warning"))
+                           : "";
+
+  std::string row;
+  for (const std::string& sentence : {standing, count, offer}) {
+    if (row.empty()) {
+      row = sentence;
+    } else if (!sentence.empty() && row.size() + 1 + sentence.size() <= columns) {
+      row += " " + sentence;
+    }
+  }
+  return row;
 }
 
 }  // namespace octet::lab

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/terminal/screen.h"
 #include "tools/shared/project/project.h"
 
 /// Warnings about a student's code, which ./lab grade shows beside a failure.
@@ -32,5 +33,17 @@ std::vector<Warning> find_warnings(const Project& project, const StageFolder& st
 
 /// Lists up to `max` warnings under a heading, or returns "" if there are none.
 std::string warnings_text(const std::vector<Warning>& warnings, std::size_t max);
+
+/// Shortens a warning to one row, by dropping the file's folder and then the last words.
+std::string in_one_row(const Warning& warning, std::size_t columns);
+
+/// Like warnings_text(), for the `room` that a failure report has left on the screen. Returns "" if
+/// there isn't a single row.
+std::string warnings_within(const std::vector<Warning>& warnings, Screen room);
+
+/// Composes the row of advice below a failure report from where the student stands, the number of
+/// warnings that have had no room, and an offer of help. The later ones give way in a short row.
+std::string advice_row(const std::string& standing, std::size_t unshown_warnings,
+                       const std::string& offer, std::size_t columns);
 
 }  // namespace octet::lab

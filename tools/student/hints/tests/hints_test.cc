@@ -3,6 +3,7 @@
 #include "runtime/support/builtin_properties.h"
 #include "runtime/temporary_folder.h"
 #include "tools/shared/files/files.h"
+#include "tools/shared/grading/open_drills.h"
 #include "tools/student/hints/hint.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/hints/pages.h"
@@ -230,18 +231,64 @@ TEST(Hints, OnlyGuessIfManyTestsFail) {
 TEST(Hints, FollowTheLatestGradeEvenOfAProgram) {
   const TemporaryFolder root;
   const lab::Project project(root.path());
-  EXPECT_FALSE(latest_grade(project, {1, 4}));
+  const lab::StageFolder first{.number = 1, .name = "first", .folder = make_stage(root)};
+  const lab::StageFolder fourth{.number = 4, .name = "raft", .folder = root.path() / "stage4-raft"};
+  EXPECT_FALSE(latest_grade(project, {first, fourth}));
 
   const lab::SavedGrades saved(project);
   saved.save({.stage = 1});
   const fs::path file = project.state() / program_grade_file;
   lab::write_file(file, nlohmann::json(lab::Grade{.stage = 4}).dump());
   fs::last_write_time(file, saved.saved_at(1).value() + std::chrono::seconds(1));
-  EXPECT_EQ(latest_grade(project, {1, 4}).value().stage, 4);
-  EXPECT_EQ(latest_grade(project, {1}).value().stage, 1);
+  EXPECT_EQ(latest_grade(project, {first, fourth}).value().grade.stage, 4);
+  EXPECT_EQ(latest_grade(project, {first}).value().grade.stage, 1);
 
   fs::last_write_time(file, saved.saved_at(1).value() - std::chrono::seconds(1));
-  EXPECT_EQ(latest_grade(project, {1, 4}).value().stage, 1);
+  EXPECT_EQ(latest_grade(project, {first, fourth}).value().grade.stage, 1);
+}
+
+TEST(Hints, FollowADrillUntilItIsFinished) {
+  const TemporaryFolder root;
+  const lab::Project project(root.path());
+  const lab::StageFolder stage{.number = 1, .name = "first", .folder = make_stage(root)};
+  const lab::SavedGrades saved(project);
+  saved.save({.stage = 1});
+
+  const fs::path folder = drills_folder(project) / "1a-2";
+  fs::create_directories(folder);
+  fs::create_directory_symlink(folder, stage.folder / "drill");
+  const fs::path file = find_open_drill(project, stage).value().grade_file;
+  write_stored_grade(file, grade_of({violating("A.One", "1a.1")}));
+  fs::last_write_time(file, saved.saved_at(1).value() + std::chrono::seconds(1));
+
+  EXPECT_EQ(latest_grade(project, {stage}).value().drill, "1a-2");
+  EXPECT_EQ(latest_grade(project, {stage}, "1a").value().drill, "1a-2");
+  EXPECT_TRUE(latest_grade(project, {stage}, "1b").value().is_of_starter);
+
+  lab::write_file(folder / lab::answer_file, "");
+  EXPECT_TRUE(latest_grade(project, {stage}).value().is_of_starter);
+}
+
+TEST(Hints, AreNotGivenForAnExam) {
+  const TemporaryFolder root;
+  const lab::Project project(root.path());
+  const lab::StageFolder stage{.number = 1, .name = "first", .folder = make_stage(root)};
+  fs::create_directories(drills_folder(project));
+  fs::create_directories(root.path() / "bug-1");
+  fs::create_directory_symlink(root.path() / "bug-1", stage.folder / "drill");
+
+  EXPECT_FALSE(find_open_drill(project, stage));
+}
+
+TEST(Hints, IgnoreAFailureFromBeforeAnEdit) {
+  const TemporaryFolder root;
+  lab::Grade grade = lab::merged(grade_of({violating("A.One", "1a.1")}),
+                                 grade_of({{.name = "A.Two", .part = "1a", .passed = true}}));
+  EXPECT_NE(hints_for(grade, make_stage(root)), Texts());
+
+  grade.tests.front().is_outdated = true;
+  EXPECT_EQ(hints_for(grade, make_stage(root)), Texts());
+  EXPECT_EQ(hints_for(grade, make_stage(root), "1a"), Texts());
 }
 
 TEST(Hints, AreAboutTheFirstPartThatFailsInTheLatestRun) {
@@ -295,13 +342,42 @@ TEST(Hints, NeedAFailureOfWrittenCode) {
   EXPECT_EQ(hints_for(grade, "stage"), Texts());
 }
 
-TEST(Hints, ComeOneAtATimeAndBeginAgainWithAnotherFailure) {
+TEST(Hints, ComeOneAtATimeAndBeginAgainIfTheyChange) {
   const TemporaryFolder folder;
   const fs::path shown = folder.path() / "shown";
-  EXPECT_TRUE(next_hint({"one\n", "two\n"}, shown).starts_with("one\n\nFor the next"));
-  EXPECT_EQ(next_hint({"one\n", "two\n"}, shown), "two\n");
-  EXPECT_EQ(next_hint({"one\n", "two\n"}, shown), "one\n\ntwo\n");
-  EXPECT_TRUE(next_hint({"new\n", "two\n"}, shown).starts_with("new\n\nFor the next"));
+  EXPECT_TRUE(next_hint("a\n", {"one\n", "two\n"}, shown).starts_with("one\n\nFor the next"));
+  EXPECT_EQ(next_hint("a\n", {"one\n", "two\n"}, shown), "two\n");
+  EXPECT_EQ(next_hint("a\n", {"one\n", "two\n"}, shown), "one\n\ntwo\n");
+  EXPECT_TRUE(next_hint("a\n", {"new\n", "two\n"}, shown).starts_with("new\n\nFor the next"));
+}
+
+TEST(Hints, BeginAgainWithAnotherFailureOfTheSameTest) {
+  const TemporaryFolder root;
+  const fs::path stage = make_stage_with_lesson(root);
+  lab::TestResult test = violating("A.Two", "1a.1");
+  const auto is_first_hint = [&] {
+    const lab::Grade grade = nlohmann::json(grade_of({test}));
+    return next_hint(failure_key(grade, stage), hints_for(grade, stage), root.path() / "shown")
+        .starts_with("Hint 1 of");
+  };
+  EXPECT_TRUE(is_first_hint());
+
+  test.messages = {"it is wrong at another node"};
+  EXPECT_FALSE(is_first_hint());
+
+  test.violation.rule = "1a.2";
+  EXPECT_TRUE(is_first_hint());
+  test.violation.property = serialize_property;
+  EXPECT_TRUE(is_first_hint());
+  test.violation.location = "sums_test.cc:12";
+  EXPECT_TRUE(is_first_hint());
+}
+
+TEST(Hints, BeginAgainIfAnEarlierReleaseRecordedNoFailure) {
+  const TemporaryFolder folder;
+  const fs::path shown = folder.path() / "shown";
+  lab::write_file(shown, "one\n");
+  EXPECT_TRUE(next_hint("a\n", {"one\n", "two\n"}, shown).starts_with("one\n\nFor the next"));
 }
 
 }  // namespace

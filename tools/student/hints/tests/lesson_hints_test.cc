@@ -69,6 +69,22 @@ TEST(LessonHints, UnwrittenCodeHasItsOwn) {
             "Nudge for unwritten.");
 }
 
+TEST(LessonHints, AreAboutTheStepThatHasBrokenAnEarlierTest) {
+  const KeyedStage stage;
+  create_directories(lab::grader_of(stage.path()));
+  lab::TestResult broken = breaking("1a.4", "A.Large");
+  broken.passed_before = true;
+  const lab::Grade grade = {.tests = {{.name = "A.Small", .part = "1a", .passed = true},
+                                      broken,
+                                      {.name = "A.Random", .part = "1a", .passed = true}},
+                            .working_steps = {{"1a", 2}}};
+
+  const std::vector<std::string> hints = hints_for(grade, stage.path());
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "belongs to step 1 and has passed before", hints.at(0));
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "you are still at step 2", hints.at(0));
+  EXPECT_TRUE(hints.at(1).ends_with("Nudge for 1a.4.\n")) << hints.at(1);
+}
+
 TEST(LessonHints, AreAboutTheFailureOnTheScreenAndPrecedeAMatchingMistake) {
   const KeyedStage stage;
   lab::write_with_folders(lab::grader_of(stage.path()) / "sums/mutants.md",
