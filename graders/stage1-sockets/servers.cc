@@ -85,9 +85,8 @@ void expect_no_connection_leak(const grading::StartServer& start_server, const s
 }
 
 void expect_echoes(grading::Wire& wire, std::string_view frames, std::size_t already_sent) {
-  wire.send_and_expect(
-      frames.substr(already_sent), frames,
-      "a reply is missing, out of order or sent from a freed or changed buffer" + cite("1a.3"));
+  wire.send_and_expect(frames.substr(already_sent), frames,
+                       "the replies differ from the frames that were sent" + cite("1a.3"));
 }
 
 void expect_echo(grading::Wire& wire, const std::string& payload) {

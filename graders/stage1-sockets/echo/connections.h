@@ -21,7 +21,9 @@ inline constexpr std::chrono::seconds max_backoff{10};
 inline void expect_descriptors(grading::ServerProcess& server, std::size_t at_most) {
   server.advance(max_backoff);
   EXPECT_LE(server.open_descriptors(), at_most)
-      << "the server keeps descriptors open, although every connection has ended" << cite("1a.7");
+      << "the server has more open descriptors than before these clients, which have all "
+         "disconnected"
+      << cite("1a.7");
 }
 
 /// Sends frames until replies fill the kernel's buffers, forcing the server to queue replies or

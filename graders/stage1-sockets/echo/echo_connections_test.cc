@@ -257,7 +257,7 @@ void expect_reading_to_stop(std::size_t payload) {
   const std::string frames = numbered_frames(offered / payload, payload);
   const std::size_t sent = non_reader.send_until_full(frames);
   ASSERT_LE(server.memory(), memory_limit)
-      << "the server uses over 16 MB for one client that does not read" << cite("1a.6");
+      << "the server uses over 16 MB while one client does not read" << cite("1a.6");
   server.expect_idle();
 
   log_step("the client begins to read");

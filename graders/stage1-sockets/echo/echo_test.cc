@@ -159,7 +159,8 @@ GRADED_TEST(Echo, LingeringClose, 1,
     server.advance(1s);
   }
   EXPECT_LE(server.open_descriptors(), descriptors)
-      << "the server still holds connections that it should have closed" << cite("1a.2");
+      << "after 10 seconds, the server has more open descriptors than before these clients"
+      << cite("1a.2");
 
   const std::string one = numbered_frame(0, 16 << 10);
   expect_lingering_close(server, one + header(50'000'000), one);

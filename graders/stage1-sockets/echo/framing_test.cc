@@ -104,7 +104,7 @@ GRADED_TEST(Framing, LengthIsFourBytesMostSignificantFirst, 1,
     ASSERT_EQ(show(encoded.substr(0, 4)), show(length))
         << "a frame begins with its length, most significant byte first" << cite("1a.1");
     ASSERT_TRUE(std::string_view(encoded).substr(4) == payload)
-        << "the encoder has changed the payload" << cite("1a.1");
+        << "the bytes after the length differ from the payload" << cite("1a.1");
   }
 
   const std::string binary("\0\r\n\xff\0", 5);
@@ -156,7 +156,8 @@ GRADED_TEST(Framing, BufferedFramesNeedNoMoreBytes, 1,
   ASSERT_EQ(decoded.size(), frames.size())
       << "the decoder must return every complete frame" << cite("1a.1");
   ASSERT_EQ(decoded.back(), frames.back()) << "the decoder must not change a frame" << cite("1a.1");
-  EXPECT_TRUE(decoded == frames) << "the decoder has changed a frame" << cite("1a.1");
+  EXPECT_TRUE(decoded == frames)
+      << "the frames that next() returned differ from those fed to the decoder" << cite("1a.1");
 }
 
 GRADED_TEST(Framing, TwoStreamsDoNotMix, 1,
@@ -193,7 +194,8 @@ GRADED_TEST(Framing, LimitIsExact, 1,
     Frames frames;
     drain(*decoder, frames);
     ASSERT_EQ(frames.size(), 1U) << "a payload may be as long as the limit" << cite("1a.2");
-    ASSERT_TRUE(frames[0] == longest) << "the decoder has changed the payload" << cite("1a.2");
+    ASSERT_TRUE(frames[0] == longest)
+        << "the frame that next() returned differs from the payload" << cite("1a.2");
     ASSERT_FALSE(decoder->too_long()) << "a payload may be as long as the limit" << cite("1a.2");
 
     const std::string too_long = header(limit + 1);
@@ -247,7 +249,7 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
   const AllocationWatch watch;
   decoder->feed(header(0xffffffffU) + "1234567890");
   EXPECT_FALSE(decoder->next().has_value())
-      << "next() returned an incomplete frame; did header size + length overflow?" << cite("1a.2");
+      << "next() returned a frame after only 10 of its 4294967295 bytes" << cite("1a.2");
   EXPECT_FALSE(decoder->too_long()) << "a length may be equal to the limit" << cite("1a.2");
   EXPECT_LE(watch.largest(), max_allocation)
       << "the decoder must not allocate memory for a payload that has not arrived" << cite("1a.2");

@@ -98,6 +98,10 @@ std::string text(const Event& event) {
                      event.kind == Kind::send ? "sends" : "receives", event.message);
 }
 
+std::string name_of(const Execution& execution, std::size_t index) {
+  return fmt::format("event {} ({})", index + 1, text(execution[index]));
+}
+
 std::vector<std::set<std::size_t>> causal_pasts(const Execution& execution) {
   std::vector<std::set<std::size_t>> pasts(execution.size());
   for (std::size_t i = 0; i < execution.size(); ++i) {

@@ -32,6 +32,9 @@ inline constexpr std::int64_t max_skew_us = 500;
 /// Describes an event, for example "process 7 receives m3".
 std::string text(const Event& event);
 
+/// Names an event by its line in the counterexample, since a duplicate has the same text.
+std::string name_of(const Execution& execution, std::size_t index);
+
 /// Returns, for each event, the events that happened before it.
 std::vector<std::set<std::size_t>> causal_pasts(const Execution& execution);
 

@@ -105,21 +105,21 @@ std::string find_violation(const Execution& execution,
     for (std::size_t j = 0; j < timestamps.size(); ++j) {
       if (!pasts[j].contains(i) || timestamps[i] < timestamps[j]) continue;
       return fmt::format(
-          "\"{}\" happened before \"{}\", so its timestamp must be smaller, but {} is not below {}",
-          text(execution[i]), text(execution[j]), text(timestamps[i]), text(timestamps[j]));
+          "{} happened before {}, so its timestamp must be smaller, but {} is not below {}",
+          name_of(execution, i), name_of(execution, j), text(timestamps[i]), text(timestamps[j]));
     }
 
     const std::int64_t ahead = timestamps[i].time_us - execution[i].clock_us;
     if (ahead < 0) {
       return fmt::format(
-          "the time of \"{}\" must not be below the physical time, but it is {} us below",
-          text(execution[i]), -ahead);
+          "the time of {} must not be below the physical time, but it is {} us below",
+          name_of(execution, i), -ahead);
     }
     if (ahead > max_skew_us) {
       return fmt::format(
-          "the timestamp of \"{}\" must be at most {} us (the maximum clock skew) ahead of the "
+          "the timestamp of {} must be at most {} us (the maximum clock skew) ahead of the "
           "physical time, but it is {} us ahead",
-          text(execution[i]), max_skew_us, ahead);
+          name_of(execution, i), max_skew_us, ahead);
     }
   }
   return {};

@@ -135,8 +135,8 @@ CheckResult check_lamport(const Execution& execution) {
     for (std::size_t j = 0; j < timestamps.size(); ++j) {
       if (!pasts[j].contains(i) || timestamps[i].time < timestamps[j].time) continue;
       result.violation = fmt::format(
-          "\"{}\" happened before \"{}\", so its time must be smaller, but {} is not below {}",
-          text(execution[i]), text(execution[j]), timestamps[i].time, timestamps[j].time);
+          "{} happened before {}, so its time must be smaller, but {} is not below {}",
+          name_of(execution, i), name_of(execution, j), timestamps[i].time, timestamps[j].time);
     }
   }
   return result;

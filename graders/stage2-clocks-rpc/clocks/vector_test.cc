@@ -266,8 +266,8 @@ CheckResult check_vector(const Execution& execution) {
       if (pasts[i].contains(j)) expected = Order::after;
       const Order got = compare_vectors(timestamps[i], timestamps[j]);
       if (got == expected) continue;
-      result.violation = fmt::format("\"{}\" is {} \"{}\", but compare() returns that {} is {} {}",
-                                     text(execution[i]), text(expected), text(execution[j]),
+      result.violation = fmt::format("{} is {} {}, but compare() returns that {} is {} {}",
+                                     name_of(execution, i), text(expected), name_of(execution, j),
                                      text(timestamps[i]), text(got), text(timestamps[j]));
     }
   }

@@ -1,14 +1,19 @@
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
-#include "graders/stage2-clocks-rpc/sizes.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/nemesis/drawn_workload.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/filters.h"
+#include "graders/harness/world/witnesses.h"
+#include "graders/stage2-clocks-rpc/quoting.h"
+#include "graders/stage2-clocks-rpc/sizes.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
+#include "runtime/text/count_of.h"
 
 namespace octet::grading {
 
@@ -61,13 +66,16 @@ void BroadcastGroup::on_delivery(std::function<void(NodeId, const Delivery&)> li
 }
 
 void BroadcastGroup::deliver(NodeId at, const Delivery& delivery) {
-  if (violation_.empty()) violation_ = check_delivery(at, delivery);
   if (!violation_.empty()) return;
+  if (const Violation violation = check_delivery(at, delivery); !violation.empty()) {
+    violation_ = violation + witnessed_by({world_.latest_step()});
+    return;
+  }
 
   const std::size_t text = next_undelivered(at, delivery).value();
   causal_past_[at].push_back(text);
-  delivered_[at].insert(text);
-  if (delivered(at) > order_.size()) order_.push_back(text);
+  delivered_[at].emplace(text, world_.latest_step());
+  if (delivered(at) > order_.size()) order_.push_back({.text = text, .filled_by = at});
   if (listener_) listener_(at, delivery);
 }
 
@@ -85,7 +93,7 @@ Violation BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) co
   const auto found = index_.find(delivery.text);
   if (found == index_.end()) {
     return describe("process {} delivers {}, but no member has sent that text", at,
-                    quote(delivery.text)) +
+                    quote_briefly(delivery.text)) +
            exactly_once;
   }
   if (const auto next = next_undelivered(at, delivery)) return check_order(at, *next);
@@ -93,12 +101,23 @@ Violation BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) co
   const auto sender = [this](std::size_t text) { return messages_[text].from; };
   if (!contains(found->second, delivery.from, sender)) {
     return describe("process {} delivers {} as from process {}, but process {} sent it", at,
-                    quote(delivery.text), delivery.from, sender(found->second[0])) +
+                    quote_briefly(delivery.text), delivery.from, sender(found->second[0])) +
            exactly_once;
   }
+
+  std::vector<std::size_t> sent = found->second;
+  std::erase_if(sent, [&](std::size_t text) { return sender(text) != delivery.from; });
+  const Violation earlier = witnessed_by({delivered_.at(at).at(sent.back())});
+  if (sent.size() > 1) {
+    return describe(
+               "process {} delivers {} from process {} once more than the {} times that it was "
+               "sent",
+               at, quote_briefly(delivery.text), delivery.from, sent.size()) +
+           exactly_once + earlier;
+  }
   return describe("each text must be delivered once, but process {} delivers {} a second time", at,
-                  quote(delivery.text)) +
-         exactly_once;
+                  quote_briefly(delivery.text)) +
+         exactly_once + earlier;
 }
 
 void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
@@ -108,7 +127,7 @@ void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
     world_.fail("a broadcast waits only for its dependencies",
                 describe("process {} must deliver {} from process {}, which has arrived and whose "
                          "dependencies are delivered, but it waits",
-                         at, quote(messages_[text].text), messages_[text].from) +
+                         at, quote_briefly(messages_[text].text), messages_[text].from) +
                     cite("2e.3"));
   }
 }
@@ -120,18 +139,30 @@ Violation BroadcastGroup::check_order(NodeId at, std::size_t index) const {
     if (delivered_.at(at).contains(dependency)) continue;
 
     const Message& before = messages_[dependency];
+    const auto& at_sender = delivered_.at(text.from);
     return describe(
-               "process {} must deliver {} before {}, which depends on it, but delivers {} first",
-               at, quote(before.text), quote(text.text), quote(text.text)) +
-           rule(cite("2d.3"), cite("2e.1"));
+               "process {0} must deliver {1} before {2}, which depends on it, but delivers {2} "
+               "first",
+               at, name_of(before, text), name_of(text, before)) +
+           rule(cite("2d.3"), cite("2e.1")) +
+           witnessed_by({before.from == text.from ? 0 : at_sender.at(dependency)});
   }
 
   const std::size_t place = delivered(at);
-  if (!kind_.is_total_order || place >= order_.size() || order_[place] == index) return "";
+  if (!kind_.is_total_order || place >= order_.size() || order_[place].text == index) return "";
+
+  const auto& [expected, other] = order_[place];
   return describe(
              "process {} must deliver {} at position {}, as another process did, but delivers {}",
-             at, quote(messages_[order_[place]].text), place + 1, quote(text.text)) +
-         cite("2d.1");
+             at, name_of(messages_[expected], text), place + 1,
+             name_of(text, messages_[expected])) +
+         about({other}) + cite("2d.1") + witnessed_by({delivered_.at(other).at(expected)});
+}
+
+/// Names a message by its text, and also by its sender if `other` has the same text.
+Description BroadcastGroup::name_of(const Message& message, const Message& other) {
+  if (message.text != other.text) return quote_briefly(message.text);
+  return describe("{} from process {}", quote_briefly(message.text), message.from);
 }
 
 bool BroadcastGroup::has_delivered(NodeId at, const std::string& text) const {
@@ -145,8 +176,10 @@ void BroadcastGroup::expect_all_delivered() {
     for (const NodeId member : members_) {
       if (delivered_.at(member).contains(i)) continue;
       world_.fail("every text is delivered",
-                  describe("process {} must have delivered {} from process {} by now, but has not",
-                           member, quote(text.text), text.from) +
+                  describe("process {} must have delivered {} by now, but has delivered {}; the "
+                           "oldest missing one is {} from process {}",
+                           member, count_of(messages_.size(), "text"), delivered(member),
+                           quote_briefly(text.text), text.from) +
                       rule(cite("2d.4"), cite("2e.3")).as_timeout());
       return;
     }

@@ -2,11 +2,11 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -84,6 +84,12 @@ class BroadcastGroup {
     std::size_t chain = 1;  // length of the longest causal chain ending here
   };
 
+  /// A position in the order of deliveries, and the member that was the first to fill it.
+  struct Place {
+    std::size_t text = 0;
+    NodeId filled_by;
+  };
+
   Citation rule(const Citation& of_total_order, const Citation& of_causal) const {
     return kind_.is_total_order ? of_total_order : of_causal;
   }
@@ -92,6 +98,7 @@ class BroadcastGroup {
   std::optional<std::size_t> next_undelivered(NodeId at, const Delivery& delivery) const;
   Violation check_delivery(NodeId at, const Delivery& delivery) const;
   Violation check_order(NodeId at, std::size_t text) const;
+  static Description name_of(const Message& message, const Message& other);
 
   sim::World& world_;
   std::vector<NodeId> members_;
@@ -102,8 +109,9 @@ class BroadcastGroup {
   std::map<NodeId, std::vector<std::size_t>> arrived_;
   /// For each member, the messages that it has sent or delivered, in order.
   std::map<NodeId, std::vector<std::size_t>> causal_past_;
-  std::map<NodeId, std::set<std::size_t>> delivered_;  // what each member has delivered
-  std::vector<std::size_t> order_;                     // longest delivery sequence so far
+  /// For each member, the messages that it has delivered, and the step of each delivery.
+  std::map<NodeId, std::map<std::size_t, std::uint64_t>> delivered_;
+  std::vector<Place> order_;  // longest delivery sequence so far
   Violation violation_;
 };
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/witnesses.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -20,6 +22,7 @@ LockClients::LockClients(sim::World& world, const std::vector<NodeId>& members)
 
 void LockClients::request(NodeId who) {
   waiting_.insert(who);
+  requested_at_[who] = world_.now();
   world_.input(who, Input(Request{}));
 }
 
@@ -32,9 +35,7 @@ void LockClients::enter(NodeId who) {
   constexpr Duration timeout = std::chrono::minutes(1);  // allows for delayed messages
   request(who);
   if (world_.run_until([&] { return inside_ == who; }, timeout)) return;
-  world_.fail(
-      "every request is granted",
-      describe("process {} was never granted the lock, although it is free", who) + cite("2d.7"));
+  world_.fail("every request is granted", describe_wait(who) + cite("2d.7"));
 }
 
 void LockClients::run_workload(Duration hold_time, std::size_t times, Duration pause) {
@@ -43,17 +44,39 @@ void LockClients::run_workload(Duration hold_time, std::size_t times, Duration p
 
 void LockClients::expect_none_waiting() const {
   if (waiting_.empty() || !world_.failure().empty()) return;
-  grading::fail(
-      describe("process {} was never granted the lock, although it is free", *waiting_.begin()) +
-      cite("2d.7").as_timeout());
+  grading::fail(describe_wait(longest_waiting()) + cite("2d.7").as_timeout());
+}
+
+Description LockClients::describe_wait(NodeId who) const {
+  const auto waited =
+      std::chrono::duration_cast<std::chrono::seconds>(world_.now() - requested_at_.at(who));
+  const Description wait =
+      describe("process {} has been waiting for the lock for {} s", who, waited.count());
+  if (inside_) return wait + describe(", while process {} is inside", *inside_);
+  return wait + ", although no process is inside";
+}
+
+Description LockClients::about_oldest_request() const {
+  return waiting_.empty() ? Description() : grading::about({longest_waiting()});
+}
+
+NodeId LockClients::longest_waiting() const {
+  return std::ranges::min(waiting_, {}, [this](NodeId who) { return requested_at_.at(who); });
 }
 
 void LockClients::on_entered(NodeId who) {
   if (!violation_.empty()) return;
-  if (inside_) {
+  const auto both_entries = [this] {
+    return grading::witnessed_by({entered_in_, world_.latest_step()});
+  };
+  if (inside_ == who) {
+    violation_ =
+        describe("process {} enters again while it is still in the critical section", who) +
+        cite("2d.5") + both_entries();
+  } else if (inside_) {
     violation_ = describe("process {} is still in the critical section, but process {} enters too",
                           *inside_, who) +
-                 cite("2d.5");
+                 cite("2d.5") + both_entries();
   } else if (!waiting_.contains(who)) {
     violation_ =
         describe("only a process with a request may enter, but process {} enters without one",
@@ -63,6 +86,7 @@ void LockClients::on_entered(NodeId who) {
   if (!violation_.empty()) return;
 
   inside_ = who;
+  entered_in_ = world_.latest_step();
   waiting_.erase(who);
   entries_.push_back(who);
   if (workload_) world_.at(world_.now() + workload_->hold_time, [this, who] { leave(who); });

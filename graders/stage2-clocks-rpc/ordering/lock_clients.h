@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <vector>
@@ -31,10 +33,17 @@ class LockClients {
   /// Fails the test if a request is still outstanding. Call this once the lock has long been free.
   void expect_none_waiting() const;
 
+  /// Says how long a process has been waiting, and who holds the lock.
+  Description describe_wait(NodeId who) const;
+
+  /// Points the explanation to the process with the oldest request, if any is waiting.
+  Description about_oldest_request() const;
+
   const std::vector<NodeId>& members() const { return members_; }
   std::optional<NodeId> inside() const { return inside_; }
   const std::set<NodeId>& waiting() const { return waiting_; }
   const std::vector<NodeId>& entries() const { return entries_; }  // who entered, in order
+  std::uint64_t entered_in() const { return entered_in_; }         // the step of the latest entry
 
  private:
   struct Workload {
@@ -45,11 +54,14 @@ class LockClients {
 
   void on_entered(NodeId who);
   void leave(NodeId who);
+  NodeId longest_waiting() const;
 
   sim::World& world_;
   std::vector<NodeId> members_;
   std::set<NodeId> waiting_;
   std::optional<NodeId> inside_;
+  std::map<NodeId, Duration> requested_at_;
+  std::uint64_t entered_in_ = 0;
   std::vector<NodeId> entries_;
   std::optional<Workload> workload_;
   Violation violation_;

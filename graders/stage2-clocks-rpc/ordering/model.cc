@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/models.h"
 #include "graders/harness/world/sandbox_inputs.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_model.h"
@@ -171,33 +172,32 @@ class LockModel final : public AnyNode {
   View view_;
 };
 
-std::vector<LockModel::View> views(const Snapshot& at) {
-  std::vector<LockModel::View> all;
-  for (const NodeId id : at.nodes()) all.push_back(*at.view<LockModel::View>(id));
-  return all;
-}
-
 Violation check_exclusion(const Snapshot& at) {
-  int inside = 0;
-  for (const auto& view : views(at)) {
+  std::vector<NodeId> inside;
+  for (const NodeId id : at.nodes()) {
+    const LockModel::View& view = *at.view<LockModel::View>(id);
     if (view.entered_unasked) {
-      return "only a process with a request may enter, but one entered without it" + cite("2d.5");
+      return grading::about({id}) +
+             "only a process with a request may enter, but one entered without it" + cite("2d.5");
     }
-    inside += view.is_inside ? 1 : 0;
+    if (view.is_inside) inside.push_back(id);
   }
-  if (inside <= 1) return {};
-  return fmt::format("at most one process may be inside, but {} are", inside) + cite("2d.5");
+  if (inside.size() <= 1) return {};
+  return grading::about(inside) +
+         fmt::format("at most one process may be inside, but {} are", inside.size()) + cite("2d.5");
 }
 
 /// With no message in flight and no process inside, a waiting process would wait forever.
 Violation check_deadlock(const Snapshot& at) {
-  bool somebody_waits = false;
-  for (const auto& view : views(at)) {
+  std::vector<NodeId> waiting;
+  for (const NodeId id : at.nodes()) {
+    const LockModel::View& view = *at.view<LockModel::View>(id);
     if (view.is_inside || view.uses_timers) return "";
-    somebody_waits = somebody_waits || view.waits;
+    if (view.waits) waiting.push_back(id);
   }
-  if (!somebody_waits || !at.messages().empty()) return {};
-  return "a process must not wait forever, but none is inside and no message is in flight" +
+  if (waiting.empty() || !at.messages().empty()) return {};
+  return grading::about(waiting) +
+         "a process must not wait forever, but none is inside and no message is in flight" +
          cite("2d.7");
 }
 

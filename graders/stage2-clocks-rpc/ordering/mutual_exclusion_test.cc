@@ -4,12 +4,15 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/drawn_workload.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/simulate.h"
+#include "graders/harness/world/witnesses.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
 #include "runtime/contains.h"
@@ -19,6 +22,7 @@ namespace octet::mutual_exclusion::grader {
 namespace {
 
 using namespace std::chrono_literals;
+using grading::about_messages;
 using grading::members_of_size;
 using grading::simulate;
 using sim::Envelope;
@@ -137,11 +141,13 @@ void request_in_order(World& world, std::size_t size) {
 
     world.run_for(settle_time);
     if (queue.empty() || clients.inside() == queue.front()) continue;
-    grading::fail(
-        describe("process {} must hold the lock, since its request is the oldest, but it is still "
-                 "waiting",
-                 queue.front()) +
-        (clients.inside() ? cite("2d.6") : cite("2d.7")));
+
+    const Description demand =
+        describe("process {} must hold the lock, since its request is the oldest", queue.front());
+    const std::optional<NodeId> holder = clients.inside();
+    if (!holder) grading::fail(demand + ", but no process is inside" + cite("2d.7"));
+    grading::fail(demand + describe(", but process {} has entered", *holder) + cite("2d.6") +
+                  grading::witnessed_by({clients.entered_in()}));
   }
 }
 
@@ -240,7 +246,7 @@ GRADED_TEST(
     clients.run_workload(/*hold_time=*/400ms, /*times=*/2, /*pause=*/5ms);
     world.run_for(60s);
     EXPECT_EQ(world.delivered(), 0)
-        << "processes sent messages before the first request" << cite("2d.8");
+        << "processes sent messages before the first request" << cite("2d.8") << about_messages({});
 
     for (const NodeId id : clients.members()) {
       clients.request(id);
@@ -248,17 +254,19 @@ GRADED_TEST(
     }
     world.run_for(60s);
     EXPECT_EQ(clients.entries().size(), 2 * size)
-        << "wrong number of entries: each process must enter twice" << cite("2d.7");
+        << "wrong number of entries: each process must enter twice" << cite("2d.7")
+        << clients.about_oldest_request();
 
     const std::uint64_t max_messages_per_entry = max_messages_per_peer * (size - 1);
     EXPECT_LE(world.delivered(), max_messages_per_entry * clients.entries().size())
         << "too many messages for " << clients.entries().size() << " lock acquisitions among "
-        << size << " processes" << cite("2d.8");
+        << size << " processes" << cite("2d.8") << about_messages({});
 
     const std::uint64_t before = world.delivered();
     world.run_for(60s);
     EXPECT_EQ(world.delivered(), before)
-        << "processes still send messages long after the last release" << cite("2d.8");
+        << "processes still send messages long after the last release" << cite("2d.8")
+        << about_messages({.since = world.now() - 60s});
   });
 }
 
@@ -321,6 +329,7 @@ void lock_in_a_drawn_group(World& world) {
   expect_all_granted(world, clients);
 
   const std::uint64_t before = world.delivered();
+  const Duration requested_at = world.now();
   const NodeId who = grading::one_of(random, clients.members());
   clients.request(who);
   EXPECT_TRUE(world.run_until([&] { return clients.inside() == who; }, max_entry_latency))
@@ -328,7 +337,8 @@ void lock_in_a_drawn_group(World& world) {
 
   world.run_for(1min);
   EXPECT_LE(world.delivered() - before, max_messages_per_peer * size)
-      << "too many messages for one entry among " << size << " processes" << cite("2d.8");
+      << "too many messages for one entry among " << size << " processes" << cite("2d.8")
+      << about_messages({.since = requested_at});
 }
 
 GRADED_TEST(MutualExclusion, RandomWorkloads, 1,

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 #include <vector>
@@ -11,6 +12,8 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
+#include "graders/stage2-clocks-rpc/quoting.h"
+#include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::total_order::grader {
@@ -28,6 +31,22 @@ constexpr Duration settle_time = 2s;
 
 const auto kind = BroadcastGroup::kind_of<Input, Output>(grading::audited<make_total_order>,
                                                          /*is_total_order=*/true);
+
+Description name_of(const Output& output) {
+  const auto& [from, text] = std::get<Delivered>(output);
+  return describe("{} from process {}", grading::quote_briefly(text), from);
+}
+
+/// Requires that `outputs` differs from `expected`, and is at least as long.
+Description first_difference(const std::vector<Output>& outputs,
+                             const std::vector<Output>& expected) {
+  const auto [got, wanted] = std::ranges::mismatch(outputs, expected);
+  if (wanted == expected.end())
+    return describe("delivers {} after all {} texts that were sent", name_of(*got),
+                    expected.size());
+  return describe("must deliver {} at position {}, but delivers {}", name_of(*wanted),
+                  got - outputs.begin() + 1, name_of(*got));
+}
 
 GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
             "every text is delivered in groups of any size, even in a group of one" +
@@ -53,8 +72,8 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
             << " delivers too few texts; the test sent repeated, empty, binary and long ones"
             << cite("2d.4");
         EXPECT_TRUE(world.outputs<Output>(id) == expected)
-            << "process " << mention(id)
-            << " must deliver each text once and unchanged, with the right sender" << cite("2d.2");
+            << "process " << mention(id) << " "
+            << first_difference(world.outputs<Output>(id), expected) << cite("2d.2");
       }
     });
   }

@@ -116,20 +116,25 @@ std::size_t executions(const model_checker::Snapshot& at, std::uint64_t tag) {
   return found;
 }
 
+/// Points the explanation to the steps that have passed the call's body on.
+Description about_body(std::uint64_t tag) {
+  return {"", {.values = {body_of(tag)}}};
+}
+
 Violation find_violation(const model_checker::Snapshot& at, const ClientOutput& output) {
   if (const auto* call = std::get_if<NotExecuted>(&output)) {
     if (executions(at, call->tag) == 0) return {};
     return fmt::format("call {} ended as NotExecuted, but the handler executed it", call->tag) +
-           cite("2c.6");
+           about_body(call->tag) + cite("2c.6");
   }
   if (const auto* call = std::get_if<Returned>(&output)) {
     if (executions(at, call->tag) == 0)
       return fmt::format("call {} returned, but the handler did not execute it", call->tag) +
-             cite("2c.3");
+             about_body(call->tag) + cite("2c.3");
     if (call->result == "done: " + body_of(call->tag)) return {};
     return describe("call {} must return the handler's answer, but it returned {}", call->tag,
                     quote(call->result)) +
-           cite("2c.3");
+           about_body(call->tag) + cite("2c.3");
   }
   return {};
 }
@@ -138,7 +143,7 @@ Violation find_violation(const model_checker::Snapshot& at) {
   for (const std::uint64_t tag : {1, 2}) {
     if (executions(at, tag) > 1)
       return fmt::format("call {} must be executed at most once, but it was executed twice", tag) +
-             cite("2c.2");
+             about_body(tag) + cite("2c.2");
   }
 
   const auto& outputs = at.outputs<ClientOutput>(caller);

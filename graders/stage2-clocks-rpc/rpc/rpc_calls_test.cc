@@ -69,7 +69,7 @@ GRADED_TEST(Rpc, ACallNeedsNoRetry, 1,
         world.run_for(2s);
         EXPECT_EQ(run.returned(), 1U)
             << "the call has not returned after 2 s; without faults, it must not wait for a retry"
-            << cite("2c.1");
+            << cite("2c.1") << run.about_missing_result();
       });
 }
 
@@ -125,7 +125,7 @@ GRADED_TEST(Rpc, ALateResultIsDiscarded, 1,
         run.await_calls(3s);
         EXPECT_EQ(run.returned(), 1U)
             << "only the second call must return, since the handler answered only that one in time"
-            << cite("2c.1", "2c.3");
+            << cite("2c.1", "2c.3") << about_call(run.calls().all().back());
       });
 }
 

@@ -11,7 +11,6 @@
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/model.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
-#include "runtime/describe.h"
 #include "runtime/random.h"
 
 /// Tests that combine all faults, using both random simulation and model checking.
@@ -50,11 +49,8 @@ void call_with_faults(sim::World& world) {
     const CallRecord& last = run.calls().all().back();
     world.run_until([&] { return last.end.has_value(); }, options.call_timeout);
     if (!last.end || !std::holds_alternative<Returned>(*last.end))
-      grading::fail(
-          describe(
-              "client {} can reach the server, so its call must return a result, but it did not",
-              last.node) +
-          cite("2c.1"));
+      grading::fail("the server is reachable, so " + run.describe_missing_result(last) +
+                    cite("2c.1"));
   };
 
   // A few runs begin with hundreds of open calls, and take fewer turns to make up for the cost.
@@ -81,7 +77,8 @@ void call_with_faults(sim::World& world) {
     if (!each.end || !std::holds_alternative<Unknown>(*each.end)) continue;
     grading::mark("a call times out");
     if (is_patient)
-      grading::fail("the faults ended long ago, but a call ends as Unknown" + cite("2c.1"));
+      grading::fail("call_timeout outlasts the faults, so " + run.describe_missing_result(each) +
+                    cite("2c.1"));
   }
 }
 

@@ -105,7 +105,8 @@ void answers_come_late(sim::World& world) {
 
   run.await_calls(10s);
   EXPECT_EQ(run.returned(), calls)
-      << "all calls of the last incarnation must return" << cite("2c.7").as(FailureKind::progress);
+      << "all calls of the last incarnation must return" << cite("2c.7").as(FailureKind::progress)
+      << run.about_missing_result(/*first=*/run.calls().size() - calls);
 }
 
 GRADED_TEST(Rpc, OldIncarnationsGetNoReplies, 1,
@@ -136,7 +137,7 @@ GRADED_TEST(
     world.run_for(70s);  // the last duplicates arrive a minute late
     EXPECT_EQ(run.executions_of("the last call"), 1U)
         << "the handler must execute the last call, after which the client does not crash"
-        << cite("2c.7").as(FailureKind::progress);
+        << cite("2c.7").as(FailureKind::progress) << about_call(run.calls().all().back());
     if (run.executions() > 1) grading::mark("a call of an earlier incarnation is executed");
   });
 }

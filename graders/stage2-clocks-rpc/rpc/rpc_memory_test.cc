@@ -5,6 +5,7 @@
 #include <string>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
@@ -12,6 +13,7 @@
 namespace octet::rpc::grader {
 namespace {
 
+using grading::about_size;
 using grading::simulate;
 using namespace std::chrono_literals;
 
@@ -50,7 +52,8 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
   }
   world.run_for(1min);
 
-  EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
+  EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1")
+                                  << run.about_missing_result();
 
   // 2c.5 allows the last ten replies "and a few more bytes".
   constexpr std::size_t for_replies = std::size_t{10} * 2'000;
@@ -58,7 +61,7 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
   for (const NodeId node : {server, caller}) {
     EXPECT_LT(world.node(node).state().size(), for_replies + for_bookkeeping)
         << "too many bytes of state in node " << mention(node)
-        << "; it may keep ten replies of 2000 bytes" << cite("2c.5");
+        << "; it may keep ten replies of 2000 bytes" << cite("2c.5") << about_size(node);
   }
 }
 
@@ -79,16 +82,16 @@ GRADED_TEST(
     call_in_rounds(world, run, /*rounds=*/120);
     EXPECT_LT(state_bytes(server), server_bytes + max_server_growth)
         << "too many bytes of server state after 1560 calls" << cite("2c.5")
-        << "; after 120 calls it had " << server_bytes;
+        << "; after 120 calls it had " << server_bytes << about_size(server);
     EXPECT_LT(state_bytes(caller), client_bytes + max_client_growth)
-        << "too many bytes of client state after 520 calls" << cite("2c.5")
-        << "; after 40 calls it had " << client_bytes;
+        << "too many bytes of state in client " << mention(caller) << " after 520 calls"
+        << cite("2c.5") << "; after 40 calls it had " << client_bytes << about_size(caller);
 
     // Only one message in 17 is lost, so nearly every call returns before call_timeout. Rule 2c.1
     // tolerates fewer than 60 exceptions among the 1,560 calls.
     constexpr std::size_t min_returned = 1'500;
     EXPECT_GT(run.returned(), min_returned)
-        << "too few of 1560 calls have returned" << cite("2c.1");
+        << "too few of 1560 calls have returned" << cite("2c.1") << run.about_missing_result();
   });
 }
 
@@ -100,16 +103,21 @@ GRADED_TEST(Rpc, TheDiskIsBounded, 1,
     constexpr std::size_t calls = 3'000;
     RpcRun run(world, {});
     std::size_t peak = 0;
+    NodeId fullest = caller;
     for (std::size_t i = 0; i < calls; ++i) {
       run.call(caller, fmt::format("{}", i));
       if (i % 10 == 9) run.await_calls(time_to_end_calls);
-      peak = std::max(
-          {peak, world.durable_records(caller).size(), world.durable_records(server).size()});
+      for (const NodeId node : {caller, server}) {
+        const std::size_t records = world.durable_records(node).size();
+        if (records <= peak) continue;
+        peak = records;
+        fullest = node;
+      }
     }
 
     EXPECT_LE(peak, max_durable_records)
-        << "too many records on the client's or the server's disk during " << calls << " calls"
-        << cite("2c.5");
+        << "too many records on the disk of node " << mention(fullest) << " during " << calls
+        << " calls" << cite("2c.5");
     run.expect_all_returned();
   });
 }
@@ -129,9 +137,10 @@ GRADED_TEST(Rpc, TimedOutCallsAreForgotten, 1,
     call_in_rounds(world, run, /*rounds=*/60);
     EXPECT_LT(state_bytes(), before + max_server_growth)
         << "too many bytes of server and client state after 780 calls that timed out"
-        << cite("2c.5") << "; after 60 calls "
-        << "they had " << before;
-    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
+        << cite("2c.5") << "; after 60 calls they had " << before << about_size(server)
+        << about_size(caller);
+    EXPECT_GT(run.executions(), 0U)
+        << "the requests must reach the handler" << cite("2c.1") << run.about_missing_result();
   });
 }
 
@@ -164,7 +173,7 @@ GRADED_TEST(
     constexpr std::size_t max_bytes = 150'000;
     EXPECT_LT(peak, max_bytes) << "too many bytes of server state; one slow call must not keep the "
                                   "replies to finished calls (1000 bytes each) in memory"
-                               << cite("2c.5");
+                               << cite("2c.5") << about_size(server);
 
     run.await_calls(60s);
     run.expect_all_returned();

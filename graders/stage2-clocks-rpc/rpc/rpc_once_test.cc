@@ -190,7 +190,7 @@ void call_until_timeout(const std::function<void(sim::World&)>& break_network,
         run.await_calls(3s);
         EXPECT_EQ(run.returned(), handler_time > 2s ? 2U : 3U)
             << "after the network has recovered, a call must return if the handler answers in time"
-            << cite("2c.1");
+            << cite("2c.1") << about_call(run.calls().all().back());
       });
 }
 
@@ -213,7 +213,8 @@ void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration ti
   }
 
   EXPECT_TRUE(run.calls()[0].end)
-      << "the first call must have ended, but it has no output after 6 s" << cite("2c.8");
+      << "the first call must have ended, but it has no output after 6 s" << cite("2c.8")
+      << about_call(run.calls()[0]);
   run.await_calls(timeout + 2 * retry_interval);
 }
 

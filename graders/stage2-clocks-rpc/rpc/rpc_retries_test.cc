@@ -6,14 +6,17 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "runtime/codec/json.h"
+#include "runtime/describe.h"
 
 /// Tests of how often and for how long a client retries (2c.1).
 namespace octet::rpc::grader {
 namespace {
 
+using grading::about_messages;
 using grading::simulate;
 using sim::World;
 using namespace std::chrono_literals;
@@ -59,13 +62,17 @@ void play_one_call(World& world, Duration retry_interval) {
   constexpr std::size_t min_requests = 100 / max_retry_backoff - 1;
   EXPECT_GE(sent.size(), min_requests)
       << "the client sent fewer than 9 requests during 100 retry intervals without a reply"
-      << cite("2c.1");
+      << cite("2c.1") << about_messages({.from = caller});
   for (std::size_t i = 1; i < sent.size(); ++i) {
+    const auto pause = [&] {
+      return about_messages({.from = caller, .since = sent[i - 1]}) +
+             fmt::format("the pause of {} before retry {}",
+                         codec::duration_text(sent[i] - sent[i - 1]), i);
+    };
     EXPECT_GE(sent[i], sent[i - 1] + retry_interval - disk_latency)
-        << "pause " << i << " between retries is shorter than retry_interval" << cite("2c.1");
+        << pause() << " is shorter than retry_interval" << cite("2c.1");
     EXPECT_LE(sent[i], sent[i - 1] + max_retry_backoff * retry_interval + disk_latency)
-        << "pause " << i << " between retries is longer than 10 times retry_interval"
-        << cite("2c.1");
+        << pause() << " is longer than 10 times retry_interval" << cite("2c.1");
   }
 }
 
@@ -86,15 +93,18 @@ void play_ten_calls(World& world) {
     world.run_for(retry_window);
     if (window == last_window) break;  // the calls are about to time out
 
-    EXPECT_GT(requests, before) << "the client sent no request for 1.1 s while calls were in flight"
-                                << cite("2c.1");
+    EXPECT_GT(requests, before) << "the client sent nothing for 1.1 s while calls were in flight"
+                                << cite("2c.1") << grading::about({caller})
+                                << about_messages(
+                                       {.from = caller, .since = world.now() - retry_window});
 
     // Each call is due at most 12 times in 1.1 s (2c.1), and we allow three messages each time.
     constexpr std::size_t max_retries = 12;
     constexpr std::size_t messages_per_retry = 3;
     EXPECT_LE(requests - before, messages_per_retry * calls * max_retries)
-        << "the client sent too many requests in 1.1 s for " << calls
-        << " calls, with a retry_interval of 100 ms" << cite("2c.1");
+        << "the client sent too many messages in 1.1 s for " << calls
+        << " calls, with a retry_interval of 100 ms" << cite("2c.1")
+        << about_messages({.from = caller, .since = world.now() - retry_window});
   }
   run.await_calls(10s);
 }
@@ -125,9 +135,9 @@ GRADED_TEST(Rpc, ABusyClientStillRetries, 1,
     }
 
     EXPECT_EQ(run.executions_of("the lost one"), 1U)
-        << "the call whose first request was lost 2 s ago was not executed exactly once; the retry "
-           "is due within 1 s, even if the client makes other calls"
-        << cite("2c.1").as_timeout();
+        << "the first call has not been executed 2 s after the client's first message was lost; a "
+           "retry is due within 1 s, even if the client makes other calls"
+        << cite("2c.1").as_timeout() << about_call(run.calls()[0]);
     run.await_calls(10s);
     run.expect_all_returned();
   });
@@ -147,13 +157,14 @@ GRADED_TEST(Rpc, ManyOpenCallsRetryInTime, 1,
     world.run_for(300ms);
     world.heal();
     const std::size_t executed = run.executions();
-    EXPECT_GT(executed, 0U) << "the requests must reach the handler" << cite("2c.1");
+    EXPECT_GT(executed, 0U) << "the requests must reach the handler" << cite("2c.1")
+                            << run.about_missing_result();
 
     world.run_for(retry_window);
     EXPECT_GE(run.returned(), executed)
         << "too few calls have returned 1.1 s after their replies were lost; each retry is due "
            "within 1 s, however many calls are open"
-        << cite("2c.1").as_timeout();
+        << cite("2c.1").as_timeout() << run.about_missing_result();
   });
 }
 
@@ -166,7 +177,8 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
     world.duplicate(grading::every_message, 50ms);
     for (int i = 0; i < 5; ++i) run.call(caller, fmt::format("call {}", i));
     run.await_calls(60s);
-    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
+    EXPECT_GT(run.executions(), 0U)
+        << "the requests must reach the handler" << cite("2c.1") << run.about_missing_result();
 
     // Each of 5 calls is retried at most 100 times in 10 s (2c.1). A retry and its reply both
     // arrive twice, and we allow three times the total.
@@ -174,13 +186,15 @@ GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
     constexpr std::uint64_t deliveries_per_retry = 4;
     constexpr std::uint64_t slack = 3;
     EXPECT_LT(world.delivered(), slack * max_retries * deliveries_per_retry)
-        << "too many messages for 5 calls in 10 s" << cite("2c.1");
+        << "too many messages for 5 calls in 10 s" << cite("2c.1") << about_messages({});
 
     const std::uint64_t delivered = world.delivered();
+    const Duration ended_at = world.now();
     world.run_for(400ms);
     constexpr std::uint64_t max_stragglers = 200;  // duplicates and acknowledgments (2c.8)
     EXPECT_LT(world.delivered(), delivered + max_stragglers)
-        << "too many messages after the last of 5 calls has ended" << cite("2c.1");
+        << "too many messages after the last of 5 calls has ended" << cite("2c.1")
+        << about_messages({.since = ended_at});
   });
 }
 
@@ -208,20 +222,22 @@ GRADED_TEST(Rpc, RepliesTriggerNoRetries, 1,
     constexpr std::size_t max_requests = 600;
     EXPECT_LT(requests, max_requests) << "too many messages to the server in 2 s, for 10 slow "
                                          "calls and 80 quick ones, with a retry_interval of 100 ms"
-                                      << cite("2c.1");
-    EXPECT_GT(run.executions(), 0U) << "the requests must reach the handler" << cite("2c.1");
+                                      << cite("2c.1") << about_messages({.to = server});
+    EXPECT_GT(run.executions(), 0U)
+        << "the requests must reach the handler" << cite("2c.1") << run.about_missing_result();
   });
 }
 
 /// Checks that all messages and timers have stopped. We first wait 30 s, because even a canceled
 /// timer registers as an event when it comes due, up to call_timeout later.
 void expect_quiet(sim::World& world, const char* when) {
+  const Duration ended_at = world.now();
   const auto observation = world.observe([&](const sim::Envelope& sent) {
     if (sent.to != server || sent.bytes.find("call ") == sent.bytes.npos) return;
     world.fail(
         "no request follows the end of a call",
         describe("client {} sends another request for a call that has ended {}", sent.from, when) +
-            cite("2c.8"));
+            about_messages({.from = sent.from, .since = ended_at}) + cite("2c.8"));
   });
 
   constexpr Duration grace_period = 30s;  // as 2c.8 states
@@ -233,7 +249,7 @@ void expect_quiet(sim::World& world, const char* when) {
   grading::fail(fmt::format("nothing may happen after all calls have ended ({}), but messages or "
                             "timers still come minutes later",
                             when) +
-                cite("2c.8"));
+                about_messages({.since = ended_at + grace_period}) + cite("2c.8"));
 }
 
 GRADED_TEST(Rpc, NothingIsLeftRunning, 1,

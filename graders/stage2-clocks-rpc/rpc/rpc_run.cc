@@ -8,24 +8,24 @@
 
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/witnesses.h"
+#include "graders/stage2-clocks-rpc/quoting.h"
+#include "runtime/codec/shown.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
+#include "runtime/text/count_of.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::rpc::grader {
 namespace {
 
+using grading::quote_briefly;
+using grading::witnessed_by;
 using namespace std::chrono_literals;
 
-std::string name_of(const CallRecord& call) {
-  return fmt::format("call {} of client {}", call.number, call.node.value);
-}
-
-Description shown(std::string_view bytes) {
-  constexpr std::size_t max_shown_bytes = 30;
-  if (bytes.size() <= max_shown_bytes) return quote(bytes);
-  return fmt::format("\"{}...\" of {} bytes", bytes.substr(0, max_shown_bytes), bytes.size());
+Description name_of(const CallRecord& call) {
+  return describe("call {} of client {}", call.number, call.node);
 }
 
 bool has_returned(const CallRecord& call) {
@@ -41,6 +41,13 @@ std::int64_t in_ms(Duration time) {
 }
 
 }  // namespace
+
+Description about_call(const CallRecord& call) {
+  // The solution's messages contain the body, but not necessarily the tag.
+  const Description body("", {.values = {call.what}});
+  return grading::about({call.node, server}) + grading::about_value(Call{call.number, call.what}) +
+         body;
+}
 
 RpcRun::RpcRun(sim::World& world, RpcOptions options)
     : world_(world), options_(std::move(options)), calls_(world) {
@@ -71,6 +78,7 @@ void RpcRun::call(NodeId client, std::string body, std::uint64_t tag) {
   const std::uint64_t operation_id =
       world_.call(client.value, client, ClientInput(Call{tag, body}));
   calls_.begin(client, tag, std::move(body), operation_id);
+  ended_in_.push_back(0);
 }
 
 void RpcRun::crash(NodeId client, Duration down) {
@@ -84,9 +92,9 @@ void RpcRun::await_calls(Duration within) {
   if (!world_.failure().empty()) return;
   const CallRecord& call = calls_[calls_.open().front()];
   world_.fail("every call ends",
-              grading::about({call.node}) +
-                  fmt::format("{} must have ended, but it has no output after {} ms", name_of(call),
-                              in_ms(world_.now() - call.at)) +
+              about_call(call) +
+                  describe("{} must have ended, but it has no output after {} ms", name_of(call),
+                           in_ms(world_.now() - call.at)) +
                   cite("2c.8"));
 }
 
@@ -102,24 +110,53 @@ std::size_t RpcRun::executions_of(const std::string& body) const {
 void RpcRun::expect_all_returned() {
   for (const CallRecord& call : calls_.all()) {
     if (has_returned(call)) continue;
-    world_.fail("calls return",
-                describe("call {} of client {} must return within {} ms, which is enough time, but "
-                         "the client emitted no Returned for it",
-                         call.number, call.node, in_ms(options_.call_timeout)) +
-                    cite("2c.1").as_timeout());
+    world_.fail("calls return", describe_missing_result(call) + cite("2c.1").as_timeout());
+    return;
   }
+}
+
+Description RpcRun::describe_missing_result(const CallRecord& call) const {
+  const Description demand = about_call(call) + describe("{} must return, but ", name_of(call));
+  if (!call.end) {
+    const bool has_crashed =
+        !world_.is_up(call.node) || world_.incarnation(call.node) != call.incarnation;
+    if (has_crashed) return demand + "it had no output when the client crashed";
+    return demand + fmt::format("it has no output after {} ms", in_ms(world_.now() - call.at));
+  }
+
+  Description text =
+      demand + fmt::format("it ended as {} after {} ms", codec::shown(*call.end).name,
+                           in_ms(call.ended_at - call.at));
+
+  // Among calls with equal bodies, we can't tell which ones the handler has answered.
+  const BodyStats& stats = bodies_.at(call.what);
+  if (stats.made > 1) return text;
+  if (stats.executions == 0) return text + "; the handler has not executed it";
+  if (stats.results.empty()) return text + "; the handler is still executing it";
+  return text + "; the handler's answer is " + quote_briefly(stats.results.front());
+}
+
+Description RpcRun::about_missing_result(std::size_t first) const {
+  for (std::size_t index = first; index < calls_.size(); ++index) {
+    if (!has_returned(calls_[index])) return about_call(calls_[index]);
+  }
+  return {};
 }
 
 void RpcRun::execute(const Execute& execute) {
   ++executions_;
-  ++bodies_[execute.body].executions;
-  const bool is_new = tickets_.insert(execute.ticket).second;
-  if (!is_new)
+  BodyStats& stats = bodies_[execute.body];
+  ++stats.executions;
+
+  const auto [first_use, is_new] = tickets_.emplace(execute.ticket, world_.latest_step());
+  if (!is_new) {
     record_violation(
         fmt::format("every execution needs a new ticket, but the server used ticket {} twice",
                     execute.ticket) +
-        cite("2c.2"));
+        cite("2c.2") + witnessed_by({first_use->second}));
+  }
   record_violation(check_executions(execute.body));
+  stats.counted_in = {stats.counted_in.back(), world_.latest_step()};
 
   std::string result = options_.result ? options_.result(executions_, execute.body)
                                        : fmt::format("{}: {}", executions_, execute.body);
@@ -146,10 +183,15 @@ void RpcRun::on_output(NodeId client, const ClientOutput& output) {
   }
 
   const CallRecord& call = calls_[*ended];
+  ended_in_[*ended] = world_.latest_step();
   end_in_trace(call);
   record_violation(find_violation(call));
-  if (std::holds_alternative<NotExecuted>(output)) ++bodies_[call.what].not_executed;
+  if (!std::holds_alternative<NotExecuted>(output)) return;
+
+  BodyStats& stats = bodies_[call.what];
+  ++stats.not_executed;
   record_violation(check_executions(call.what));
+  stats.counted_in = {stats.counted_in.back(), world_.latest_step()};
 }
 
 void RpcRun::end_in_trace(const CallRecord& call) {
@@ -164,10 +206,9 @@ void RpcRun::end_in_trace(const CallRecord& call) {
 
 void RpcRun::record_violation(Violation violation) {
   if (!violation_.empty() || violation.empty()) return;
-  violation_ = std::move(violation);
 
   // The application may respond to this output before the world gets to check its invariants.
-  if (world_.latest_step() > 0) violation_.witnesses = {world_.latest_step()};
+  violation_ = std::move(violation) + witnessed_by({world_.latest_step()});
 }
 
 /// Describes the violation when an output's tag matches no open call.
@@ -178,19 +219,21 @@ Violation RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
   });
 
   if (latest == calls.rend()) {
-    return fmt::format(
+    return describe(
                "client {} reported an outcome for call {}, but the application made no such call",
-               client.value, tag) +
+               client, tag) +
            cite("2c.8").as(FailureKind::safety);
   }
 
   if (latest->end) {
-    return fmt::format("the outcome of {} must be reported once, but it was reported twice",
-                       name_of(*latest)) +
-           cite("2c.8").as(FailureKind::safety);
+    const auto index = static_cast<std::size_t>(calls.rend() - latest - 1);
+    return describe("the outcome of {} must be reported once, but it was reported twice",
+                    name_of(*latest)) +
+           cite("2c.8").as(FailureKind::safety) + witnessed_by({ended_in_[index]});
   }
 
-  return fmt::format(
+  return about_call(*latest) +
+         describe(
              "{} was made before the client restarted, but the new incarnation reported an outcome "
              "for it",
              name_of(*latest)) +
@@ -201,13 +244,15 @@ Violation RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
 Violation RpcRun::find_violation(const CallRecord& call) const {
   const Duration waited = call.ended_at - call.at;
   if (std::holds_alternative<Unknown>(*call.end) && waited < options_.call_timeout) {
-    return fmt::format("{} must wait {} ms before reporting Unknown, but waited only {} ms",
-                       name_of(call), in_ms(options_.call_timeout), in_ms(waited)) +
+    return about_call(call) +
+           describe("{} must wait {} ms before reporting Unknown, but waited only {} ms",
+                    name_of(call), in_ms(options_.call_timeout), in_ms(waited)) +
            cite("2c.6");
   }
   if (options_.checks_deadline && waited > options_.call_timeout + options_.retry_interval) {
-    return fmt::format("{} must end within {} ms, but its output came after {} ms", name_of(call),
-                       in_ms(options_.call_timeout + options_.retry_interval), in_ms(waited)) +
+    return about_call(call) +
+           describe("{} must end within {} ms, but its output came after {} ms", name_of(call),
+                    in_ms(options_.call_timeout + options_.retry_interval), in_ms(waited)) +
            cite("2c.8");
   }
 
@@ -216,17 +261,26 @@ Violation RpcRun::find_violation(const CallRecord& call) const {
 }
 
 Violation RpcRun::check_result(const CallRecord& call, const std::string& result) const {
-  const std::vector<std::string>& results = bodies_.at(call.what).results;
+  const BodyStats& stats = bodies_.at(call.what);
+  if (contains(stats.results, result)) return {};
+
   const Citation rules = call.incarnation > 1 ? cite("2c.3", "2c.7") : cite("2c.3");
-  if (results.empty()) {
-    return describe("{} returned {}, but the handler has not answered it", name_of(call),
-                    shown(result)) +
+  const Description returned =
+      describe("{} returned {}", name_of(call), quote_briefly(result)) + about_call(call);
+  if (stats.results.empty()) {
+    return returned +
+           describe(", but the handler has not answered that call, whose body is {}",
+                    quote_briefly(call.what)) +
            rules;
   }
-  if (contains(results, result)) return {};
-  return describe("{} must return {}, the handler's answer, but it returned {}", name_of(call),
-                  shown(results.front()), shown(result)) +
-         rules;
+  if (stats.made > 1) {
+    return returned +
+           describe(", which is none of the handler's answers to calls with the body {}",
+                    quote_briefly(call.what)) +
+           rules;
+  }
+  return returned +
+         describe(", but the handler's answer is {}", quote_briefly(stats.results.front())) + rules;
 }
 
 /// Allows at most one execution per call with this body, excluding calls reported as NotExecuted.
@@ -235,17 +289,24 @@ Violation RpcRun::check_executions(const std::string& body) const {
   if (stats.executions <= stats.made - stats.not_executed) return {};
   if (stats.made == 0)
     return describe("the server asks the handler to execute {}, but no client made such a call",
-                    shown(body)) +
+                    quote_briefly(body)) +
            cite("2c.2");
-  if (stats.not_executed > 0) {
+
+  const Violation earlier = witnessed_by({stats.counted_in.front(), stats.counted_in.back()});
+  if (stats.not_executed == stats.made) {
     return describe("a call with the body {} ended as NotExecuted, but the handler executed it",
-                    shown(body)) +
-           cite("2c.6");
+                    quote_briefly(body)) +
+           cite("2c.6") + earlier;
   }
-  return describe(
-             "each call with the body {} may be executed once, but {} call{} led to {} executions",
-             shown(body), stats.made, stats.made == 1 ? "" : "s", stats.executions) +
-         (stats.results.empty() ? cite("2c.2", "2c.4") : cite("2c.2"));
+  if (stats.not_executed > 0) {
+    return describe(
+               "{} of {} calls with the body {} ended as NotExecuted, but there were {} executions",
+               stats.not_executed, stats.made, quote_briefly(body), stats.executions) +
+           cite("2c.6") + earlier;
+  }
+  return describe("each call with the body {} may be executed once, but {} led to {} executions",
+                  quote_briefly(body), count_of(stats.made, "call"), stats.executions) +
+         (stats.results.empty() ? cite("2c.2", "2c.4") : cite("2c.2")) + earlier;
 }
 
 void duplicate_everything(sim::World& world) {

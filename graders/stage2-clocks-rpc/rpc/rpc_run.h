@@ -1,9 +1,9 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,6 +41,9 @@ struct RpcOptions {
 using Calls = grading::Calls<sim::World, std::string, ClientOutput>;
 using CallRecord = Calls::Call;
 
+/// Points the explanation to this call, its client and the server.
+Description about_call(const CallRecord& call);
+
 /// Test fixture that runs a server, a handler and clients, failing the run as soon as a guarantee
 /// in api/rpc.h is violated.
 class RpcRun {
@@ -67,6 +70,12 @@ class RpcRun {
   /// Fails the run unless every call has produced Returned.
   void expect_all_returned();
 
+  /// Says what has become of a call that should have produced Returned.
+  Description describe_missing_result(const CallRecord& call) const;
+
+  /// Points the explanation to the earliest call without Returned, from the index `first` on.
+  Description about_missing_result(std::size_t first = 0) const;
+
  private:
   void execute(const Execute& execute);
   void answer(const Execute& execute, std::string result);
@@ -84,13 +93,16 @@ class RpcRun {
     std::size_t not_executed = 0;
     std::size_t executions = 0;
     std::vector<std::string> results = {};
+    /// The latest two steps that have changed `executions` or `not_executed`, oldest first.
+    std::array<std::uint64_t, 2> counted_in = {};
   };
 
   sim::World& world_;
   RpcOptions options_;
   Calls calls_;
   std::map<std::string, BodyStats, std::less<>> bodies_;
-  std::set<std::uint64_t> tickets_;
+  std::map<std::uint64_t, std::uint64_t> tickets_;  // the step that has used each
+  std::vector<std::uint64_t> ended_in_;             // the step of each call's output, or 0
   std::size_t executions_ = 0;
   Violation violation_;  // first violation found
   std::uint64_t last_tag_ = 1000;

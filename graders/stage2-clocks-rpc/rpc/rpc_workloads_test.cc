@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/node_lists.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "runtime/describe.h"
@@ -58,9 +60,9 @@ class RetryChecker {
 
     const auto expect = [&](bool holds, const Violation& instead) {
       if (holds) return;
-      world_.fail(
-          "requests follow retry_interval",
-          describe("client {} sends the request for {}{} ", call.node, label, index) + instead);
+      world_.fail("requests follow retry_interval",
+                  describe("client {} sends the request for {}{} ", call.node, label, index) +
+                      about_call(call) + instead);
     };
     expect(!call.end || now <= call.ended_at, "after that call has ended" + cite("2c.8"));
 
@@ -106,7 +108,7 @@ std::size_t state_after_quick_calls(sim::World& world, RpcRun& run, const RpcOpt
     const CallRecord& call = run.calls()[first];
     EXPECT_TRUE(i == 0 || options.retry_interval < 1s ||
                 call.ended_at - call.at < options.retry_interval)
-        << "without faults, a call must not wait for a retry" << cite("2c.1");
+        << "without faults, a call must not wait for a retry" << cite("2c.1") << about_call(call);
   }
 
   world.run_for(1min);
@@ -115,6 +117,12 @@ std::size_t state_after_quick_calls(sim::World& world, RpcRun& run, const RpcOpt
   std::size_t bytes = 0;
   for (const NodeId id : world.ids()) bytes += world.node(id).state().size();
   return bytes;
+}
+
+NodeId largest_node(const sim::World& world) {
+  return std::ranges::max(world.ids(), {}, [&](NodeId id) {
+    return world.is_up(id) ? world.node(id).state().size() : 0;
+  });
 }
 
 void expect_idle_nodes_with_small_disks(sim::World& world) {
@@ -183,8 +191,7 @@ void call_with_drawn_workload(sim::World& world, bool has_large_values) {
   run.await_calls(options.call_timeout + 2 * retry);
   for (const CallRecord& each : run.calls().all()) {
     if (is_patient && each.end && !std::holds_alternative<Returned>(*each.end))
-      grading::fail(describe("the faults ended long ago, but call {} of client {} does not return",
-                             each.number, each.node) +
+      grading::fail("call_timeout outlasts the faults, so " + run.describe_missing_result(each) +
                     cite("2c.1"));
   }
 
@@ -193,7 +200,8 @@ void call_with_drawn_workload(sim::World& world, bool has_large_values) {
   // The server may keep the last replies to each incarnation that has crashed.
   EXPECT_TRUE(has_crashes || state_after <= state_before + max_growth_per_node * world.ids().size())
       << "all " << run.calls().size() << " calls have ended, but the nodes' states have grown from "
-      << state_before << " to " << state_after << " bytes" << cite("2c.5");
+      << state_before << " to " << state_after << " bytes" << cite("2c.5")
+      << grading::about_size(largest_node(world));
   expect_idle_nodes_with_small_disks(world);
 }
 

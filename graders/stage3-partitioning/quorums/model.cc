@@ -43,9 +43,9 @@ Violation missed_item(const model_checker::Snapshot& at) {
       const char* const item = packing_list.at(got.number / 2 - 1);
       if (shows(item) || shows(packing_list.back())) continue;
       return describe(
-                 "read {} at node {} began after \"{}\" was Stored, but shows neither it nor a "
+                 "read {} at node {} began after {} was Stored, but shows neither it nor a "
                  "value that replaced it",
-                 got.number, id, item) +
+                 got.number, id, quote(item)) +
              cite("3e.3");
     }
   }
@@ -106,8 +106,8 @@ Violation missed_value(const model_checker::Snapshot& at) {
     for (const GetResult& got : reads_at(at, id)) {
       const std::string value = sandbox_value(id, got.number - 1);
       if (!is_sandbox_read(got.number) || seen.contains(value)) continue;
-      return describe("a read at node {} began after \"{}\" was Stored, but doesn't show it", id,
-                      value) +
+      return describe("a read at node {} began after {} was Stored, but doesn't show it", id,
+                      quote(value)) +
              cite("3e.3");
     }
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 #include "runtime/contains.h"
 
@@ -34,9 +35,11 @@ GRADED_TEST(
     for (const NodeId owner : store.owners("k")) {
       world.partition({{owner}});
       EXPECT_EQ(store.read(owner, "k").values, Values{"b"})
-          << "a Stored write must be on the disks of W replicas" << cite("3e.1");
+          << "a Stored write must be on the disks of W replicas" << cite("3e.1")
+          << store.about_last_response();
       EXPECT_EQ(store.read(owner, "gone").values, Values())
-          << "a Stored deletion must be on the disks of W replicas" << cite("3e.1");
+          << "a Stored deletion must be on the disks of W replicas" << cite("3e.1")
+          << store.about_last_response();
       world.heal();
     }
   });
@@ -55,9 +58,11 @@ GRADED_TEST(
       world.heal();
       world.partition({{owners[one], owners[2]}});
       EXPECT_EQ(store.read(owners[2], "k").values, Values{"b"})
-          << "a Stored write must be on the disks of W replicas" << cite("3e.1");
+          << "a Stored write must be on the disks of W replicas" << cite("3e.1")
+          << store.about_last_response();
       EXPECT_EQ(store.read(owners[2], "gone").values, Values())
-          << "a Stored deletion must be on the disks of W replicas" << cite("3e.1");
+          << "a Stored deletion must be on the disks of W replicas" << cite("3e.1")
+          << store.about_last_response();
     }
   });
 }
@@ -159,8 +164,8 @@ GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 3,
       store.write(reached.front(), "k", "the last");
       lose_power(world, reached);
       EXPECT_GE(holders(store, reached, "the last"), test_case.quorum)
-          << "every node that counted toward the write quorum must have the value on disk"
-          << cite("3e.7");
+          << quote("the last") << " was Stored, but too few nodes hold it after a power failure"
+          << cite("3e.7") << grading::about(reached);
     });
   }
 }
@@ -197,8 +202,8 @@ GRADED_TEST(Quorums, ReadsMergeHints, 1,
     world.heal();
     world.partition({two});
     const GetResult both = store.read(two[0], "k");
-    EXPECT_EQ(both.values, (Values{"a", "b"}))
-        << "a read must merge the hints of both fallbacks" << cite("3e.7");
+    EXPECT_EQ(both.values, (Values{"a", "b"})) << "a read must merge the hints of both fallbacks"
+                                               << cite("3e.7") << store.about_last_response();
 
     world.partition({});
     store.remove(two[0], "k", both.context);
@@ -206,8 +211,9 @@ GRADED_TEST(Quorums, ReadsMergeHints, 1,
     world.heal();
     world.partition({two});
     EXPECT_EQ(store.read(two[1], "k").values, Values())
-        << "the read must return no value, since one fallback holds the deletion as a hint"
-        << cite("3e.7");
+        << "the read must return no value, since the deletion was Stored at one of the two "
+           "fallbacks"
+        << cite("3e.7") << store.about_last_response();
   });
 }
 

@@ -2,6 +2,7 @@
 
 #include <memory>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
 
 /// Tests timeouts and retries, as well as late and duplicate messages.
@@ -64,9 +65,9 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
         for (const std::size_t request : {put, get}) {
           const ClientCall& asked = store.call_record(request);
           EXPECT_LT(asked.ended_at - asked.at, well_before_the_timeout)
-              << "two replicas are enough and respond immediately, so the request must not wait "
+              << "two replicas are enough and can be reached, so the request must not wait "
                  "for the third"
-              << cite("3e.6");
+              << cite("3e.6") << store.about_response(request);
         }
       }
     }
@@ -77,7 +78,8 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
     const Duration well_before_a_retry = store.config().retry_interval / 2;
     store.replace(store.nodes().front(), "k", "a");
     EXPECT_LT(world.now(), well_before_a_retry)
-        << "without faults, a request must not wait for a retry" << cite("3e.6");
+        << "without faults, a request must not wait for a retry" << cite("3e.6")
+        << grading::about_messages({.from = store.nodes().front()});
   });
 }
 
@@ -102,11 +104,13 @@ GRADED_TEST(Quorums, RetriesFollowTheInterval, 1,
     });
 
     store.expect_failure(store.put(node, "k", "a"));
-    EXPECT_LE(sent.size(), max_messages) << "the coordinator sends too many messages for one write "
-                                            "to three replicas in 20 retry intervals"
-                                         << cite("3e.6");
+    EXPECT_LE(sent.size(), max_messages)
+        << "the coordinator sends too many messages for one write "
+           "to three replicas in 20 retry intervals"
+        << cite("3e.6") << grading::about({node}) << grading::about_messages({.from = node});
     EXPECT_GE(std::set(sent.begin(), sent.end()).size(), min_attempts)
-        << "the coordinator makes too few attempts in 20 retry intervals" << cite("3e.6");
+        << "the coordinator makes too few attempts in 20 retry intervals" << cite("3e.6")
+        << grading::about({node}) << grading::about_messages({.from = node});
   });
 }
 
@@ -170,7 +174,7 @@ void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<R
       fail(
           "after its coordinator restarted and the wall clock jumped back, a request succeeded "
           "although no replica received it" +
-          cite("3e.1"));
+          cite("3e.1") + store.about_response(request));
   }
 }
 
@@ -202,8 +206,8 @@ GRADED_TEST(Quorums, TakesEffectOnce, 2,
     store.expect_stored(put);
 
     EXPECT_EQ(store.read(node, "k").values, Values{"a"})
-        << "a retried write must leave exactly one value, not a sibling per attempt"
-        << cite("3e.5");
+        << "a retried write must leave exactly one value, not a sibling per attempt" << cite("3e.5")
+        << store.about_last_response();
   });
 }
 
@@ -224,9 +228,11 @@ GRADED_TEST(Quorums, LateDuplicatesChangeNothing, 2,
     world.run_for(2s);
     for (const NodeId any : store.nodes()) {
       EXPECT_EQ(store.read(any, "k").values, Values{"b"})
-          << "a late duplicate must not undo a write" << cite("3e.3");
+          << "a late duplicate must not undo a write" << cite("3e.3")
+          << store.about_last_response();
       EXPECT_EQ(store.read(any, "d").values, Values())
-          << "a late duplicate must not undo a deletion" << cite("3e.3");
+          << "a late duplicate must not undo a deletion" << cite("3e.3")
+          << store.about_last_response();
     }
   });
 }

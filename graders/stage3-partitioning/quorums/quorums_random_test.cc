@@ -34,11 +34,10 @@ void expect_merged(const RandomStore& store, const std::string& key, const Copie
   for (const auto& [node, value] : reachable_copies(store, key)) {
     if (!before.contains({node, value}) || contains(got.values, value)) continue;
     if (store.checker().may_be_replaced(key, value)) continue;
-    fail(
-        describe("node {} counted toward a read and holds {}, which no write has replaced, but the "
-                 "read omits that value",
-                 node, quote(value)) +
-        quorum_rules(store));
+    fail(describe("a read omits {}, although no write has replaced it and node {}, which the read "
+                  "needs for its quorum, holds it",
+                  quote(value), node) +
+         store.about_copy(node, key) + quorum_rules(store) + store.about_last_response());
   }
 }
 
@@ -48,9 +47,12 @@ void expect_durable(RandomStore& store, const Put& put) {
   const Copies copies = reachable_copies(store, put.key);
   const auto holders = std::ranges::count(copies, put.value, &Copies::value_type::second);
   if (std::cmp_greater_equal(holders, store.config().writes)) return;
-  fail(describe("{} was Stored with W = {}, but after a power failure it is on {} of the disks",
-                quote(put.value), store.config().writes, holders) +
-       quorum_rules(store));
+
+  Description loss = describe(
+      "{} was Stored with W = {}, but after a power failure it is on {} of the reachable nodes",
+      quote(put.value), store.config().writes, holders);
+  for (const NodeId node : store.component()) loss += store.about_copy(node, put.key);
+  fail(loss + quorum_rules(store));
 }
 
 /// Lets each request reach either exactly a quorum or one node fewer.

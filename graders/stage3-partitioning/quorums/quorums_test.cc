@@ -32,7 +32,8 @@ GRADED_TEST(Quorums, ReadAfterWrite, 3,
           store.put(store.nodes().back(), "large", std::string(5000, 'v'))};
       for (const std::string& key : keys) {
         EXPECT_EQ(store.read(store.nodes().back(), key).values, Values())
-            << "a key that was never written has no value" << cite("3e.2");
+            << "a key that was never written has no value" << cite("3e.2")
+            << store.about_last_response();
         for (const std::string& end : suffixes) {
           puts.push_back(store.put(store.nodes()[puts.size() % nodes], key, key + end));
         }
@@ -43,7 +44,8 @@ GRADED_TEST(Quorums, ReadAfterWrite, 3,
       for (const std::string& key : keys) gets.push_back(store.get(store.nodes().back(), key));
       for (const std::size_t get : gets)
         EXPECT_EQ(store.expect_got(get).values.size(), suffixes.size())
-            << "a read must return every concurrent value of its key" << cite("3e.2");
+            << "a read must return every concurrent value of its key" << cite("3e.2")
+            << store.about_response(get);
 
       world.run_for(2 * store.request_bound());  // catch a second response to any request
     });
@@ -61,8 +63,8 @@ GRADED_TEST(Quorums, ManyWritesToOneKey, 1,
       store.write(node, "k", fmt::format("{}", i), got.context);
     }
     EXPECT_EQ(store.read(node, "k").values, Values{"299"})
-        << "writes that each use the context of a fresh read must leave no siblings"
-        << cite("3e.5");
+        << "writes that each use the context of a fresh read must leave no siblings" << cite("3e.5")
+        << store.about_last_response();
   });
 }
 
@@ -149,7 +151,7 @@ void read_late_and_early(World& world, bool stale_is_last) {
   const NodeId late = stale_is_last ? owners[2] : owners[1];
   world.delay(sent_by(late), 30ms);
   EXPECT_EQ(store.read(node, "k").values, (Values{"b", "c"}))
-      << "a read must merge what R replicas know" << cite("3e.1");
+      << "a read must merge what R replicas know" << cite("3e.1") << store.about_last_response();
 }
 
 GRADED_TEST(

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "graders/harness/nemesis/drawn_workload.h"
+#include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
@@ -78,7 +79,7 @@ class Outages {
       if (took <= timeout_ + StoreCluster::disk_allowance) continue;
       fail(describe("node {} keeps request {} open for {}, although request_timeout is {}", node_,
                     call.number, duration_text(took), duration_text(timeout_)) +
-           cite("3e.6"));
+           store_.about_request(request) + cite("3e.6"));
     }
   }
 
@@ -109,6 +110,7 @@ class Outages {
               "node {} could reach all replicas for {}, but its request {} did not succeed in that "
               "time",
               node_, duration_text(limit), call.number) +
+          store_.about_request(request) +
           (limit == timeout_ ? cite("3e.6", "3e.8") : cite("3e.6")));
     }
   }
@@ -140,10 +142,10 @@ class Outages {
     const bool is_slow = is_waiting && attempts + 1 < intervals / max_retry_slowdown;
     if (!is_eager && !is_slow) return;
 
-    fail(describe("node {} must retransmit about once per retry_interval, but it makes {} attempts "
-                  "in {} intervals",
-                  node_, attempts, intervals) +
-         cite("3e.6"));
+    fail(describe("node {} retransmits too {}: it sends at {} in {}", node_,
+                  is_eager ? "often" : "rarely", count_of(attempts, "instant"),
+                  count_of(intervals, "retry interval")) +
+         grading::about_messages({.from = node_, .since = world_.now() - time}) + cite("3e.6"));
   }
 
   /// Returns how many attempts per retry interval we accept during the last `time`.
@@ -174,7 +176,7 @@ class Outages {
       if (!call.end || !is_success(*call.end)) continue;
       fail(describe("request {} of node {} succeeds although no replica has received it",
                     call.number, node_) +
-           cite("3e.1"));
+           cite("3e.1") + store_.about_response(request));
     }
   }
 
@@ -204,14 +206,17 @@ class Outages {
     for (const NodeId peer : peers_) {
       const View view = store_.view(peer);
       if (givers.contains(peer) && view.epoch != map_.epoch)
-        fail(describe("node {} must show the epoch of its newest map", peer) + cite("3e.8"));
+        fail(describe("node {} must show epoch {}, that of its newest map, but shows {}", peer,
+                      static_cast<std::uint64_t>(map_.epoch),
+                      static_cast<std::uint64_t>(view.epoch)) +
+             grading::about_field(peer, "epoch") + cite("3e.8"));
 
       const auto owned = std::ranges::count(map_.owners, peer);
       if (std::ssize(view.slots) == owned) continue;
       fail(describe("100 retry intervals after the old owners were given a new map, node {} serves "
                     "{} instead of {}",
                     peer, count_of(view.slots.size(), "slot"), owned) +
-           cite("3e.8"));
+           store_.about_slots(peer, map_) + cite("3e.8"));
     }
   }
 

@@ -1,9 +1,9 @@
 #include <algorithm>
 
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "graders/harness/text.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
-#include "runtime/codec/json.h"
+#include "graders/stage3-partitioning/quoting.h"
+#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Random runs that also draw keys and values. Requests run one at a time, and every write reaches
@@ -12,6 +12,21 @@ namespace octet::store::grader {
 namespace {
 
 using grading::log_uniform;
+using grading::quote_briefly;
+
+/// Says how the values of a read differ from the `expected` ones, which they must do.
+Description first_difference(const Values& shown, const std::set<std::string>& expected) {
+  for (const std::string& value : expected) {
+    if (!contains(shown, value))
+      return describe("it omits {}, which no write has replaced", quote_briefly(value));
+  }
+  for (const std::string& value : shown) {
+    if (!expected.contains(value))
+      return describe("it shows {}, which is not a current value of that key",
+                      quote_briefly(value));
+  }
+  return "its values are not sorted by their bytes";
+}
 
 class SequentialClient {
  public:
@@ -30,11 +45,9 @@ class SequentialClient {
     shown.erase(std::ranges::unique(shown).begin(), shown.end());  // equal siblings may repeat
     if (std::ranges::equal(shown, expected)) return;
 
-    fail("a read must return the values that no write has replaced, in byte order" +
-         cite("3e.2", "3e.3", "3e.9") +
-         describe("\nnode {} returns {} instead of {}", node,
-                  grading::shortened(codec::to_json(shown), 100),
-                  grading::shortened(codec::to_json(expected), 100)));
+    fail(describe("node {} responded to Get({}): {}", node, std::string(quote_briefly(key)),
+                  first_difference(shown, expected)) +
+         cite("3e.2", "3e.3", "3e.9") + store_.about_last_response());
   }
 
   /// Writes or deletes with the context of a random earlier read, usually a recent one.
@@ -111,10 +124,9 @@ class SequentialClient {
     store_.wait(request);
     const ClientCall& call = store_.call_record(request);
     if (call.ended_at <= deadline_) return request;
-    fail(describe("a request must end once a quorum can respond, or else at request_timeout, but "
-                  "node {} takes {} ms, where {} ms are enough",
-                  call.node, (call.ended_at - call.at) / 1ms, (deadline_ - call.at) / 1ms) +
-         cite("3e.6"));
+    fail(describe("node {} must respond to request {} within {} ms, but takes {} ms", call.node,
+                  call.number, (deadline_ - call.at) / 1ms, (call.ended_at - call.at) / 1ms) +
+         cite("3e.6") + store_.about_response(request));
   }
 
   void write_with_damaged(std::string context, NodeId node, const std::string& key) {
@@ -124,7 +136,8 @@ class SequentialClient {
       context.push_back('x');
     }
     EXPECT_TRUE(std::holds_alternative<Failed>(store_.wait(store_.del(node, key, context))))
-        << "a write with an invalid context must end as Failed" << cite("3e.2");
+        << "a write with an invalid context must end as Failed" << cite("3e.2")
+        << store_.about_last_response();
   }
 
   RandomStore& store_;

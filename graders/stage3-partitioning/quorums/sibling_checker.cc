@@ -4,23 +4,23 @@
 #include <span>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/text.h"
+#include "graders/harness/world/witnesses.h"
+#include "graders/stage3-partitioning/quoting.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 
 namespace octet::store::grader {
 namespace {
 
-Description in_quotes(std::string_view value) {
-  return quote(grading::shortened(value, 40));
-}
+using grading::quote_briefly;
+using grading::witnessed_by;
 
 Description name_of(const std::optional<std::string>& value) {
-  return value ? in_quotes(*value) : "a deletion";
+  return value ? quote_briefly(*value) : "a deletion";
 }
 
 Violation shows_unwritten(const std::string& value) {
-  return "it shows " + in_quotes(value) + ", which was never written" + cite("3e.2");
+  return "it shows " + quote_briefly(value) + ", which was never written" + cite("3e.2");
 }
 
 }  // namespace
@@ -64,7 +64,7 @@ SiblingChecker::WriteIndex SiblingChecker::begin_write(Key& key, std::optional<s
   return place;
 }
 
-Violation SiblingChecker::end(std::size_t number, const Output& how) {
+Violation SiblingChecker::end(std::size_t number, const Output& how, std::uint64_t step) {
   const Request& request = requests_.at(number);
   const bool has_failed = std::holds_alternative<Failed>(how);
   if (!has_failed && request.write.has_value() == std::holds_alternative<GetResult>(how)) {
@@ -73,17 +73,20 @@ Violation SiblingChecker::end(std::size_t number, const Output& how) {
            codec::shown(how).name + cite("3e.6");
   }
 
-  if (!request.write) return has_failed ? "" : end_read(request, std::get<GetResult>(how));
+  if (!request.write) return has_failed ? "" : end_read(request, std::get<GetResult>(how), step);
 
   Key& key = keys_.at(request.key);
   if (std::holds_alternative<Stored>(how)) key.stored.push_back(*request.write);
   Write& write = key.writes[*request.write];
   write.has_failed = has_failed;
+  write.ended_in = step;
   if (!has_failed || !write.was_read) return "";
-  return "it Failed, but a read has shown " + name_of(write.value) + cite("3e.6");
+  return "it Failed, but a read has shown " + name_of(write.value) + cite("3e.6") +
+         witnessed_by({write.read_in});
 }
 
-Violation SiblingChecker::end_read(const Request& request, const GetResult& got) {
+Violation SiblingChecker::end_read(const Request& request, const GetResult& got,
+                                   std::uint64_t step) {
   if (checks_order_ && !std::ranges::is_sorted(got.values))
     return "its values are not sorted by their bytes" + cite("3e.9");
 
@@ -96,12 +99,13 @@ Violation SiblingChecker::end_read(const Request& request, const GetResult& got)
     if (place == key.by_value.end()) return shows_unwritten(value);
     Write& write = key.writes[place->second];
     write.was_read = true;
+    write.read_in = step;
     if (write.has_failed)
-      return "it shows " + in_quotes(value) + ", whose write had Failed" +
-             cite("3e.6").as(FailureKind::safety);
+      return "it shows " + quote_briefly(value) + ", whose write had Failed" +
+             cite("3e.6").as(FailureKind::safety) + witnessed_by({write.ended_in});
     if (!shown.insert(place->second).second) {
-      return "it shows " + in_quotes(value) + " twice, although that value was written only once" +
-             cite("3e.5");
+      return "it shows " + quote_briefly(value) +
+             " twice, although that value was written only once" + cite("3e.5");
     }
   }
 
@@ -123,7 +127,11 @@ Violation SiblingChecker::check_final_values(const std::string& name,
     if (write == key.by_value.end()) return shows_unwritten(value);
     shown.insert(write->second);
   }
-  return check(key, shown, key.stored.size());
+
+  // Witnesses would have to end with a step at which this check fails, and there is none.
+  Violation violation = check(key, shown, key.stored.size());
+  violation.witnesses.clear();
+  return violation;
 }
 
 bool SiblingChecker::may_be_replaced(const std::string& key, const std::string& value) const {
@@ -148,7 +156,7 @@ Violation SiblingChecker::check(const Key& key, const std::set<WriteIndex>& show
     if (const Write* old = replaced_by(write)) {
       return describe("it shows {0} beside {1}, whose writer had seen {0}", name_of(old->value),
                       name_of(write.value)) +
-             cite("3e.2", "3e.4");
+             cite("3e.2", "3e.4") + witnessed_by({write.ended_in});
     }
   }
 
@@ -158,12 +166,12 @@ Violation SiblingChecker::check(const Key& key, const std::set<WriteIndex>& show
     if (const Write* old = replaced_by(write)) {
       return describe("it shows {0}, although {1} replaced that value and had already been Stored",
                       name_of(old->value), name_of(write.value)) +
-             cite("3e.2");
+             cite("3e.2") + witnessed_by({write.ended_in});
     }
     if (!is_explained[place]) {
       return describe("it shows neither {}, which was Stored before, nor a value that replaced it",
                       name_of(write.value)) +
-             cite("3e.3");
+             cite("3e.3") + witnessed_by({write.ended_in});
     }
   }
   return "";

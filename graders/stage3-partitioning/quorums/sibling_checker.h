@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -32,8 +33,9 @@ class SiblingChecker {
 
   void begin(std::size_t request, const Input& asked);
 
-  /// Records a response and describes the violation, if any, that it reveals.
-  Violation end(std::size_t request, const Output& how);
+  /// Records a response and describes the violation, if any, that it reveals. In a traced
+  /// run, the witnesses are the earlier responses that this one contradicts, by their `step`.
+  Violation end(std::size_t request, const Output& how, std::uint64_t step = 0);
 
   /// Describes the violation, if any, in values that should reflect every Stored write, such as the
   /// contents of fully repaired replicas.
@@ -52,6 +54,8 @@ class SiblingChecker {
     std::vector<WriteIndex> replaced_by = {};  // writes whose context had seen this one
     bool has_failed = false;
     bool was_read = false;
+    std::uint64_t ended_in = 0;  // the step of its response
+    std::uint64_t read_in = 0;   // the step of the latest read that has shown it
   };
   struct Key {
     std::vector<Write> writes;
@@ -68,7 +72,7 @@ class SiblingChecker {
 
   static WriteIndex begin_write(Key& key, std::optional<std::string> value,
                                 const std::string& context);
-  Violation end_read(const Request& request, const GetResult& got);
+  Violation end_read(const Request& request, const GetResult& got, std::uint64_t step);
   static Violation check(const Key& key, const std::set<WriteIndex>& shown, std::size_t stored);
   static std::vector<bool> explained(const Key& key, const std::set<WriteIndex>& shown);
 

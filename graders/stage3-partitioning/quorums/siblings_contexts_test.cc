@@ -22,8 +22,11 @@ void connect_only(World& world, const std::vector<NodeId>& group) {
   world.partition({group});
 }
 
-void expect_value(const Values& values, const std::string& value, const Violation& why) {
-  if (!contains(values, value)) fail(describe("{} is missing: ", quote(value)) + why);
+/// Checks the `values` of the read that has just ended.
+void expect_value(const StoreCluster& store, const Values& values, const std::string& value,
+                  const Violation& why) {
+  if (contains(values, value)) return;
+  fail(describe("a read omits {}: ", quote(value)) + why + store.about_last_response());
 }
 
 /// Catches contexts that claim more than the reader saw:
@@ -46,16 +49,22 @@ void write_with_partial_context(World& world, bool restarts) {
 
   connect_only(world, {roles.reader, roles.replicas[1], roles.replicas[2]});
   const GetResult seen = store.read(roles.reader, "k");
-  expect_value(seen.values, "b", "a replica that responded has it" + cite("3e.1"));
+  expect_value(
+      store, seen.values, "b",
+      "it was Stored while only the second replica was reachable, and the read needs that replica" +
+          cite("3e.1"));
   store.write(roles.reader, "k", "c", seen.context);
   world.run_for(50ms);
 
   connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
   const GetResult all = store.read(roles.reader, "k");
-  expect_value(all.values, "c", "the second replica has it" + cite("3e.1"));
+  expect_value(store, all.values, "c",
+               "it was Stored 50 ms earlier while the second replica was reachable, and the read "
+               "needs that replica" +
+                   cite("3e.1"));
   if (!contains(seen.values, "a")) {
     expect_value(
-        all.values, "a",
+        store, all.values, "a",
         "the client that wrote \"c\" had not read this value, so \"c\" must not replace it" +
             cite("3e.2"));
   }
@@ -64,7 +73,8 @@ void write_with_partial_context(World& world, bool restarts) {
   store.write(roles.writer, "k", "d", all.context);
   connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
   EXPECT_EQ(store.read(roles.reader, "k").values, Values{"d"})
-      << "only \"d\" may remain, since its context covered all the other values" << cite("3e.4");
+      << "only \"d\" may remain, since its context covered all the other values" << cite("3e.4")
+      << store.about_last_response();
 }
 
 GRADED_TEST(Siblings, ContextsCoverOnlyValuesRead, 3,
@@ -101,10 +111,9 @@ GRADED_TEST(
     for (const NodeId late : {roles.replicas[0], roles.replicas[1]}) {
       connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
       world.delay(sent_by(late), 30ms);
-      expect_value(
-          store.read(roles.reader, "k").values, "b",
-          "it was Stored, and must not be mistaken for the version written before the restart" +
-              cite("3e.3"));
+      expect_value(store, store.read(roles.reader, "k").values, "b",
+                   "it was Stored after its coordinator restarted, and no write has replaced it" +
+                       cite("3e.3"));
     }
   });
 }
@@ -124,7 +133,8 @@ GRADED_TEST(Siblings, FreshVersionsWhenTheClockRepeats, 1,
 
     store.write(node, "k", "b");
     EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}))
-        << "a read must return both concurrent values" << cite("3e.2", "3e.3");
+        << "a read must return both concurrent values" << cite("3e.2", "3e.3")
+        << store.about_last_response();
   });
 }
 
@@ -143,7 +153,8 @@ GRADED_TEST(Siblings, FreshVersionsAmongManyKeys, 1,
 
     store.write(node, "k", "b");
     EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}))
-        << "a read must return both concurrent values" << cite("3e.2", "3e.3");
+        << "a read must return both concurrent values" << cite("3e.2", "3e.3")
+        << store.about_last_response();
   });
 }
 
@@ -165,7 +176,8 @@ GRADED_TEST(Siblings, HundredsOfSiblings, 1,
     store.replace(store.nodes().back(), "k", std::string(1'500'000, 'v'));
     lose_power(world, store.nodes());
     EXPECT_EQ(store.read(store.nodes().front(), "k").values.size(), 1U)
-        << "a write must replace all siblings that its context has seen" << cite("3e.2");
+        << "a write must replace all siblings that its context has seen" << cite("3e.2")
+        << store.about_last_response();
   });
 }
 
@@ -180,21 +192,25 @@ GRADED_TEST(Siblings, Deletions, 3,
       store.write(node, key, "a");
       const GetResult one = store.read(node, key);
       EXPECT_EQ(one.values, Values{"a"})
-          << "the deletion had an empty context, so it replaces nothing" << cite("3e.2");
+          << "the deletion had an empty context, so it replaces nothing" << cite("3e.2")
+          << store.about_last_response();
 
       store.write(store.nodes().front(), key, "b");
       store.remove(node, key);
       EXPECT_EQ(store.read(node, key).values, (Values{"a", "b"}))
-          << "the deletion had an empty context, so it removes nothing" << cite("3e.2");
+          << "the deletion had an empty context, so it removes nothing" << cite("3e.2")
+          << store.about_last_response();
 
       store.remove(node, key, one.context);
       const GetResult other = store.read(node, key);
       EXPECT_EQ(other.values, Values{"b"})
-          << "a deletion must remove exactly what its context has seen" << cite("3e.2");
+          << "a deletion must remove exactly what its context has seen" << cite("3e.2")
+          << store.about_last_response();
 
       store.remove(store.nodes().back(), key, other.context);
       EXPECT_EQ(store.read(node, key).values, Values())
-          << "a read must not show a value whose deletion was Stored" << cite("3e.3");
+          << "a read must not show a value whose deletion was Stored" << cite("3e.3")
+          << store.about_last_response();
     }
   });
 }
@@ -216,14 +232,15 @@ GRADED_TEST(Siblings, ContextsCoverDeletedValues, 1,
     connect_only(world, {roles.reader, roles.replicas[0], roles.replicas[1]});
     const GetResult seen = store.read(roles.reader, "k");
     EXPECT_TRUE(seen.values.empty() || seen.values == Values{"a"})
-        << "the deletion was not Stored, so a read must return \"a\" or nothing" << cite("3e.3");
+        << "the deletion was not Stored, so a read must return \"a\" or nothing" << cite("3e.3")
+        << store.about_last_response();
 
     connect_only(world, {roles.writer, roles.replicas[1], roles.replicas[2]});
     store.write(roles.replicas[1], "k", "b", seen.context);
     EXPECT_EQ(store.read(roles.replicas[2], "k").values, Values{"b"})
         << "a read's context must also cover deleted values, so that a write with that context "
            "replaces them"
-        << cite("3e.3", "3e.4");
+        << cite("3e.3", "3e.4") << store.about_last_response();
   });
 }
 

@@ -31,13 +31,15 @@ GRADED_TEST(Siblings, ConcurrentWritesAreKept, 3,
           write_two(store, one, other, together, values, before.context);
           const GetResult both = store.read(one, "k");
           EXPECT_EQ(both.values, (Values{name + " a", name + " b"}))
-              << "a read must return both concurrent values" << cite("3e.2", "3e.3");
+              << "a read must return both concurrent values" << cite("3e.2", "3e.3")
+              << store.about_last_response();
 
           // A write with the old context replaces only what that context has seen.
           store.write(other, "k", name + " c", before.context);
           write_two(store, one, other, together, {name + " e", name + " d"}, "");
           EXPECT_EQ(store.read(one, "k").values.size(), 5U)
-              << "a write must replace only what its context has seen" << cite("3e.2");
+              << "a write must replace only what its context has seen" << cite("3e.2")
+              << store.about_last_response();
         }
       }
     });
@@ -58,7 +60,7 @@ GRADED_TEST(Siblings, EqualValuesAreDistinctVersions, 1,
         store.write(node, key, "other", one.context);
         EXPECT_EQ(store.read(node, key).values, (Values{"other", "same"}))
             << "a write must not replace an equal value that its context has not seen"
-            << cite("3e.2");
+            << cite("3e.2") << store.about_last_response();
 
         // Replacing a value with an equal one also creates a new version.
         store.replace(node, key, "same");
@@ -66,7 +68,8 @@ GRADED_TEST(Siblings, EqualValuesAreDistinctVersions, 1,
         store.write(store.nodes().front(), key, "same", old.context);
         store.write(store.nodes().back(), key, "third", old.context);
         EXPECT_EQ(store.read(node, key).values, (Values{"same", "third"}))
-            << "a value that replaces an equal one must be a new version" << cite("3e.2");
+            << "a value that replaces an equal one must be a new version" << cite("3e.2")
+            << store.about_last_response();
       }
     });
   }
@@ -92,7 +95,7 @@ GRADED_TEST(Siblings, AWriteResolvesSiblings, 3,
         store.write(writes, "k", merged, store.read(reads, "k").context);
         EXPECT_EQ(store.read(writes, "k").values, Values{merged})
             << "a write that uses the context of a fresh read must leave no siblings"
-            << cite("3e.5");
+            << cite("3e.5") << store.about_last_response();
       }
     }
   });
@@ -121,13 +124,15 @@ GRADED_TEST(Siblings, InvalidContextsFail, 2,
         const std::size_t del = store.del(node, "k", bytes);
         for (const std::size_t request : {put, del}) {
           EXPECT_TRUE(std::holds_alternative<Failed>(store.wait(request)))
-              << "a write with an invalid context must end as Failed" << cite("3e.2");
+              << "a write with an invalid context must end as Failed" << cite("3e.2")
+              << store.about_response(request);
         }
       }
     }
 
     EXPECT_EQ(store.read(store.nodes().front(), "k").values, (Values{"a", "b"}))
-        << "a write with an invalid context must change nothing" << cite("3e.2");
+        << "a write with an invalid context must change nothing" << cite("3e.2")
+        << store.about_last_response();
   });
 }
 

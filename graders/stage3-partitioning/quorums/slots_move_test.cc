@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
@@ -21,7 +22,7 @@ void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& node
       describe(
           "node {} has left the map and must give its slots away, but it still serves one after {}",
           left, codec::duration_text(bound)) +
-      cite("3e.8"));
+      grading::about_field(left, "epoch") + grading::about_field(left, "slots") + cite("3e.8"));
 }
 
 GRADED_TEST(
@@ -50,15 +51,16 @@ GRADED_TEST(
     for (const NodeId node : leave) {
       EXPECT_TRUE(store.view(node).epoch == map.epoch)
           << "node " << mention(node) << " must show the epoch of its newest map, but shows "
-          << static_cast<std::uint64_t>(store.view(node).epoch) << cite("3e.8");
+          << static_cast<std::uint64_t>(store.view(node).epoch) << cite("3e.8")
+          << grading::about_field(node, "epoch");
     }
 
     for (const NodeId node : leave) world.crash(node);
     for (const std::string& key : keys) {
       for (const NodeId node : {store.nodes()[3], store.nodes()[5], store.nodes()[6]}) {
         EXPECT_EQ(store.read(node, key).values, Values{"b"})
-            << "a read must return the last Stored value, and none that it replaced"
-            << cite("3e.3");
+            << "a read must return the last Stored value, and none that it replaced" << cite("3e.3")
+            << store.about_last_response();
       }
     }
   });
@@ -107,7 +109,7 @@ GRADED_TEST(SlotsMove, TheOldOwnerRejectsReads, 1,
     world.cut_one_way(new_owner, owners[2]);
     EXPECT_EQ(store.read(reader, "k").values, Values{"new"})
         << "an old owner must not serve reads of a slot that it has promised to another node"
-        << cite("3e.8");
+        << cite("3e.8") << store.about_last_response();
   });
 }
 
@@ -167,7 +169,8 @@ GRADED_TEST(SlotsMove, DeletionsMoveWithTheSlot, 1,
     world.heal();
     world.isolate(owners[0]);
     EXPECT_EQ(store.read(new_owner, "k").values, Values())
-        << "a deletion must move with its slot" << cite("3e.3", "3e.8");
+        << "a deletion must move with its slot" << cite("3e.3", "3e.8")
+        << store.about_last_response();
   });
 }
 
@@ -185,7 +188,9 @@ GRADED_TEST(SlotsMove, TheNewOwnerLearnsTheMap, 1,
 
     EXPECT_FALSE(
         world.run_until([&] { return !store.view(old).slots.empty(); }, store.request_bound()))
-        << "the new owner must learn of the new map, but it gives the slot back" << cite("3e.8");
+        << "node " << mention(old) << " has given its only slot away, but serves a slot again"
+        << cite("3e.8") << grading::about_field(old, "slots")
+        << grading::about_field(store.others("k").front(), "epoch");
   });
 }
 

@@ -4,28 +4,26 @@
 
 #include <algorithm>
 
-#include "graders/harness/text.h"
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/witnesses.h"
+#include "graders/stage3-partitioning/quoting.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
+#include "runtime/text/untrusted_text.h"
 
 namespace octet::store::grader {
 namespace {
 
-template <class T>
-std::string to_string(const T& what) {
-  const Shown shown = codec::shown(what);
-  return grading::shortened(shown.name + shown.json, 100);
-}
+using grading::about_field;
+using grading::quote_briefly;
+using grading::witnessed_by;
 
 /// Formats a request like a call, as in `Put("k", "a")`.
-std::string call_text(const Input& input) {
-  const auto argument = [](const std::string& text) {
-    constexpr std::size_t max_length = 40;
-    return grading::shortened(codec::to_json(text), max_length);
-  };
+Description call_text(const Input& input) {
+  // The explanation should follow a value, but not a key, which all requests for it share.
+  const auto argument = [](const std::string& key) -> std::string { return quote_briefly(key); };
   const auto level = [](Level asked) -> std::string {
     if (asked == Level::eventual) return "";
     return asked == Level::strong ? "strong " : "causal ";
@@ -34,8 +32,8 @@ std::string call_text(const Input& input) {
   if (const auto* get = std::get_if<Get>(&input))
     return fmt::format("{}Get({})", level(get->level), argument(get->key));
   if (const auto* put = std::get_if<Put>(&input))
-    return fmt::format("{}Put({}, {})", level(put->level), argument(put->key),
-                       argument(put->value));
+    return describe("{}Put({}, {})", level(put->level), argument(put->key),
+                    quote_briefly(put->value));
   const auto& del = std::get<Delete>(input);
   return fmt::format("{}Delete({})", level(del.level), argument(del.key));
 }
@@ -45,10 +43,15 @@ trace::Outcome outcome_of(const Output& output) {
   return std::holds_alternative<Unknown>(output) ? trace::Outcome::unknown : trace::Outcome::ok;
 }
 
-[[noreturn]] void fail_with_outcome(const ClientCall& asked, const char* why) {
-  fail(describe("{} at node {} {}, but it ended as {}", call_text(asked.what), asked.node, why,
-                codec::shown(*asked.end).name) +
-       (is_success(*asked.end) ? cite("3e.1") : cite("3e.6", "3e.1")));
+const std::string& key_of(const Input& request) {
+  if (const auto* get = std::get_if<Get>(&request)) return get->key;
+  if (const auto* put = std::get_if<Put>(&request)) return put->key;
+  return std::get<Delete>(request).key;
+}
+
+Description describe_outcome(const ClientCall& asked, const char* demand) {
+  return describe("{} at node {} {}, but it ended as {}", call_text(asked.what), asked.node, demand,
+                  codec::shown(*asked.end).name);
 }
 
 }  // namespace
@@ -106,9 +109,10 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
       checker_(!setup.sloppy && setup.reads + setup.writes > setup.replicas) {
   check_on_completion("a read shows what was written", [this](std::size_t request) {
     const ClientCall& asked = calls_[request];
-    Violation violation = checker_.end(request, *asked.end);
+    Violation violation = checker_.end(request, *asked.end, ended_in_[request]);
     if (violation.empty()) return violation;
-    return describe("node {} responded to {}: ", asked.node, call_text(asked.what)) + violation;
+    return describe("node {} responded to {}: ", asked.node, call_text(asked.what)) + violation +
+           witnessed_by({ended_in_[request]});
   });
 
   for (const NodeId id : nodes_) {
@@ -180,6 +184,7 @@ std::size_t StoreCluster::invoke(NodeId node, const Input& input) {
 
   const std::size_t request = calls_.begin(node, calls_.next_number(node), input, operation_id);
   checker_.begin(request, input);
+  ended_in_.push_back(0);
   return request;
 }
 
@@ -190,11 +195,14 @@ void StoreCluster::on_output(NodeId node, Output output) {
   const auto request = calls_.end(node, number_of(output), output);
   if (!request) {
     world_.fail("each request ends exactly once",
-                describe("node {} responds with {}, but has no such request in flight", node,
-                         to_string(output)) +
+                describe("node {} responds with {} to request {}, which is not in flight", node,
+                         codec::shown(output).name, number_of(output)) +
                     cite("3e.6").as(FailureKind::safety));
     return;
   }
+
+  ended_in_[*request] = world_.latest_step();
+  last_ended_ = *request;
 
   if (std::holds_alternative<Unknown>(output)) mark("a write ends as Unknown");
   std::visit(
@@ -211,12 +219,13 @@ const Output& StoreCluster::wait(std::size_t request) {
   const Duration left =
       std::max(call_record(request).at + request_bound() - world_.now(), Duration());
   if (!world_.run_until([&] { return call_record(request).end.has_value(); }, left)) {
-    fail(grading::about({call_record(request).node}) +
-         fmt::format("{} must end within its request_timeout of {}, and is still open after {}",
-                     call_text(call_record(request).what),
-                     codec::duration_text(config_.request_timeout),
-                     codec::duration_text(request_bound())) +
-         cite("3e.6"));
+    fail(
+        about_request(request) +
+        describe(
+            "{} at node {} must end within its request_timeout of {}, but has no response after {}",
+            call_text(call_record(request).what), call_record(request).node,
+            codec::duration_text(config_.request_timeout), codec::duration_text(request_bound())) +
+        cite("3e.6"));
   }
   return *call_record(request).end;
 }
@@ -230,21 +239,77 @@ void StoreCluster::wait_for_all() {
 
 GetResult StoreCluster::expect_got(std::size_t request) {
   const auto* got = std::get_if<GetResult>(&wait(request));
-  if (got == nullptr)
-    fail_with_outcome(call_record(request), "reaches enough replicas and must succeed");
+  if (got == nullptr) fail_without_success(request);
   return *got;
 }
 
 Stored StoreCluster::expect_stored(std::size_t request) {
   const auto* stored = std::get_if<Stored>(&wait(request));
-  if (stored == nullptr)
-    fail_with_outcome(call_record(request), "reaches enough replicas and must succeed");
+  if (stored == nullptr) fail_without_success(request);
   return *stored;
 }
 
 void StoreCluster::expect_failure(std::size_t request) {
   if (!is_success(wait(request))) return;
-  fail_with_outcome(call_record(request), "reaches too few replicas and must not succeed");
+  fail(describe_outcome(call_record(request),
+                        "cannot hear from enough replicas and must not succeed") +
+       cite("3e.1") + about_response(request));
+}
+
+void StoreCluster::fail_without_success(std::size_t request) const {
+  const ClientCall& asked = call_record(request);
+  fail(about_request(request) +
+       describe_outcome(asked, "can reach enough replicas and must succeed") +
+       (is_success(asked.end.value()) ? cite("3e.1") : cite("3e.6", "3e.1")));
+}
+
+Description StoreCluster::about_request(std::size_t request) const {
+  const ClientCall& asked = call_record(request);
+  return grading::about({asked.node}) +
+         std::visit([](const auto& what) { return grading::about_value(what); }, asked.what);
+}
+
+Violation StoreCluster::about_response(std::size_t request) const {
+  const ClientCall& asked = call_record(request);
+  if (!asked.end) return about_request(request);
+  if (!std::holds_alternative<GetResult>(*asked.end))
+    return about_request(request) + witnessed_by({ended_in_[request]});
+
+  std::uint64_t stored_in = 0;
+  for (std::size_t earlier = 0; earlier < request; ++earlier) {
+    const ClientCall& write = call_record(earlier);
+    const bool is_stored = write.end && std::holds_alternative<Stored>(*write.end);
+    if (is_stored && key_of(write.what) == key_of(asked.what) &&
+        ended_in_[earlier] < ended_in_[request])
+      stored_in = std::max(stored_in, ended_in_[earlier]);
+  }
+  return about_request(request) + witnessed_by({stored_in, ended_in_[request]});
+}
+
+Description StoreCluster::about_copy(NodeId node, const std::string& key) const {
+  if (!world_.is_up(node)) return {};
+  const View now = view(node);
+
+  Description copy;
+  for (const Slot slot : slots_of(map(), key)) {
+    const char* const place = now.slots.contains(slot) ? "slots" : "hints";
+    if (now.slots.contains(slot) || now.hints.contains(slot))
+      copy +=
+          about_field(node, fmt::format("{}.{}.{}", place, slots::number(slot), printable(key)));
+  }
+  return copy;
+}
+
+Description StoreCluster::about_slots(NodeId node, const SlotMap& map) const {
+  Description epoch = about_field(node, "epoch");
+  if (!world_.is_up(node)) return epoch;
+
+  const View now = view(node);
+  for (std::uint32_t slot = 0; slot < map.owners.size(); ++slot) {
+    if (now.slots.contains(Slot{slot}) != (map.owners[slot] == node))
+      return epoch + about_field(node, fmt::format("slots.{}", slot));
+  }
+  return epoch;
 }
 
 }  // namespace octet::store::grader

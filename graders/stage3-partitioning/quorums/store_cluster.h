@@ -142,16 +142,31 @@ class StoreCluster {
 
   const SiblingChecker& checker() const { return checker_; }
 
+  // These functions add no words to a failure, but tell its explanation where to start.
+
+  Description about_request(std::size_t request) const;
+  /// Makes the response the last witness. A read follows the latest write of its key that had been
+  /// Stored.
+  Violation about_response(std::size_t request) const;
+  Violation about_last_response() const { return about_response(last_ended_); }
+  /// Refers to the node's copy of the key, in the slots that it serves or else in its hints.
+  Description about_copy(NodeId node, const std::string& key) const;
+  /// Refers to the node's epoch, and the first slot in which it differs from `map`.
+  Description about_slots(NodeId node, const SlotMap& map) const;
+
  private:
   std::size_t invoke(NodeId node, const Input& input);
   void play_back(NodeId node, const Input& input);
   std::string context_like(const std::string& recorded, const std::string& key) const;
   void on_output(NodeId node, Output output);
+  [[noreturn]] void fail_without_success(std::size_t request) const;
 
   sim::World& world_;
   Config config_;
   std::vector<NodeId> nodes_;
   Calls calls_;
+  std::vector<std::uint64_t> ended_in_;  // the step of each request's response, or 0
+  std::size_t last_ended_ = 0;
   SiblingChecker checker_;
   std::vector<std::pair<std::string, std::function<Violation(std::size_t)>>> checks_;
 };

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "graders/harness/nemesis/swarm.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/steps.h"
 #include "runtime/codec/json.h"
 #include "runtime/contains.h"
@@ -53,7 +54,7 @@ void answer_late(World& world, Level level, bool moved) {
     if (took <= timeout + StoreCluster::disk_allowance) continue;
     fail(fmt::format("a request must end within its request_timeout of {}, but takes {}",
                      codec::duration_text(timeout), codec::duration_text(took)) +
-         cite("3e.6"));
+         cite("3e.6") + store.about_response(request));
   }
 }
 
@@ -143,11 +144,28 @@ void RandomStore::settle() {
 
   const auto have_moved = [&] { return std::ranges::all_of(nodes(), has_its_slots); };
   if (!grading::run_in_steps(world(), have_moved, move_bound(), 100ms))
-    fail(
-        "each node must serve its slots within 100 retry intervals of the last map, but some slots "
-        "have still not moved" +
-        cite("3e.8"));
+    fail("100 retry intervals after the last map, " + describe_unserved_slot() + cite("3e.8"));
   wait_for_all();
+}
+
+Description RandomStore::describe_unserved_slot() const {
+  for (std::uint32_t slot = 0; slot < latest_.owners.size(); ++slot) {
+    const auto serves = [&](NodeId node) {
+      return world().is_up(node) && view(node).slots.contains(Slot{slot});
+    };
+    const NodeId owner = latest_.owners[slot];
+    if (serves(owner)) continue;
+
+    const Description unserved =
+        describe("node {} does not serve its slot {}", owner, slot) + about_slots(owner, latest_);
+    const auto other = std::ranges::find_if(nodes(), serves);
+    if (other == nodes().end()) return unserved + ", and neither does any other node";
+
+    // The owner can only wait, so the report follows the node that has the slot.
+    return grading::about({*other}) + about_slots(*other, latest_) + unserved +
+           describe("; node {} still serves it", *other);
+  }
+  return {};
 }
 
 void RandomStore::play_rounds(int rounds, const std::function<void(int round)>& play) {
@@ -236,7 +254,8 @@ void request_with_faults(World& world, bool sloppy, bool moves) {
     for (const std::string& key : workload_keys) store.read(node, key);
     const bool has_left = !contains(store.latest_map().owners, node);
     if (has_left && !store.view(node).slots.empty())
-      fail(describe("node {} has left the map, but it still serves a slot", node) + cite("3e.8"));
+      fail(describe("node {} has left the map, but it still serves a slot", node) +
+           store.about_slots(node, store.latest_map()) + cite("3e.8"));
   }
 }
 

@@ -59,6 +59,7 @@ class RandomStore : public StoreCluster {
 
  private:
   void move_slots(Random& random);
+  Description describe_unserved_slot() const;
 
   grading::Random random_;
   SlotMap latest_;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/models.h"
 #include "graders/harness/world/sandbox_inputs.h"
 #include "runtime/describe.h"
@@ -22,7 +23,7 @@ Violation check_single_owner(const Snapshot& at) {
     if (first)
       return describe("a slot must have at most one server, but {} and {} both serve slot 0",
                       name(*first), name(id)) +
-             cite("3b.2");
+             about_slot(*first, Slot{0}) + about_slot(id, Slot{0}) + cite("3b.2");
     first = id;
   }
   return "";
@@ -42,7 +43,7 @@ Violation check_no_lost_append(const Snapshot& at) {
       return fmt::format(
                  "no Append may be lost, but those of clients {} and {} both got version {}",
                  other->second.client, done->id.client, result->version) +
-             cite("3b.1");
+             grading::about_value(other->second) + grading::about_value(done->id) + cite("3b.1");
     }
   }
   return "";
@@ -53,8 +54,10 @@ Violation check_slot_is_held(const Snapshot& at) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->held.contains(Slot{0})) return "";
   }
-  return "a server must hold slot 0, but all servers are up and none does" +
-         cite("3b.4").as(FailureKind::safety);
+
+  Description loss = "a server must hold slot 0, but all servers are up and none does";
+  for (const NodeId id : at.nodes()) loss += about_slot(id, Slot{0});
+  return loss + cite("3b.4").as(FailureKind::safety);
 }
 
 model_checker::GivenInput append(NodeId server, std::uint64_t number) {

@@ -7,6 +7,7 @@
 
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/witnesses.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
@@ -22,20 +23,8 @@ constexpr Duration reply_timeout = 200ms;
 /// it would flood servers that are paused for days.
 constexpr std::uint64_t max_unanswered = 25;
 
-void expect_result(const Operation& operation, const Result& result, const Result& expected,
-                   const Violation& why) {
-  if (result == expected) return;
-  fail(fmt::format("{} must get {}, but gets {}: ", to_string(operation), to_string(expected),
-                   to_string(result)) +
-       (why.rules.empty() ? why + cite("3b.3") : why));
-}
-
 std::string client_name(std::uint64_t client) {
   return fmt::format("client {}", client);
-}
-
-RequestId id_of(const Output& output) {
-  return std::visit([](const auto& content) { return content.id; }, output);
 }
 
 }  // namespace
@@ -107,7 +96,7 @@ Violation ShardCluster::check_map_epochs() {
     if (known.epoch < known.durable) {
       return describe("{} must keep map {}, even after a restart, but it shows map {}", name(id),
                       number(known.durable), number(known.epoch)) +
-             cite("3b.5");
+             about_epoch(id) + cite("3b.5");
     }
     if (world_.is_durable(id)) known.durable = known.epoch;
   }
@@ -123,7 +112,7 @@ Violation ShardCluster::check_single_owner() {
       if (is_first) continue;
       return describe("a slot must have at most one server, but {} and {} both serve slot {}",
                       name(other->second), name(id), slots::number(slot)) +
-             cite("3b.2");
+             about_slot(other->second, slot) + about_slot(id, slot) + cite("3b.2");
     }
   }
   return "";
@@ -138,15 +127,23 @@ Violation ShardCluster::check_dropped_slots() {
   for (const auto& drop : std::exchange(dropped_, {})) {
     const auto still_holds = [&](NodeId id) { return observe(id).holds.contains(drop.first); };
     if (std::ranges::any_of(servers_, still_holds)) continue;
-    return describe("slot {} must not get lost, but it is gone from {}, which had the only copy",
-                    slots::number(drop.first), name(drop.second)) +
-           cite("3b.1", "3b.4");
+
+    Description loss =
+        describe("slot {} must not get lost, but it is gone from {}, and no other server holds it",
+                 slots::number(drop.first), name(drop.second)) +
+        about_slot(drop.second, drop.first);
+    for (const NodeId id : servers_) loss += about_slot(id, drop.first);
+    return loss + cite("3b.1", "3b.4");
   }
   return "";
 }
 
 ShardCluster::Application& ShardCluster::application(std::uint64_t client) {
   return applications_.try_emplace(client, Application{.map = initial_map_}).first->second;
+}
+
+Slot ShardCluster::slot_of(const Operation& operation) const {
+  return slots::slot_of(initial_map_, slots::partition_of(initial_map_, key_of(operation)), 0);
 }
 
 NodeId ShardCluster::owner(std::uint64_t client, const Operation& operation) {
@@ -166,8 +163,9 @@ std::size_t ShardCluster::call(std::uint64_t client, const Operation& operation,
   const NodeId server = first_server.value_or(owner(client, operation));
   if (world_.is_up(server)) ++unanswered_[{server, id}];
   const auto lane = trace::ClientId(static_cast<std::uint32_t>(client));
-  const std::uint64_t operation_id =
-      world_.call(lane, server, Input(Request{id, operation}), operation);
+  const Request request{id, operation};
+  const std::uint64_t operation_id = world_.call(lane, server, Input(request), operation);
+  responses_.add_request(request);
 
   calls_.push_back(
       {.client = client, .id = id, .operation = operation, .operation_id = operation_id});
@@ -197,9 +195,11 @@ void ShardCluster::send_request(NodeId server, const Request& request) {
   if (!world_.is_up(server)) return;
   ++unanswered_[{server, request.id}];
   world_.input(server, Input(request));
+  responses_.add_request(request);
 }
 
 void ShardCluster::on_output(NodeId server, const Output& output) {
+  responses_.add_response(server, output);
   const RequestId id = id_of(output);
   if (std::uint64_t& left = unanswered_[{server, id}]; left > 0) {
     --left;
@@ -208,7 +208,7 @@ void ShardCluster::on_output(NodeId server, const Output& output) {
                 describe("a request must get one response each time it is sent, but {} responds to "
                          "request {} of {} more often than that",
                          name(server), id.number, client_name(id.client)) +
-                    cite("3b.5"));
+                    grading::about_value(id) + cite("3b.5"));
     return;
   }
 
@@ -246,10 +246,13 @@ void ShardCluster::end(std::size_t call, const Result& result) {
     return;
   }
 
-  history_.done(call, result);
-  if (Violation problem = history_.problem(call); !problem.empty()) {
-    world_.fail("nothing is lost or done twice", std::move(problem));
-  }
+  history_.done(call, result, world_.latest_step());
+  const Violation problem = history_.problem(call);
+  if (problem.empty()) return;
+  world_.fail(
+      "nothing is lost or done twice",
+      problem + (problem.witnesses.empty() ? about_last_response()
+                                           : grading::witnessed_by({world_.latest_step()})));
 }
 
 bool ShardCluster::is_idle(std::uint64_t client) const {
@@ -263,7 +266,10 @@ Result ShardCluster::wait_until_done(std::size_t call) {
     retry_request(called.client);
 
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
-  fail(grading::about({owner(called.client, called.operation)}) +
+
+  const NodeId server = owner(called.client, called.operation);
+  fail(grading::about({server}) + grading::about_value(called.id) +
+       about_slot(server, slot_of(called.operation)) + about_epoch(server) +
        fmt::format("{} must complete within {} of retries, but {} still has no result",
                    to_string(called.operation), codec::duration_text(bound()),
                    client_name(called.client)) +
@@ -278,7 +284,7 @@ Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation
   if (!world_.run_until([&] { return answer.has_value(); }, bound())) {
     fail(describe("{} must respond to {}, but it does not within {}", name(server),
                   to_string(operation), codec::duration_text(bound())) +
-         cite("3b.5"));
+         grading::about_value(id) + cite("3b.5"));
   }
   return *answer;
 }
@@ -291,10 +297,19 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     if (world_.now() >= end) {
       fail(describe("{} must execute {}, but it keeps responding with NotOwner for {}",
                     name(server), to_string(operation), codec::duration_text(bound())) +
+           about_slot(server, slot_of(operation)) + about_epoch(server) +
            cite("3b.7").as_timeout());
     }
     world_.run_for(redirect_delay);
   }
+}
+
+void ShardCluster::expect_result(const Operation& operation, const Result& result,
+                                 const Result& expected, const Violation& why) const {
+  if (result == expected) return;
+  fail(describe("{} must get {}, but gets {}: ", to_string(operation), to_string(expected),
+                to_string(result)) +
+       (why.rules.empty() ? why + cite("3b.3") : why) + about_last_response());
 }
 
 void ShardCluster::expect(std::uint64_t client, const Operation& operation, const Result& expected,

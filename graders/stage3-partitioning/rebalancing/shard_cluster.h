@@ -53,6 +53,15 @@ class ShardCluster {
   /// Describes a slot that hasn't settled yet, or returns "". A leftover copy only wastes space, so
   /// it counts only in the tests that are about 3b.4.
   Description pending_move(const SlotMap& map) const;
+  /// Points the explanation to that slot, without any words.
+  Description about_pending_move(const SlotMap& map) const {
+    return {"", pending_move(map).mentions};
+  }
+  /// Says that `owner` doesn't serve this slot, and who has it instead.
+  Description describe_unserved(NodeId owner, Slot slot) const;
+
+  /// Points the explanation to the response that the test has just waited for.
+  Violation about_last_response() const { return responses_.about_latest(); }
 
   /// Runs until the server starts serving slot 0, or stops if `is_serving` is false.
   void wait_until_serving(NodeId server, bool is_serving = true);
@@ -129,9 +138,18 @@ class ShardCluster {
     Epoch durable{};  // latest epoch observed while no disk write was pending
   };
 
-  Description unserved_slot(const SlotMap& map) const;
+  struct Copy {
+    NodeId server;
+    Slot slot;
+  };
+
+  /// Returns a slot that its owner doesn't serve, although the owner is running.
+  std::optional<Slot> unserved_slot(const SlotMap& map) const;
+  std::optional<Copy> leftover_copy(const SlotMap& map) const;
   Description whereabouts(Slot slot) const;
-  Description leftover_copy(const SlotMap& map) const;
+  Slot slot_of(const Operation& operation) const;
+  void expect_result(const Operation& operation, const Result& result, const Result& expected,
+                     const Violation& why) const;
   Observed& observe(NodeId server);
   Violation check_map_epochs();
   Violation check_single_owner();
@@ -150,6 +168,7 @@ class ShardCluster {
   SlotMap initial_map_;
   Duration retry_;
   ShardHistory history_;
+  ResponseLog responses_{world_};
   std::vector<CallRecord> calls_;
   std::map<std::uint64_t, Application> applications_;
   std::map<std::pair<NodeId, RequestId>, std::uint64_t> unanswered_;

@@ -1,6 +1,8 @@
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
 
 #include <fmt/format.h>
+
+#include "graders/harness/world/about.h"
 #include "runtime/describe.h"
 
 namespace octet::rebalancing::grader {
@@ -28,6 +30,14 @@ std::string key_in(const SlotMap& map, Slot slot, int number) {
 
 Description name(NodeId id) {
   return describe("server {}", id);
+}
+
+Description about_slot(NodeId server, Slot slot) {
+  return grading::about_field(server, fmt::format("held.{}.serves", slots::number(slot)));
+}
+
+Description about_epoch(NodeId server) {
+  return grading::about_field(server, "epoch");
 }
 
 std::string to_string(const SlotMap& map) {

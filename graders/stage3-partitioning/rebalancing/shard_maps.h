@@ -33,6 +33,12 @@ constexpr std::uint64_t number(Epoch epoch) {
 /// Formats an id as "server 21".
 Description name(NodeId id);
 
+/// Points the explanation to the step at which a server last got, gave away or deleted the slot.
+Description about_slot(NodeId server, Slot slot);
+
+/// Points the explanation to the step at which a server last adopted a map.
+Description about_epoch(NodeId server);
+
 /// Formats slots and their owners as "{0: 21, 1: 4}".
 std::string to_string(const SlotMap& map);
 

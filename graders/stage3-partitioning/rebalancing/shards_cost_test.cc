@@ -1,10 +1,14 @@
 #include <fmt/format.h>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
+#include "runtime/describe.h"
 
 /// Tests that moves use bounded traffic and don't delay unrelated work (3b.7, 3b.8).
 namespace octet::rebalancing::grader {
 namespace {
+
+using grading::about_messages;
 
 /// We accept up to ten messages where 3b.8 asks for about one per retry interval.
 constexpr int max_sends_per_interval = 10;
@@ -26,7 +30,8 @@ class TrafficMeter {
     const std::size_t max_per_interval = max_copies * content + other_messages;
     EXPECT_LE(traffic_->bytes, max_per_interval * (1 + retries))
         << "servers sent too many bytes to move " << content << " bytes in "
-        << fmt::format("{} retry intervals", retries) << cite("3b.8");
+        << fmt::format("{} retry intervals", retries) << cite("3b.8")
+        << about_messages({.since = begin_});
   }
 
  private:
@@ -98,7 +103,8 @@ GRADED_TEST(Shards, MessagesAreRarelyRepeated, 1,
 
     for (const auto& [message, count] : *times) {
       EXPECT_LE(count, max_sends_per_interval)
-          << "server 21 repeats a message too often in one retry interval" << cite("3b.8");
+          << "server 21 repeats a message too often in one retry interval" << cite("3b.8")
+          << about_messages({.from = 21});
     }
   });
 }
@@ -124,7 +130,8 @@ GRADED_TEST(Shards, NewMapsCauseNoResends, 1,
     cluster.announce_and_settle(map);
     sent.expect_at_most(content, retry);
     EXPECT_EQ(cluster.found(1, key_in(map, Slot{0})).version, 1U)
-        << "an acknowledged write must survive the move" << cite("3b.1");
+        << "an acknowledged write must survive the move" << cite("3b.1")
+        << cluster.about_last_response();
   });
 }
 
@@ -142,7 +149,7 @@ GRADED_TEST(Shards, RetriesFollowTheInterval, 1,
     world.run_for(retries * long_retry);
     EXPECT_LE(traffic->messages, max_sends_per_interval * retries)
         << "too many messages in " << retries << " retry intervals to a server that is down"
-        << cite("3b.8");
+        << cite("3b.8") << about_messages({.from = 21});
   });
 }
 
@@ -189,9 +196,12 @@ GRADED_TEST(Shards, AStuckSlotBlocksNoOther, 2,
 
     const auto moved = [&] { return cluster.serves(37, Slot{2}) && cluster.serves(37, Slot{3}); };
     EXPECT_TRUE(world.run_until(moved, cluster.bound()))
-        << "server 37 must get slots 2 and 3 although server 9 is down" << cite("3b.7");
+        << "only server 9 is down, but "
+        << cluster.describe_unserved(37, cluster.serves(37, Slot{2}) ? Slot{3} : Slot{2})
+        << cite("3b.7");
     EXPECT_TRUE(world.run_until([&] { return !cluster.holds(21, Slot{2}); }, cluster.bound()))
-        << "server 21 must delete slot 2, which has moved" << cite("3b.4");
+        << name(21) << " must delete slot 2, which has moved" << cite("3b.4")
+        << about_slot(21, Slot{2}) << about_slot(37, Slot{2});
 
     world.run_for(20s);
     world.restart(9);
@@ -209,18 +219,26 @@ GRADED_TEST(Shards, ASlowServerBlocksNoOther, 1,
     const SlotMap map = changed(reassigned(cluster.initial_map(), {4, 9}), {{Slot{12}, 21}});
     announce_around_a_slow_disk(world, cluster, map, /*one=*/4, /*disk=*/10s);
 
-    const auto moved = [&] {
+    const auto unmoved = [&]() -> std::optional<Slot> {
       for (std::uint32_t i = 1; i < 12; i += 2) {
-        if (!cluster.serves(9, Slot{i}) || cluster.holds(21, Slot{i})) return false;
+        if (!cluster.serves(9, Slot{i}) || cluster.holds(21, Slot{i})) return Slot{i};
       }
-      return true;
+      return std::nullopt;
     };
-    EXPECT_TRUE(world.run_until(moved, cluster.bound()))
-        << "server 9 must get its slots although server 4 is slow" << cite("3b.7");
+    const auto describe_unmoved = [&](Slot slot) {
+      if (!cluster.serves(9, slot)) return cluster.describe_unserved(9, slot);
+      return describe("{} still holds slot {}, which {} serves", name(21), slots::number(slot),
+                      name(9)) +
+             about_slot(21, slot) + about_slot(9, slot);
+    };
+    const bool have_moved = world.run_until([&] { return !unmoved(); }, cluster.bound());
+    EXPECT_TRUE(have_moved) << "only server 4 is slow, but " << describe_unmoved(unmoved().value())
+                            << cite("3b.7");
 
     cluster.expect(1, Put{key_in(map, Slot{1}), "a"}, Written{1});
     EXPECT_EQ(cluster.written(1, Put{key_in(map, Slot{12}), "a"}), 1U)
-        << "slot 12 does not move and must be served" << cite("3b.7");
+        << "slot 12 does not move and must be served" << cite("3b.7")
+        << cluster.about_last_response();
   });
 }
 

@@ -51,7 +51,8 @@ GRADED_TEST(Shards, KeysHaveVersions, 3,
 
       cluster.written(1, Put{"large", std::string(200'000, 'x')});
       EXPECT_EQ(cluster.found(1, "large").value->size(), 200'000U)
-          << "a large value must be read as it was written" << cite("3b.1");
+          << "a large value must be read as it was written" << cite("3b.1")
+          << cluster.about_last_response();
     });
   }
 }

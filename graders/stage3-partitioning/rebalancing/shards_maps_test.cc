@@ -1,6 +1,8 @@
 #include <algorithm>
 
+#include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
+#include "runtime/describe.h"
 
 /// Tests maps that arrive out of order, as well as delayed messages.
 namespace octet::rebalancing::grader {
@@ -22,8 +24,8 @@ void append_to_all(ShardCluster& cluster, const std::string& value) {
 
 void expect_all(ShardCluster& cluster, const std::string& value) {
   for (const std::string& key : keys_of(cluster.initial_map())) {
-    EXPECT_EQ(cluster.found(2, key).value, value)
-        << key << " must keep all acknowledged writes" << cite("3b.1");
+    EXPECT_EQ(cluster.found(2, key).value, value) << key << " must keep all acknowledged writes"
+                                                  << cite("3b.1") << cluster.about_last_response();
   }
 }
 
@@ -35,8 +37,10 @@ void skip_the_new_owner(World& world) {
   const SlotMap next = reassigned(cluster.initial_map(), {4});
   cluster.announce(next, {21});
   if (!world.run_until([&] { return cluster.view(4).epoch == next.epoch; }, cluster.bound())) {
-    fail(name(4) + " must learn map " + std::to_string(number(next.epoch)) + " from " + name(21) +
-         ", which has to give it a slot, but it still has the previous map" + cite("3b.5"));
+    fail(describe("{} must learn map {} from {}, which has to give it a slot, but its view shows "
+                  "another epoch",
+                  name(4), number(next.epoch), name(21)) +
+         about_epoch(4) + about_epoch(21) + cite("3b.5"));
   }
 
   cluster.wait_until_settled(next);
@@ -90,11 +94,11 @@ GRADED_TEST(Shards, MapsInAnyOrder, 3,
       for (const SlotMap& old : {few, cluster.initial_map(), all}) cluster.announce(old);
       lose_power(world, servers);
       world.run_for(cluster.bound());
-      EXPECT_EQ(cluster.pending_move(last), "")
-          << "old maps and restarts must change nothing" << cite("3b.5");
+      EXPECT_EQ(cluster.pending_move(last), "") << "old maps and restarts must change nothing"
+                                                << cite("3b.5") << cluster.about_pending_move(last);
       for (const NodeId id : servers) {
         EXPECT_EQ(number(cluster.view(id).epoch), number(last.epoch))
-            << name(id) << " must keep its latest map" << cite("3b.5");
+            << name(id) << " must keep its latest map" << cite("3b.5") << about_epoch(id);
       }
       expect_all(cluster, "abc");
     });
@@ -108,10 +112,11 @@ void expect_not_owner(ShardCluster& cluster, NodeId server, const SlotMap& expec
   const auto* const refused = std::get_if<NotOwner>(&output);
   if (refused == nullptr) {
     fail(name(server) + " doesn't own the slot and must reject " + grader::to_string(what) +
-         ", but it responds with Done" + cite("3b.5"));
+         ", but it responds with Done" + cite("3b.5") + cluster.about_last_response());
   }
   EXPECT_EQ(refused->map, expected_map)
-      << "NotOwner must have the latest map of " << name(server) << cite("3b.5");
+      << "NotOwner must have the latest map of " << name(server) << cite("3b.5")
+      << about_epoch(server) << cluster.about_last_response();
 }
 
 GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
@@ -133,7 +138,8 @@ GRADED_TEST(Shards, OtherServersRespondNotOwner, 2,
     expect_not_owner(cluster, 21, next, 4, Get{key});
     expect_not_owner(cluster, 4, next, 5, Put{key, "b"});
     EXPECT_EQ(cluster.ask(9, {903, 1}, Get{key}), Output(Done{{903, 1}, Found{"a", 1}}))
-        << "a request that got NotOwner must never take effect" << cite("3b.5");
+        << "a request that got NotOwner must never take effect" << cite("3b.5")
+        << cluster.about_last_response();
 
     // Compacting the log and restarting must not resurrect a slot that has moved away.
     const std::string other = key_in(next, Slot{1});
@@ -203,9 +209,9 @@ void interrupt_moves(World& world, Duration time, Interruption what) {
   world.run_for(time_to_become_idle);
   const std::uint64_t events = world.events();
   world.run_for(1min);
-  EXPECT_EQ(world.events(), events) << "servers with no slots left to hand off must stop setting "
-                                       "timers, but they are still handling events"
-                                    << cite("3b.8");
+  EXPECT_EQ(world.events(), events)
+      << "servers with no slots left to hand off must become idle, but events keep occurring"
+      << cite("3b.8") << grading::about_messages({.since = world.now() - 1min});
 
   cluster.announce_and_settle(reassigned(last, {4, 4, 21, 21, 21}));
   for (std::size_t i = 0; i < 8; ++i) cluster.found(2, keys[i]);
@@ -375,8 +381,8 @@ GRADED_TEST(Shards, LateDuplicates, 2,
         world.restart(id);
       }
       world.run_for(2 * late);
-      EXPECT_EQ(cluster.pending_move(map), "")
-          << "duplicates of old messages must change nothing" << cite("3b.2");
+      EXPECT_EQ(cluster.pending_move(map), "") << "duplicates of old messages must change nothing"
+                                               << cite("3b.2") << cluster.about_pending_move(map);
       cluster.expect(2, Get{key_in(map, Slot{0})}, Found{value, value.size()},
                      "an acknowledged write must survive a move" + cite("3b.1"));
     });

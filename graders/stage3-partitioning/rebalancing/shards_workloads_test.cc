@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "graders/harness/nemesis/drawn_workload.h"
+#include "graders/harness/world/about.h"
 #include "graders/harness/world/shadow_restart.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 #include "runtime/describe.h"
@@ -65,7 +66,7 @@ class SequentialClients {
     const Output output = cluster_.ask(id, {++last_stray_client_, 1}, Append{key, "rejected"});
     if (!std::holds_alternative<NotOwner>(output))
       fail(name(id) + " must respond with NotOwner for a slot that it doesn't serve" +
-           cite("3b.5"));
+           about_slot(id, slot_of_key(key)) + cite("3b.5") + cluster_.about_last_response());
   }
 
   /// Retries each client's latest write as if the response had been lost.
@@ -126,17 +127,18 @@ class SequentialClients {
       if (cluster_.serves(id, slot) && owner_of(std::get<NotOwner>(output).map, slot) == id)
         fail(describe("{} owns and serves slot {}, but responds with NotOwner", name(id),
                       slots::number(slot)) +
-             cite("3b.7", "3b.5"));
+             about_slot(id, slot) + about_epoch(id) + cite("3b.7", "3b.5") +
+             cluster_.about_last_response());
     }
     return std::nullopt;
   }
 
-  static void compare(const Operation& operation, const Result& result, const Result& expected,
-                      const char* prefix) {
+  void compare(const Operation& operation, const Result& result, const Result& expected,
+               const char* prefix) const {
     if (result == expected) return;
-    fail("a key must reflect each of its writes once" + cite("3b.1", "3b.3") +
-         describe("\n{}{} must get {}, but gets {}", prefix, grader::to_string(operation),
-                  grader::to_string(expected), grader::to_string(result)));
+    fail(describe("{}{} must get {}, but gets {}", prefix, grader::to_string(operation),
+                  grader::to_string(expected), grader::to_string(result)) +
+         cite("3b.1", "3b.3") + cluster_.about_last_response());
   }
 
   World& world_;
@@ -159,7 +161,7 @@ Violation check_recovered_slots(const World& world, const ShardCluster& cluster,
       if (!cluster.serves(other, slot)) continue;
       return describe("if {} restarted now, it would serve slot {}, which {} also serves", name(id),
                       slots::number(slot), name(other)) +
-             cite("3b.2");
+             about_slot(id, slot) + about_slot(other, slot) + cite("3b.2");
     }
   }
 
@@ -170,7 +172,7 @@ Violation check_recovered_slots(const World& world, const ShardCluster& cluster,
     if (recovered.held.contains(each.first) || std::ranges::any_of(others, may_hold)) continue;
     return describe("if {} restarted now, it would lose the only copy of slot {}", name(id),
                     slots::number(each.first)) +
-           cite("3b.1");
+           about_slot(id, each.first) + cite("3b.1");
   }
   return "";
 }
@@ -229,10 +231,11 @@ void move_drawn_data(World& world) {
   world.run_for(cluster.bound());
 
   EXPECT_EQ(traffic->messages, 0U)
-      << "servers still send messages long after the last move" << cite("3b.8");
+      << "servers still send messages long after the last move" << cite("3b.8")
+      << grading::about_messages({.since = world.now() - cluster.bound()});
   constexpr std::uint64_t max_stray_timers = 20;  // half as many as one timer per retry interval
   EXPECT_LE(world.handled(servers.front()) - handled, max_stray_timers)
-      << name(servers.front()) << " keeps setting timers long after the last move" << cite("3b.8");
+      << name(servers.front()) << " still handles events long after the last move" << cite("3b.8");
 }
 
 GRADED_TEST(Shards, RandomWorkloads, 2,
