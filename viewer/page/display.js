@@ -2,8 +2,10 @@
 
 /** @import {Part} from './part.js' */
 /** @import {Names} from './text/names.js' */
+/** @import {Child} from './util/dom.js' */
 import { BoxLabels } from './drawings/box_labels.js';
 import { Citations } from './run/citations.js';
+import { element } from './util/dom.js';
 
 /**
  * @typedef {object} Display
@@ -29,4 +31,18 @@ export function createDisplay(choices) {
  */
 export function isGame({ page }) {
   return page === 'puzzle' || page === 'live game';
+}
+
+/**
+ * Shows a value on a card. On the page of a trace, a value that stands for a field of the view is a
+ * button, which leads to the step that set it (viewer/run_page.js).
+ * @param {Display | undefined} display
+ * @param {{field: string | undefined, className: string}} value
+ * @param {Child} content
+ */
+export function valueOnCard(display, { field, className }, content) {
+  if (display?.page !== 'trace' || !field) return element('span', { class: className }, content);
+
+  const title = `Go to the step that set ${field}`;
+  return element('button', { class: className, 'data-field': field, title }, content);
 }

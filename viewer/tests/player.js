@@ -1,9 +1,10 @@
 // Tests the animation of whichever run the page has.
 
 /** @import {RunPage} from '../page/viewer/run_page.js' */
-import { isClientEvent, noNode } from '../page/run/events.js';
+import { isClientEvent, noNode, numberOf } from '../page/run/events.js';
 import { actorOf } from '../page/text/sentences.js';
 import { findAll } from '../page/util/dom.js';
+import { present } from '../page/util/lists.js';
 import { isShowingScene } from '../page/viewer/mode.js';
 import {
   assert,
@@ -13,7 +14,7 @@ import {
   finishReport,
   started,
 } from './support/report.js';
-import { assertNothingHasRun, find, press } from './support/user.js';
+import { assertNothingHasRun, find, press, textsOf } from './support/user.js';
 
 const maxVisitedEvents = 200;
 
@@ -38,10 +39,16 @@ if (run.head.violation) {
     assert(button.getBoundingClientRect().bottom < innerHeight, 'the reader has to scroll');
   });
 
-  check('the evidence includes the failure, and leads to its events', () => {
-    slideTo(start);
-    find('#evidence .decisive .link').click();
-    assert(player.event === run.failure, `it leads to index ${player.event.index}`);
+  check('each finding is listed, and leads to its event', () => {
+    const numbers = present(run.mainFindings.map(({ event }) => event && numberOf(event)));
+    assertEqual(findAll(document, '#explanation li').length, run.mainFindings.length);
+    assertEqual(textsOf('#explanation li .link').sort(), numbers.sort());
+
+    for (const link of findAll(document, '#explanation li .link')) {
+      link.click();
+      assertEqual(numberOf(player.event), link.textContent);
+      assertIncludes(find('#panel h2').textContent, `${link.textContent} `);
+    }
   });
 }
 

@@ -1,9 +1,18 @@
 #include <fmt/ranges.h>
 
+#include <algorithm>
+#include <fstream>
+
 #include "runtime/contains.h"
+#include "runtime/trace/json_lines.h"
+#include "tools/maintainer/selftest/browser.h"
 #include "tools/maintainer/selftest/suite.h"
+#include "tools/shared/building/build.h"
 #include "tools/shared/files/files.h"
+#include "tools/shared/grading/grader_run.h"
 #include "tools/student/drill/working_folder.h"
+#include "tools/student/view/pages.h"
+#include "viewer/recording.h"
 
 namespace octet::selftest {
 namespace {
@@ -25,6 +34,22 @@ std::string misformatted_line(const lab::Project& project, const variants::Sourc
   return "";
 }
 
+/// Runs the drill's test on its bug, and saves the failed run in the folder `traces`.
+lab::TestResult run_drill(const lab::GraderProgram& grader, const drill::Drill& drill,
+                          const std::filesystem::path& traces) {
+  lab::Command command = {"env", fmt::format("OCTET_VARIANT={}", drill.bug.number())};
+  lab::add_words(command, grader.command());
+  lab::add_words(command, {"--test", drill.test, "--traces", traces});
+  return lab::run_grader(command).grade().tests.at(0);
+}
+
+/// Returns the page that ./lab view makes of a trace.
+std::string page_of(const lab::Project& project, const std::filesystem::path& lesson,
+                    const std::filesystem::path& trace_file) {
+  std::ifstream lines(trace_file);
+  return lab::viewer_page(project, view::script_of(trace::read_json_lines(lines)), lesson);
+}
+
 void check_drills_of(const lab::Project& project, const lab::StageFolder& stage,
                      const lab::Part& part, Checks& checks) {
   auto [drills, all] = drill::read_pool(stage, part);
@@ -42,8 +67,19 @@ void check_drills_of(const lab::Project& project, const lab::StageFolder& stage,
   checks.push_back(
       {"a repaired drill of " + part.id + " passes", fmt::to_string(fmt::join(failed, ", "))});
 
+  Browser browser(project.root(), lab::build_folder(project, "dev") / "drill-pages" / part.id);
+  bool has_pages = false;
+
   for (const drill::Drill& each : drills) {
-    const auto test = drill::grade_variant(grader, each.bug.number(), {each.test}).tests.at(0);
+    const TemporaryFolder traces;
+    const lab::TestResult test = run_drill(grader, each, traces.path());
+    if (!test.trace_file.empty()) {
+      std::ofstream(browser.file(each.bug.name + ".html"))
+          << page_of(project, stage.folder / part.lesson(), test.trace_file);
+      browser.add_test(each.bug.name, "cards.js");
+      has_pages = true;
+    }
+
     std::string problem =
         test.violation.rule == each.rule
             ? ""
@@ -56,6 +92,11 @@ void check_drills_of(const lab::Project& project, const lab::StageFolder& stage,
                       misformatted_line(project, drill::sources_with(stage, part),
                                         drill::sources_with(stage, part, each.bug))});
   }
+
+  if (!has_pages) return;
+  const Checks of_pages =
+      find_browser().empty() ? Checks{skipped("chromium is missing")} : browser.run_tests();
+  std::ranges::copy(of_pages, std::back_inserter(checks));
 }
 
 }  // namespace

@@ -1,14 +1,13 @@
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <fstream>
 #include <list>
 #include <optional>
-#include <sstream>
 
 #include "runtime/process/child_process.h"
 #include "runtime/read_file.h"
+#include "tools/maintainer/selftest/browser.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"
@@ -23,25 +22,14 @@ namespace fs = std::filesystem;
 /// Size limit for a page with 100,000 events.
 constexpr std::uintmax_t max_bytes = 5'000'000;
 
-/// Returns the name of an installed browser, or "" if there is none.
-std::string find_browser() {
-  for (const char* const name : {"chromium", "chromium-browser", "google-chrome"}) {
-    if (lab::is_installed(name)) return name;
-  }
-  return "";
-}
-
-/// Generates pages from example traces and tests them by injecting a script in a headless browser.
-class Browser {
+/// Generates the pages of example traces, tours, puzzles and sandboxes.
+class ExamplePages : public Browser {
  public:
-  explicit Browser(const Request& request)
-      : root_(request.project.root()),
-        build_(lab::build_folder(request.project, "dev")),
-        folder_(build_ / "view-pages"),
-        program_(find_browser()) {
+  explicit ExamplePages(const Request& request)
+      : Browser(request.project.root(), lab::build_folder(request.project, "dev") / "view-pages"),
+        root_(request.project.root()),
+        build_(lab::build_folder(request.project, "dev")) {
     lab::build(request.project, {.target = "view_example", .files = {"lab"}, .owner = "the tree"});
-    fs::remove_all(folder_);
-    fs::create_directories(folder_);
 
     for (const std::string name : {"failing", "passing", "faulty", "long"}) {
       lab::must_run({build_ / "viewer/view_example", name, file(name + ".jsonl")});
@@ -93,8 +81,6 @@ class Browser {
     throw lab::Failure("./lab play " + part + " --reference has ended without printing an address");
   }
 
-  fs::path file(const std::string& name) const { return folder_ / name; }
-
   /// Checks that the picture in docs/learn/viewer.md matches a fresh export.
   Check compare_picture(const std::string& name, const fs::path& in_docs) const {
     const fs::path out = file(name + ".svg");
@@ -102,14 +88,6 @@ class Browser {
     const bool is_same = read_file(out) == read_file(root_ / in_docs);
     return {in_docs.string() + " matches a fresh export",
             is_same ? "" : fmt::format("out of date; replace it with {}", out.string())};
-  }
-
-  /// Makes a copy of the page that executes `script` when run_tests() opens it. A relative path
-  /// starts in viewer/tests/.
-  void add_test(const std::string& name, const fs::path& script = "diagram.js") {
-    tests_.push_back(name + '.' + script.stem().string());
-    std::ofstream(file(tests_.back() + ".html"))
-        << read_file(file(name + ".html")) << test_script(script);
   }
 
   /// Adds the scripts in a lesson's tests/, each to the page that its name asks for
@@ -132,66 +110,9 @@ class Browser {
     }
   }
 
-  /// Runs all tests in one browser, which takes seconds to start.
-  Checks run_tests() const {
-    const fs::path tested = file("all.html");
-    std::ofstream(tested) << index_of(tests_) << test_script("all.js");
-    // Without --kiosk, even a headless browser spends CPU time animating the tab's loading icon.
-    // The options about web security, proxies and game.test let a sandbox's test talk to ./lab
-    // play.
-    const lab::Captured shown = lab::capture(
-        {program_, "--headless", "--no-sandbox", "--disable-gpu", "--allow-file-access-from-files",
-         "--disable-web-security", "--no-proxy-server",
-         "--host-resolver-rules=MAP game.test 127.0.0.1", "--kiosk", "--window-size=1400,900",
-         "--user-data-dir=" + (folder_ / "profile").string(), "--dump-dom",
-         "file://" + tested.string()});
-
-    Checks checks;
-    for (const std::string& name : tests_) {
-      std::ranges::move(checks_of(name, shown.output), std::back_inserter(checks));
-    }
-    return checks;
-  }
-
  private:
-  /// Returns an empty page that passes `names` to its test script.
-  static std::string index_of(const std::vector<std::string>& names) {
-    return fmt::format("<!doctype html><body><script>window.ready = '{}'.split(' ');</script>",
-                       fmt::join(names, " "));
-  }
-
-  std::string test_script(const fs::path& name) const {
-    const fs::path script = root_ / "viewer/tests" / name;
-    return fmt::format("<script type=\"module\" src=\"{}\"></script>\n",
-                       script.lexically_relative(folder_).string());
-  }
-
-  /// Converts each PASS or FAIL line in the report of test `name` into a check.
-  static Checks checks_of(const std::string& name, const std::string& dom) {
-    Checks checks;
-    bool is_finished = false;
-    std::istringstream lines(
-        dom.substr(std::min(dom.size(), dom.find("<pre id=\"" + name + "\">"))));
-    for (std::string line; std::getline(lines, line) && !is_finished;) {
-      const std::size_t colon = line.find(": ");
-      if (line.starts_with("PASS ")) checks.push_back({name + ": " + line.substr(5), ""});
-      if (line.starts_with("FAIL ")) {
-        checks.push_back({name + ": " + line.substr(5, colon - 5), line.substr(colon + 2)});
-      }
-      if (line.starts_with("INFO ")) fmt::print("  {}: {}\n", name, line.substr(5));
-      is_finished = line.starts_with("DONE");
-    }
-
-    checks.push_back({name + " is tested to completion",
-                      is_finished ? "" : "the test script stopped before printing DONE"});
-    return checks;
-  }
-
   fs::path root_;
   fs::path build_;
-  fs::path folder_;
-  std::string program_;
-  std::vector<std::string> tests_;
   std::list<ChildProcess> games_;
 };
 
@@ -199,13 +120,14 @@ class Browser {
 
 Checks check_view(const Request& request) {
   if (find_browser().empty()) return {skipped("chromium is missing")};
-  Browser browser(request);
+  ExamplePages browser(request);
   Checks checks;
 
   for (const char* const name : {"failing", "passing", "faulty", "hostile"}) {
     browser.page(name);
     browser.add_test(name);
   }
+  browser.add_test("failing", "cards.js");
   browser.add_test("passing", "drawings.js");
   browser.add_test("passing", "text.js");
   browser.add_test("passing", "traces.js");

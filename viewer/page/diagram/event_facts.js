@@ -7,12 +7,12 @@
 /** @import {Names} from '../text/names.js' */
 /** @import {Child} from '../util/dom.js' */
 import { lamportTime } from '../run/causality.js';
-import { numberOf } from '../run/events.js';
+import { handlerOf, isStep, numberOf, payloadOf, stepOf } from '../run/events.js';
 import { witnessKind } from '../run/failure.js';
 import { copyCount } from '../run/messages.js';
 import { durationText, timeText } from '../text/format.js';
 import { labelOf, resultText } from '../text/labels.js';
-import { actorOf, bareSentence } from '../text/sentences.js';
+import { actorOf, bareSentence, effectClause } from '../text/sentences.js';
 import { element } from '../util/dom.js';
 import { present } from '../util/lists.js';
 import { linkButton } from '../util/widgets.js';
@@ -23,6 +23,8 @@ import { linkButton } from '../util/widgets.js';
  * @property {RunEvent} [link] an event that the reader can jump to
  * @property {string} [text]
  */
+
+const maxListedEffects = 6;
 
 const outcomeMeanings = {
   ok: 'ok',
@@ -49,6 +51,7 @@ export function factsAbout(run, event, names) {
     cause && { name: 'caused by', link: cause, text: bareSentence(cause, names) },
     timerFact(run, event),
     ...messageFacts(run, event),
+    ...effectFacts(run, event, names),
     ...leadsTo.map((link) => ({ name: 'leads to', link, text: bareSentence(link, names) })),
     ...(operation ? operationFacts(run, event, operation, names) : []),
     writeFact(run, event),
@@ -88,6 +91,44 @@ export function factsTable(facts, choose) {
 }
 
 /**
+ * Links a step to the one that has sent its message or set its timer.
+ * @param {Run} run
+ * @param {RunEvent} event
+ * @param {Names} names
+ */
+export function originFact(run, event, names) {
+  const step = stepOf(event);
+  const isTimer = step.kind === 'fire';
+  const trigger = isTimer ? timerFact(run, step)?.link : run.messageOf.get(step)?.send;
+
+  const link = isStep(step) && trigger ? handlerOf(trigger) : null;
+  const name = isTimer ? 'set in step' : 'sent in step';
+  return link && { name, link, text: bareSentence(link, names) };
+}
+
+/**
+ * Links a step to what its handler has done.
+ * @param {Run} run
+ * @param {RunEvent} step
+ * @param {Names} names
+ * @returns {Fact[]}
+ */
+function effectFacts({ events }, step, names) {
+  if (!isStep(step)) return [];
+
+  const effects = events.filter(
+    ({ cause, kind }) => cause === step && kind !== 'lose' && kind !== 'duplicate',
+  );
+  const listed = effects.slice(0, maxListedEffects);
+  const omittedCount = effects.length - listed.length;
+
+  return present([
+    ...listed.map((link) => ({ name: 'effect', link, text: effectClause(link, names) })),
+    omittedCount > 0 && { name: 'effects', text: `${omittedCount} more` },
+  ]);
+}
+
+/**
  * Says when a timer that fires or is canceled was last set.
  * @param {Run} run
  * @param {RunEvent} event
@@ -95,10 +136,10 @@ export function factsTable(facts, choose) {
 function timerFact(run, event) {
   if (event.kind !== 'fire' && event.kind !== 'cancel_timer') return null;
 
-  const content = JSON.stringify(event.content);
+  const { content } = payloadOf(event);
   const settings = run.log.find([`set_timer ${event.name}`], event.index);
   const link = settings.findLast(
-    (set) => set.node === event.node && JSON.stringify(set.content) === content,
+    (set) => set.node === event.node && payloadOf(set).content === content,
   );
   return link && { name: 'timer set', link, text: `${elapsed(link, event)} before` };
 }

@@ -5,6 +5,7 @@
 /** @import {Run} from '../run/run.js' */
 /** @import {Filter} from './filter.js' */
 /** @import {Target} from './paint/paint.js' */
+import { Inspector } from '../inspector/inspector.js';
 import { relationTo } from '../run/causality.js';
 import { byId, element } from '../util/dom.js';
 import { Layout } from './layout/layout.js';
@@ -48,6 +49,7 @@ export class Pane {
     this.display = display;
     this.filter = filter;
     this.layout = new Layout(run, filter, display.names);
+    this.inspector = new Inspector(run, display.names);
 
     this.canvas = this.#createCanvas(onClick);
 

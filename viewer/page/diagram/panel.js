@@ -1,18 +1,19 @@
 // The side panel, which shows the details of the event that is selected in a pane.
 
 /** @import {RunEvent} from '../run/events.js' */
+/** @import {Run} from '../run/run.js' */
 /** @import {Child} from '../util/dom.js' */
 /** @import {Pane} from './pane.js' */
 import { drawFields, fieldTable } from '../drawings/fields.js';
 import { jsonBlock } from '../json/block.js';
-import { formatJson } from '../json/format.js';
 import { parseJson } from '../json/parse.js';
-import { handlerOf, numberOf, payloadOf } from '../run/events.js';
+import { exactState, handlerOf, isStep, numberOf, payloadOf, stepOf } from '../run/events.js';
 import { clipped } from '../text/format.js';
 import { actorOf, detailedSentence } from '../text/sentences.js';
-import { byId, element, setChildren } from '../util/dom.js';
-import { fold, linkButton } from '../util/widgets.js';
-import { clockFacts, factsAbout, factsTable } from './event_facts.js';
+import { hasFields } from '../text/summaries.js';
+import { byId, element, setChildren, span } from '../util/dom.js';
+import { copyButton, fold } from '../util/widgets.js';
+import { clockFacts, factsAbout, factsTable, originFact } from './event_facts.js';
 import { legend } from './legend.js';
 
 /** @typedef {(event: RunEvent) => void} Choose selects another event */
@@ -63,26 +64,59 @@ function introduction(pane) {
  * @param {Choose} choose
  */
 function describeEvent(pane, event, choose) {
-  const { run, display } = pane;
+  const { run, display, inspector } = pane;
   const sentence = clipped(detailedSentence(event, display.names), maxSentenceLength);
-  const details = [
-    ...relations(pane, event, choose),
-    ...printedText(event),
-    ...contentOf(event),
-    ...stateOfNode(pane, event, choose),
-  ];
+  const step = stepOf(event);
+  const origin = originFact(run, event, display.names);
 
-  return [
+  const summary = [
     element('h2', {}, `${numberOf(event)} ${actorOf(event, display.names)}`),
     element('p', { class: 'sentence' }, sentence),
     ...drawnStates(pane, event),
-    ...(run.isTour ? [fold('Details of this event', ...details)] : details),
+  ];
+  const aboutStep = [
+    origin && factsTable([origin], choose),
+    ...handlerLines(run, step),
+    ...printedText(event),
+    ...contentOf(event),
+    ...(step !== event && !run.isTour ? contentOf(step) : []),
+    ...relations(pane, event, choose),
+  ];
+  const aboutState = [
+    inspector.historyAt(event, choose),
+    ...inspector.changesAt(event, choose),
+    inspector.stateAt(event, choose),
+  ];
+
+  if (run.isTour) return [...summary, fold('Details of this event', ...aboutStep, ...aboutState)];
+  return [
+    element('div', { id: 'step' }, ...summary, ...aboutStep),
+    element('div', { id: 'state' }, ...aboutState),
   ];
 }
 
 /**
+ * Says where the step's handler is, and how to stop a debugger there.
+ * @param {Run} run
+ * @param {RunEvent} step
+ * @returns {Child[]}
+ */
+function handlerLines({ handlers, debuggerCommand }, step) {
+  if (!isStep(step)) return [];
+
+  const location = handlers.get(step.kind === 'start' ? 'start' : step.name);
+  const command = debuggerCommand && `${debuggerCommand}${step.index + 1}`;
+  /** @type {(label: string, text: string) => HTMLElement} */
+  const line = (label, text) => {
+    const parts = [span('quiet', label), element('code', {}, text), ' ', copyButton(text)];
+    return element('p', { class: 'command' }, ...parts);
+  };
+  return [location && line('handler: ', location), command && line('in gdb: ', command)];
+}
+
+/**
  * Draws the declared fields after the event, outlining what it has changed. In a large system, we
- * draw only those of the event's own node.
+ * draw only those of the event's own node. A node that is down has none.
  * @param {Pane} pane
  * @param {RunEvent} event
  */
@@ -91,9 +125,11 @@ function drawnStates({ run, display, filter }, event) {
   const nodes = shown.length <= maxDrawnNodes ? shown : shown.filter((id) => id === event.node);
 
   const subjects = nodes.map((id) => {
-    const { now, before, since } = run.stateAt(id, event.index);
-    const name = display.names.full(id) + (run.isDown(id, event.index) ? ' (down)' : '');
-    return { id, name, view: now, before: since === event ? before : null };
+    const reports = run.log.hasLostState(id, event.index)
+      ? []
+      : run.log.stateReports(id, event.index);
+    const before = reports.at(-1) === event ? exactState(reports.at(-2)) : null;
+    return { id, name: display.names.full(id), view: exactState(reports.at(-1)), before };
   });
   return drawFields(subjects, run.head.nodes, display).map(fieldTable);
 }
@@ -124,38 +160,10 @@ function printedText(event) {
 /** @param {RunEvent} event */
 function contentOf(event) {
   const payload = payloadOf(event);
-  if (payload.content === '') return [];
+  if (!hasFields(payload)) return [];
 
   let title = `Content of ${event.name}`;
   if (event.kind === 'call') title = `Arguments of ${event.name}`;
   if (event.kind === 'result') title = 'What the client got';
   return [element('h3', {}, title), jsonBlock(parseJson(payload.content))];
-}
-
-/**
- * @param {Pane} pane
- * @param {RunEvent} event
- * @param {Choose} choose
- * @returns {Child[]}
- */
-function stateOfNode({ run }, event, choose) {
-  if (!run.isAtNode(event)) return [];
-  if (run.isDown(event.node, event.index)) {
-    return [element('p', {}, 'The node is down and has no state.')];
-  }
-
-  const { now, before, since } = run.stateAt(event.node, event.index);
-  if (!now || !since || event.kind === 'lose') return [];
-  if (since !== event) {
-    const link = linkButton(numberOf(since), () => choose(since));
-    return [element('h3', {}, 'Its state, since ', link), jsonBlock(now)];
-  }
-
-  const hasChanged = formatJson(before) !== formatJson(now);
-  const remark = hasChanged ? 'What changed is marked.' : 'Nothing changed.';
-  return [
-    element('h3', {}, 'Its state after this'),
-    jsonBlock(now, before ?? now),
-    before && element('p', { class: 'quiet' }, remark),
-  ];
 }

@@ -66,6 +66,7 @@ import { vectorDrawing } from './vector.js';
 
 /**
  * @typedef {object} DrawnField
+ * @property {string} name
  * @property {string} title
  * @property {{subject: Subject, words: string, picture: HTMLElement}[]} rows
  * @property {string[]} covers the fields of the view that need no other display
@@ -119,6 +120,7 @@ function drawField(name, subjects, setting) {
   });
 
   return {
+    name,
     title: options.title ?? name,
     rows,
     covers: present([name, options.first, options.committed]),

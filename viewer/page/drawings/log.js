@@ -32,6 +32,7 @@ function draw(log, { old, all }, setting) {
     const box = drawSlot(log, index, hues, setting);
     const hasChanged = JSON.stringify(slotAt(log, index)) !== JSON.stringify(slotAt(old, index));
     box.classList.toggle('changed', hasChanged);
+    if (setting.options.base !== 0) box.dataset.subscript = `[${index}]`;
     return box;
   });
 

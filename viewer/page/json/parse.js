@@ -28,10 +28,6 @@ class Tokens {
 
   /** The next token, or '' at the end. */
   next = '';
-  /** The position at which the next token starts. */
-  start = 0;
-  /** The position at which the last token that was taken ends. */
-  end = 0;
 
   /** @param {string} source */
   constructor(source) {
@@ -44,15 +40,12 @@ class Tokens {
     const token = this.next;
     if (token === '') throw new SyntaxError('the JSON ends too early');
 
-    this.end = this.start + token.length;
     this.#advance();
     return token;
   }
 
   #advance() {
-    const match = this.#pattern.exec(this.#source);
-    this.next = match?.[0] ?? '';
-    this.start = match?.index ?? this.#source.length;
+    this.next = this.#pattern.exec(this.#source)?.[0] ?? '';
   }
 }
 
@@ -62,24 +55,6 @@ class Tokens {
  */
 export function parseJson(source) {
   return readValue(new Tokens(source));
-}
-
-/**
- * Returns the source of one field of an object, or '' if it has no such field.
- * @param {string} objectSource
- * @param {string} name
- */
-export function sourceOfField(objectSource, name) {
-  const tokens = new Tokens(objectSource);
-  tokens.take(); // the opening brace
-
-  while (tokens.next !== '}') {
-    const isWanted = JSON.parse(tokens.take()) === name;
-    const { start } = tokens;
-    readValue(tokens);
-    if (isWanted) return objectSource.slice(start, tokens.end);
-  }
-  return '';
 }
 
 /**

@@ -4,7 +4,7 @@
 /** @import {EventKind, RunEvent} from '../run/events.js' */
 /** @import {Run} from '../run/run.js' */
 import { isClientEvent, isFault, isLinkChange, payloadOf } from '../run/events.js';
-import { clipped } from '../text/format.js';
+import { clipped, withoutBinary } from '../text/format.js';
 import { labelOf } from '../text/labels.js';
 import { actorOf } from '../text/sentences.js';
 import { detailedSummary, fittedSummary } from '../text/summaries.js';
@@ -98,7 +98,7 @@ export class Narrator {
     if (kind in notePrefixes) return `${notePrefixes[kind]} ${summary}`;
 
     const isWorthNoting = isFocus || isFault(event);
-    return isWorthNoting ? clipped(labelOf(event, summary), this.#focusRoom) : '';
+    return isWorthNoting ? clipped(withoutBinary(labelOf(event, summary)), this.#focusRoom) : '';
   }
 
   get #focusRoom() {

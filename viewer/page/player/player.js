@@ -33,6 +33,9 @@ export class Player {
 
   /** @type {number | null} the index of the last event that the cards reflect */
   shownIndex = null;
+  /** Called whenever the player comes to rest. */
+  onRest = () => {};
+
   #beat = 0;
   #isPlaying = false;
 
@@ -78,6 +81,7 @@ export class Player {
     if (this.#isPlaying) {
       this.#animator.stop();
       this.#draw(this.#beat, { isPlaying: false });
+      this.onRest();
       return;
     }
 
@@ -151,8 +155,10 @@ export class Player {
     this.shownIndex = last;
 
     if (!this.scene.box.hidden) {
-      const cards = timeline.cardsAt({ last, since });
-      const board = timeline.boardAt({ last, since });
+      // No node is ever in a state from the middle of a handler, but a tour may explain one.
+      const period = { last: run.isTour ? last : run.endOfStep(last), since };
+      const cards = timeline.cardsAt(period);
+      const board = timeline.boardAt(period);
       this.scene.show(cards, { board, ringLegend: timeline.rings.legend });
     }
 
@@ -210,6 +216,7 @@ export class Player {
     this.#animator.play(Math.min(usualSeconds, hurriedSeconds), (progress) => {
       if (progress === 1) this.#showCaption(stop);
       this.#draw(this.#beatOf(stop) - beatCount * (1 - progress), { isPlaying: progress < 1 });
+      if (progress === 1) this.onRest();
     });
   }
 

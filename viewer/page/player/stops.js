@@ -2,7 +2,7 @@
 
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {Run} from '../run/run.js' */
-import { isFault } from '../run/events.js';
+import { isFault, stepOf } from '../run/events.js';
 import { isLeading } from '../run/roles.js';
 import { present } from '../util/lists.js';
 
@@ -24,18 +24,13 @@ const wordsAboutDisks = /disk|durable|persist/;
 const preparations = ['note', 'start', 'set_timer', 'persist', 'durable'];
 
 /**
- * Returns the start, each caption of a tour or each notable event of another run, and the end.
+ * Returns the start, the end, and between them a tour's captions, a failure's main findings, or
+ * the faults and elections of a run that has passed.
  * @param {Run} run a run with at least one event
  * @returns {Stop[]}
  */
 export function findStops(run) {
-  const focuses = run.isTour ? run.witnesses : notableEvents(run);
-
-  /** @type {Stop[]} */
-  const stops = focuses.map((focus, position) => {
-    const last = lastEffect(run, focus, focuses[position + 1]);
-    return { focus, last, caption: run.captions[position] };
-  });
+  const stops = run.isTour ? captionStops(run) : eventStops(run);
 
   const end = run.events.length - 1;
   const coveredEnd = stops.at(-1)?.last ?? -1;
@@ -47,7 +42,7 @@ export function findStops(run) {
     stops.push({ focus: run.events[end], last: end });
   }
 
-  const firstFocus = focuses.at(0) ?? run.events[end];
+  const firstFocus = stops.at(0)?.focus ?? run.events[end];
   const opening = { focus: null, last: lastPreparation(run, firstFocus), caption: openingCaption };
   return [opening, ...stops];
 }
@@ -62,19 +57,47 @@ export function isAboutDisks({ events, captions }) {
 }
 
 /**
- * Returns the faults, the elections, and the witnesses with their causes.
+ * @param {Run} run
+ * @returns {Stop[]}
+ */
+function captionStops(run) {
+  return run.witnesses.map((focus, position) => {
+    const last = lastEffect(run, focus, run.witnesses[position + 1]);
+    return { focus, last, caption: run.captions[position] };
+  });
+}
+
+/**
+ * @param {Run} run
+ * @returns {Stop[]}
+ */
+function eventStops(run) {
+  const focuses = run.head.violation ? explainedEvents(run) : faultsAndElections(run);
+  const stops = focuses.map((focus) => ({ focus, last: run.endOfStep(focus.index) }));
+
+  // A restart ends together with the start that follows it.
+  return stops.filter(({ last }, position) => last !== stops[position + 1]?.last);
+}
+
+/**
+ * Returns the events of the main findings in order. The failure stands in for its step.
  * @param {Run} run
  */
-function notableEvents({ events, witnesses, roles }) {
-  const causes = witnesses.map(({ cause }) => cause);
-  const elections = roles.filter(isLeading).map(({ from }) => events[from]);
-  const notable = new Set([...witnesses, ...causes, ...elections]);
+function explainedEvents({ mainFindings, failure }) {
+  const steps = mainFindings.map(({ event }) => event);
+  const others = steps.filter((step) => !failure || step !== stepOf(failure));
+  return present([...others, failure]).sort((one, other) => one.index - other.index);
+}
+
+/** @param {Run} run */
+function faultsAndElections({ events, roles }) {
+  const elections = new Set(roles.filter(isLeading).map(({ from }) => events[from]));
 
   // A partition consists of many cuts, but deserves only one stop.
   return events.filter((event) => {
     const next = events.at(event.index + 1);
     const isLastOfBatch = next?.kind !== event.kind || next.at !== event.at;
-    return notable.has(event) || (isFault(event) && isLastOfBatch);
+    return elections.has(event) || (isFault(event) && isLastOfBatch);
   });
 }
 

@@ -67,6 +67,17 @@ export class EventLog {
   }
 
   /**
+   * Whether a crash has destroyed the last state that the node has reported up to index `last`.
+   * @param {number} node
+   * @param {number} last
+   */
+  hasLostState(node, last) {
+    const crash = this.find(['crash', 'fail'], last).findLast((event) => event.node === node);
+    const report = this.stateReports(node, last).at(-1);
+    return crash !== undefined && report !== undefined && report.index < crash.index;
+  }
+
+  /**
    * @param {string} key
    * @param {number} last
    */

@@ -2,7 +2,8 @@
 
 /** @import {Json} from '../json/parse.js' */
 /** @import {Payload} from '../text/summaries.js' */
-import { parseJson, sourceOfField } from '../json/parse.js';
+import { sourceOfField } from '../json/items.js';
+import { parseJson } from '../json/parse.js';
 
 /**
  * @typedef {'start' | 'deliver' | 'fire' | 'input'} HandlerKind
@@ -27,11 +28,15 @@ import { parseJson, sourceOfField } from '../json/parse.js';
  * @property {any} state the node's view after this handler, or undefined
  * @property {string} text details for people to read
  * @property {string} printed what the handler printed
- * @property {string} source a JSON object that has `content` and `state` with exact numbers
+ * @property {string} source a JSON object that has `content`, `state` and the node's `members`
+ *   with exact numbers
  */
 
 /** The `node` or `peer` of an event that has none. */
 export const noNode = 0;
+
+/** @type {EventKind[]} */
+const stepKinds = ['start', 'deliver', 'fire', 'input'];
 
 /** @type {EventKind[]} */
 const faultKinds = ['crash', 'restart', 'cut', 'heal', 'pause', 'resume', 'clock', 'disk', 'fail'];
@@ -100,6 +105,24 @@ export function handlerOf(event) {
   const { cause } = event;
   const isEffect = cause && !isClientEvent(cause) && !isClientEvent(event);
   return isEffect && cause.node === event.node ? cause : null;
+}
+
+/**
+ * Whether the event is a *step*, in which a handler runs.
+ * @param {RunEvent} event
+ */
+export function isStep({ kind }) {
+  return stepKinds.includes(kind);
+}
+
+/**
+ * Returns the step that has led to an effect or to a client's result, or else the event itself.
+ * @param {RunEvent} event
+ */
+export function stepOf(event) {
+  const effect = event.kind === 'result' && event.cause ? event.cause : event;
+  const handler = isStep(effect) ? effect : handlerOf(effect);
+  return handler && isStep(handler) ? handler : event;
 }
 
 /**

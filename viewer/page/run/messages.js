@@ -1,8 +1,6 @@
 // Follows each message from its send to its arrivals and losses.
 
 /** @import {RunEvent} from './events.js' */
-/** @import {Run} from './run.js' */
-import { present } from '../util/lists.js';
 import { isClientEvent } from './events.js';
 
 /**
@@ -19,21 +17,6 @@ import { isClientEvent } from './events.js';
  */
 export function copyCount({ duplication }) {
   return duplication ? 2 : 1;
-}
-
-/**
- * Returns the send of a delivered message if a later one on the same link has arrived before it.
- * @param {Run} run
- * @param {RunEvent} event
- */
-export function sendIfOvertaken({ log, messageOf }, event) {
-  const send = event.kind === 'deliver' ? messageOf.get(event)?.send : undefined;
-  if (!send) return undefined;
-
-  const earlier = log.find(['deliver'], event.index);
-  const onSameLink = earlier.filter(({ node, peer }) => node === event.node && peer === event.peer);
-  const sends = present(onSameLink.map((delivery) => messageOf.get(delivery)?.send));
-  return sends.some(({ index }) => index > send.index) ? send : undefined;
 }
 
 /**

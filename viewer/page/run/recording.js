@@ -21,6 +21,15 @@
  * @property {number[]} internal the events that a folded group hides
  * @property {number} decisive the event at which the page of a failed run opens, or 0
  * @property {Marks} marks
+ * @property {RecordedFinding[]} [explanation] nearest to the failed check first; absent in a tour
+ * @property {Record<string, string>} [handlers] a file and line, by the event's name or "start"
+ * @property {string} [debugger] a command that lacks only the number of a step, or ''
+ */
+
+/**
+ * @typedef {object} RecordedFinding
+ * @property {number} event a step, a fault or a note, or 0 for a fact about the whole run
+ * @property {string} text plain text, which can have several lines
  */
 
 /**

@@ -6,16 +6,23 @@
 /** @import {Trace} from './trace.js' */
 import { present, unique } from '../util/lists.js';
 import { EventLog } from './event_log.js';
-import { exactState, isClientEvent } from './events.js';
-import { startOfStall } from './failure.js';
+import { isClientEvent, isFault, isStep, stepOf } from './events.js';
 import { joinMessages } from './messages.js';
 import { readOperations } from './operations.js';
+import { States } from './states.js';
 import { joinWrites } from './writes.js';
 
 /**
  * A node or a client. Vector clocks have an entry for each lane.
  * @typedef {{id: number, isClient: boolean}} Lane
  */
+
+/**
+ * An event that a failure depends on or, without an event, a fact about the whole run.
+ * @typedef {{event: RunEvent | undefined, text: string}} Finding
+ */
+
+const maxMainFindings = 12;
 
 export class Run {
   /**
@@ -27,6 +34,9 @@ export class Run {
     this.events = events;
     this.exports = data.exports;
     this.clocks = data.clocks;
+    this.handlers = new Map(Object.entries(data.handlers ?? {}));
+    this.debuggerCommand = data.debugger ?? '';
+    this.states = new States(events);
 
     /** In a tour, the captions belong to the witnesses. Other runs have no captions. */
     this.captions = data.marks.tour;
@@ -36,14 +46,20 @@ export class Run {
 
     /** @param {number} number counts from 1 */
     const eventWithNumber = (number) => events[number - 1];
-    const decisive = startOfStall(head, events, this.operations) ?? eventWithNumber(data.decisive);
 
-    /** The events that show a violation, or that a tour's captions are about. */
-    this.witnesses = unique(present([...head.witnesses.map(eventWithNumber), decisive]));
-    /** @type {RunEvent | undefined} the event that decides a failed run, or else the last one */
-    this.failure = decisive ?? events.at(-1);
-    /** @type {RunEvent | undefined} the input of the request that the test has waited for */
-    this.overdueInput = undefined;
+    /** The events that the test has marked, or that a tour's captions are about. */
+    this.witnesses = unique(present(head.witnesses.map(eventWithNumber)));
+    /** @type {RunEvent | undefined} the event at which a failed run opens, or else the last one */
+    this.failure = eventWithNumber(data.decisive) ?? events.at(-1);
+
+    /** @type {Finding[]} the explanation of a failed run, nearest to the failed check first */
+    this.findings = (data.explanation ?? []).map(({ event, text }) => ({
+      event: eventWithNumber(event),
+      text,
+    }));
+    /** The findings that the page lists at first, and at which the player stops. */
+    this.mainFindings = this.findings.slice(0, maxMainFindings);
+
     this.internalEvents = new Set(data.internal.map(eventWithNumber));
 
     /** @type {Lane[]} */
@@ -81,13 +97,32 @@ export class Run {
   }
 
   /**
-   * Attributes a stall to one request. The decisive event is then its end, or else its input.
-   * @param {{input: RunEvent, end: RunEvent | undefined}} request may have copies of the events
+   * Returns the finding about the event's step, if there is one.
+   * @param {RunEvent} event
    */
-  blame({ input, end }) {
-    this.overdueInput = this.events[input.index];
-    this.failure = this.events[(end ?? input).index];
-    this.witnesses = [this.failure];
+  findingOf(event) {
+    return this.findings.find((finding) => finding.event === stepOf(event));
+  }
+
+  /**
+   * Returns the index of the last event that happens in one go with the event at `index`. Until
+   * then, a handler is still running, or a node that has restarted is about to start.
+   * @param {number} index
+   */
+  endOfStep(index) {
+    const { events } = this;
+    if (!events[index]) return index;
+
+    const isRestart = events[index].kind === 'restart' && events[index + 1]?.kind === 'start';
+    /** @param {RunEvent | undefined} event */
+    const isSequel = (event) => {
+      if (!event || event.at !== events[index].at) return false;
+      return !isStep(event) && !isFault(event) && event.kind !== 'call' && event.kind !== 'note';
+    };
+
+    let last = isRestart ? index + 1 : index;
+    while (isSequel(events[last + 1])) last += 1;
+    return last;
   }
 
   /**
@@ -141,18 +176,6 @@ export class Run {
    */
   roleAt(node, index) {
     return this.roles.find((role) => covers(role, node, index));
-  }
-
-  /**
-   * Returns the node's latest state as of the event at `index`, the state before that, and the
-   * event that reported the latest one.
-   * @param {number} node
-   * @param {number} index
-   */
-  stateAt(node, index) {
-    const reports = this.log.stateReports(node, index);
-    const since = reports.at(-1);
-    return { now: exactState(since), before: exactState(reports.at(-2)), since };
   }
 }
 

@@ -14,6 +14,8 @@ const maxSimpleId = 99;
 /** Matches a string in JSON, along with the colon that follows if it is the name of a field. */
 const stringOrName = new RegExp(`(${stringLiteral.source})(:?)`, 'g');
 
+const quotedText = /"([^"\n]*)"/g;
+
 /** Matches a value such as "command 3 xxxxx", and captures what precedes the padding. */
 const paddedValue = /^(.*\d) x+$/;
 
@@ -39,13 +41,14 @@ export class Simplifier {
   /**
    * Simplifies a run in place.
    * @param {Trace} trace
-   * @param {Pick<RunData, 'outages' | 'roles' | 'timers'>} data
+   * @param {Pick<RunData, 'outages' | 'roles' | 'timers' | 'explanation'>} data
    */
-  apply({ head, events }, { outages, roles, timers }) {
+  apply({ head, events }, { outages, roles, timers, explanation = [] }) {
     if (this.notes.length === 0) return;
 
     this.#simplifyHead(head);
     for (const event of events) this.#simplifyEvent(event);
+    for (const finding of explanation) finding.text = this.#simplifyProse(finding.text);
     for (const interval of [...outages, ...roles, ...timers]) {
       interval.node = this.#aliasOf(interval.node);
     }
@@ -59,10 +62,7 @@ export class Simplifier {
     head.clients = head.clients.map((id) => this.#aliasOf(id));
     head.plan = head.plan.map((fault) => this.#withAliases(fault));
 
-    head.violation = this.#withAliases(head.violation);
-    for (const [padded, plain] of this.#plainValues) {
-      head.violation = head.violation.replaceAll(`"${padded}"`, () => `"${plain}"`);
-    }
+    head.violation = this.#simplifyProse(head.violation);
     head.violation_nodes = head.violation_nodes.map((id) => this.#aliasOf(id));
     head.violation_values = head.violation_values.map((value) => this.#plainValue(value));
   }
@@ -95,8 +95,10 @@ export class Simplifier {
     const alias = string.startsWith('0x') ? this.#aliases.get(Number(string)) : undefined;
     if (alias !== undefined) return isName ? `"${alias}"` : String(alias);
 
-    const plain = this.#plainValues.get(string);
-    return plain === undefined ? literal : JSON.stringify(plain);
+    // Among the members, the key of a map is JSON in brackets.
+    const isKey = isName && string.startsWith('[');
+    const plain = isKey ? this.#simplifyProse(string) : this.#plainValue(string);
+    return plain === string ? literal : JSON.stringify(plain);
   }
 
   /** @param {number} id */
@@ -107,6 +109,16 @@ export class Simplifier {
   /** @param {string} value */
   #plainValue(value) {
     return this.#plainValues.get(value) ?? value;
+  }
+
+  /** @param {string} text */
+  #simplifyProse(text) {
+    const plain = text.replace(quotedText, (literal, inner) => {
+      const alias = inner.startsWith('0x') ? this.#aliases.get(Number(inner)) : undefined;
+      if (alias !== undefined) return String(alias);
+      return this.#plainValues.has(inner) ? `"${this.#plainValue(inner)}"` : literal;
+    });
+    return this.#withAliases(plain);
   }
 
   /** @param {string} text */

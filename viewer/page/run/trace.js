@@ -1,7 +1,7 @@
 // Reads a trace file, whose format runtime/trace/json_lines.h describes.
 
 /** @import {RunEvent} from './events.js' */
-import { sourceOfField } from '../json/parse.js';
+import { sourceOfField } from '../json/items.js';
 import { createEvent } from './events.js';
 
 /**
@@ -84,7 +84,8 @@ export function readTrace(text) {
   /** @type {RunEvent[]} */
   const events = [];
   for (const source of records) {
-    const fields = JSON.parse(source);
+    // Members are read from the source when they are needed (states.js).
+    const { members: _, ...fields } = JSON.parse(source);
     const cause = events[fields.cause - 1] ?? null;
     events.push(createEvent({ ...fields, index: events.length, cause, source }));
   }

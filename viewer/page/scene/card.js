@@ -7,7 +7,7 @@
 /** @import {Child} from '../util/dom.js' */
 /** @import {CardContent} from './card_content.js' */
 /** @import {Party} from './tiers.js' */
-import { isGame } from '../display.js';
+import { isGame, valueOnCard } from '../display.js';
 import { fieldsOfView, undrawnFields } from '../drawings/fields.js';
 import { formatJson, printable, unquoted } from '../json/format.js';
 import { childrenOf } from '../json/inspect.js';
@@ -56,7 +56,7 @@ export class Card {
 
     const details = [
       ...(subject && listsFields ? this.#fieldRows(subject, role, drawn) : []),
-      ...(subject ? drawingRows(subject, drawn) : []),
+      ...(subject ? drawingRows(subject, drawn, this.#display) : []),
       ...this.#outputRows(content),
     ];
 
@@ -71,15 +71,24 @@ export class Card {
   }
 
   /** @param {CardContent} content */
-  #showHeading({ role, fault }) {
+  #showHeading({ role, fault, subject }) {
     const { id, name, tag } = this.#party;
     const isOutsider = typeof id === 'string';
-    const facts = [this.#kindText(), role?.name, role?.term].filter(Boolean);
+
+    // A role and a term may have been inferred from other fields.
+    const names = fieldsOfView(subject?.view).map(([field]) => field);
+    const facts = [
+      { text: this.#kindText(), field: undefined },
+      { text: role?.name, field: names.find((field) => field === 'role') },
+      { text: role?.term, field: names.find((field) => role?.term.startsWith(`${field} `)) },
+    ].filter(({ text }) => text);
 
     setChildren(
       this.#heading,
       element('b', {}, isOutsider ? name : tag),
-      ...facts.map((fact) => span('role', fact)),
+      ...facts.map(({ text, field }) =>
+        valueOnCard(this.#display, { field, className: 'role value' }, text),
+      ),
       fault && span('fault', fault),
     );
   }
@@ -108,7 +117,8 @@ export class Card {
     return fields.map(([name, value]) => {
       const text = tagInField(name, value, this.#display.names) ?? this.#shorten(valueText(value));
       const hasChanged = formatJson(value) !== formatJson(oldValues.get(name));
-      return stateRow(name, markedIf(text, hasChanged));
+      const look = { field: name, className: 'value' };
+      return stateRow(name, valueOnCard(this.#display, look, markedIf(text, hasChanged)));
     });
   }
 
@@ -167,12 +177,15 @@ function isInHeading([name, value], role) {
 /**
  * @param {Subject} subject
  * @param {DrawnField[]} drawn
+ * @param {Display} display
  */
-function drawingRows(subject, drawn) {
-  return drawn.flatMap(({ title, rows, ruler }) => {
+function drawingRows(subject, drawn, display) {
+  return drawn.flatMap(({ name, title, rows, ruler }) => {
     const row = rows.find((each) => each.subject === subject);
     if (!row) return [];
     if (row.words === 'empty' || row.words === 'none') return stateRow(title, row.words);
+
+    if (display.page === 'trace') row.picture.dataset.field = name;
     if (!ruler) return stateRow(title, row.picture);
 
     const headings = ruler.map((heading) => heading.cloneNode(true));

@@ -64,7 +64,12 @@ export class CardWriter {
     const { topic } = display.part;
     this.#log = log;
     this.#display = display;
-    this.#cards = display.page === 'tour' ? (topic.tour?.cards ?? topic.cards) : topic.cards;
+
+    if (display.page === 'tour') {
+      this.#cards = topic.tour?.cards ?? topic.cards;
+    } else if (display.page !== 'trace' || !beginsLate(log)) {
+      this.#cards = topic.cards;
+    }
   }
 
   /** Whether this is a tour whose cards come entirely from the topic. */
@@ -80,8 +85,9 @@ export class CardWriter {
    * @returns {CardContent}
    */
   card(id, { role, fault }, period) {
-    // Outside a tour, a node that is down keeps showing the last state that it had.
-    const hasMemory = fault !== 'down' || this.#display.page !== 'tour';
+    // In a game, the player needs to see what her crash has destroyed, and the card says so.
+    const isLost = fault === 'down' || this.#log.hasLostState(Number(id), period.last);
+    const hasMemory = !isLost || isGame(this.#display);
     const rows = hasMemory ? this.#draw(this.#cards?.node, id, period) : null;
     const diskRows = this.#draw(this.#cards?.disk, id, period) ?? [];
     const content = { ...blankCard, role, fault, rows: rows ?? [], diskRows };
@@ -95,7 +101,7 @@ export class CardWriter {
       ...content,
       subject: hasMemory ? this.#subject(id, period, covered) : null,
       listsFields: true,
-      outputs: covered.includes('outputs') ? [] : this.#outputs(id, period),
+      outputs: hasMemory && !covered.includes('outputs') ? this.#outputs(id, period) : [],
     };
   }
 
@@ -139,7 +145,7 @@ export class CardWriter {
     };
 
     const rows = rowsAt(last);
-    return rows ? drawRows(rows, rowsAt(since) ?? []) : null;
+    return rows ? drawRows(rows, rowsAt(since) ?? [], this.#display) : null;
   }
 
   /**
@@ -173,4 +179,13 @@ export class CardWriter {
     const shown = own.filter(({ content }) => hasRoom || cited.quotes(content));
     return shown.slice(-maxOutputs).map((event) => ({ event, isNew: event.index > since }));
   }
+}
+
+/**
+ * A trace that keeps only the end of its run opens with a note. Topics count and pair events, so
+ * their rows would be wrong in it.
+ * @param {EventLog} log
+ */
+function beginsLate({ events: [first] }) {
+  return first?.kind === 'note' && first.at > 0;
 }

@@ -15,6 +15,9 @@ const maxQuotedLength = 24;
 /** Matches any control character other than a newline or a tab. */
 const unprintable = /[^\P{Cc}\n\t]/u;
 
+/** Matches a long run of escaped bytes in JSON, some of which may happen to be printable. */
+const escapedBytes = /(?:\\u00[0-9a-f]{2}[^"\\]?){6,}/g;
+
 /** What we show in place of a string that isn't text. */
 export const binaryPlaceholder = 'bytes';
 
@@ -74,6 +77,14 @@ export function clipped(text, maxLength) {
  */
 export function readable(text) {
   return unprintable.test(text) ? binaryPlaceholder : text;
+}
+
+/**
+ * Replaces the binary data in a text that quotes JSON with its size.
+ * @param {string} text
+ */
+export function withoutBinary(text) {
+  return text.replace(escapedBytes, (run) => `‹${run.replace(/\\u00../g, '.').length} bytes›`);
 }
 
 /**

@@ -4,6 +4,7 @@
 /** @import {Names} from './names.js' */
 import { printable } from '../json/format.js';
 import { isClientEvent, noNode, payloadOf } from '../run/events.js';
+import { withoutBinary } from './format.js';
 import { fullText, parenthesizedSummary, shortSummary } from './summaries.js';
 
 /**
@@ -125,5 +126,5 @@ function sentenceWith(event, names, what) {
  */
 function fillIn(event, words) {
   const sentence = patterns[event.kind](words);
-  return event.text ? `${sentence}: ${event.text}` : sentence;
+  return event.text ? `${sentence}: ${withoutBinary(event.text)}` : sentence;
 }

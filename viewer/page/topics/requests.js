@@ -62,7 +62,7 @@ export function sortedByActivity(requests) {
 export function recentRequests(at, requests, count) {
   /** @param {Request} request */
   const isCited = ({ input, end }) =>
-    input.index === at.cited.overdueInput || at.cited.quotes([input.content, end?.content]);
+    at.cited.includes(input) || at.cited.quotes([input.content, end?.content]);
 
   const byActivity = sortedByActivity(requests);
   const newest = byActivity.at(-1);
@@ -86,13 +86,5 @@ export function unsuccessfulChip({ end }) {
  * @param {string} text
  */
 export function responseChip(at, response, text) {
-  return chip(text, response.index === at.cited.failure ? 'bad' : 'good');
-}
-
-/**
- * Returns the request's input, and its end if it has one.
- * @param {Request} request
- */
-export function eventsOf({ input, end }) {
-  return end ? [input, end] : [input];
+  return chip(text, at.cited.toneOf(response));
 }

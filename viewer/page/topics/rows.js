@@ -1,5 +1,7 @@
 // What topics make their cards of: rows, each with a title and some colored chips.
 
+/** @import {Display} from '../display.js' */
+import { valueOnCard } from '../display.js';
 import { classNames, element, span } from '../util/dom.js';
 import { present, range } from '../util/lists.js';
 
@@ -10,7 +12,7 @@ import { present, range } from '../util/lists.js';
  * @typedef {'' | Tone | Size | `${Size} ${Tone}`} Look
  *
  * @typedef {{text: string, look: Look}} Chip
- * @typedef {{title: string, chips: Chip[]}} Row
+ * @typedef {{title: string, chips: Chip[], field?: string}} Row
  */
 
 /**
@@ -39,6 +41,16 @@ export function chip(text, look = '') {
  */
 export function row(title, ...chips) {
   return { title, chips: present(chips) };
+}
+
+/**
+ * Declares that a row shows a field of the view, so that a click leads to the step that set it.
+ * @param {string} field
+ * @param {Row} shown
+ * @returns {Row}
+ */
+export function aboutField(field, shown) {
+  return { ...shown, field };
 }
 
 /**
@@ -89,15 +101,17 @@ export function latest(items, count, isWanted) {
  * Draws rows as list items, outlining the chips that `oldRows` didn't have.
  * @param {Rows} rows
  * @param {Rows} oldRows
+ * @param {Display} [display]
  */
-export function drawRows(rows, oldRows) {
-  return present(rows).map(({ title, chips }) => {
+export function drawRows(rows, oldRows, display) {
+  return present(rows).map(({ title, chips, field }) => {
     const sameRows = present(oldRows).filter((old) => old.title === title);
     const oldChips = sameRows.flatMap((old) => old.chips);
 
     const shapes = chips.map(({ text, look }) => {
       const isNew = !oldChips.some((old) => old.text === text && old.look === look);
-      return span(classNames('chip', look, isNew && 'fresh'), text);
+      const className = classNames('chip', look, isNew && 'fresh');
+      return valueOnCard(display, { field: text && field, className }, text);
     });
     return element('li', { class: 'chips' }, title && span('quiet', title), ...shapes);
   });

@@ -4,8 +4,8 @@
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {Names} from '../text/names.js' */
 /** @import {Moment} from './moment.js' */
-/** @import {Request} from './requests.js' */
 /** @import {Rows} from './rows.js' */
+/** @import {Task} from './tasks.js' */
 
 /**
  * @typedef {object} Topic
@@ -14,10 +14,7 @@
  * @property {Cards} [cards] these must be true in any run, even of a solution that has a bug or
  *   uses other messages than ours
  * @property {(end: Moment) => string} [nounOf] what a test's report calls this node
- * @property {(failure: Moment) => RunEvent[]} [evidence] the events that explain a failure
- * @property {(end: Moment) => Request | undefined} [overdueRequest] the request for which a test
- *   has waited in vain, if the verdict names only its node
- * @property {SandboxTask} [sandbox]
+ * @property {Task} [sandbox]
  * @property {TourSettings} [tour]
  */
 
@@ -30,23 +27,11 @@
  * Each function may return null if it can't describe the moment.
  * @typedef {object} Cards
  * @property {(at: Moment) => Rows | null} node the rows about a node's memory
- * @property {(at: Moment) => Rows | null} [disk] the rows about what survives its crash
+ * @property {(at: Moment) => Rows | null} [disk] the rows that also apply while it is down, such
+ *   as those about its disk
  * @property {(at: Moment) => Rows | null} [board] the rows about the whole system
  * @property {string[]} [covers] the fields of the view, and possibly "outputs", that `node` makes
  *   redundant. A card lists all others as they are.
- */
-
-/**
- * @typedef {object} SandboxTask
- * @property {string[]} steps what the player should do, in order
- * @property {(at: Moment) => Progress} progress it must never decrease as a game goes on
- * @property {string} lesson what the outcome demonstrates
- */
-
-/**
- * @typedef {object} Progress
- * @property {number} doneCount how many of the steps have been done
- * @property {string} [outcome] once all are done, what has happened in this particular game
  */
 
 /**

@@ -28,12 +28,12 @@ export function listenToKeys(page) {
   const always = [
     {
       label: 'f',
-      meaning: 'the failure: the last witness, or the last event',
+      meaning: 'the failure, or else the last event',
       actions: { f: () => page.goToFailure() },
     },
     {
       label: 't',
-      meaning: 'the next caption, fault or witness',
+      meaning: 'the next stop of the animation',
       actions: { t: () => page.player?.next() },
     },
   ];

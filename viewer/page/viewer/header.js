@@ -5,7 +5,7 @@
 /** @import {Run} from '../run/run.js' */
 import { numberOf } from '../run/events.js';
 import { witnessKind } from '../run/failure.js';
-import { countOf, durationText } from '../text/format.js';
+import { countOf, durationText, withoutBinary } from '../text/format.js';
 import { linkToLesson } from '../text/prose.js';
 import { actorOf } from '../text/sentences.js';
 import { byId, element, setChildren, span } from '../util/dom.js';
@@ -117,7 +117,7 @@ function verdict(pane, goTo) {
     return element('button', { class: 'witness', onclick: () => goTo(pane, witness) }, text);
   });
 
-  const [firstLine, ...moreLines] = run.head.violation.trim().split('\n');
+  const [firstLine, ...moreLines] = withoutBinary(run.head.violation).trim().split('\n');
   const details = moreLines.length > 0 ? span('details', moreLines.join('\n')) : null;
   return element('p', { class: 'verdict bad' }, `✕ ${firstLine} `, details, ...buttons);
 }
@@ -137,7 +137,8 @@ function circumstances({ head: { setup, plan, replay }, isTour }, simplification
 
   if (setup) paragraphs.push(element('p', {}, element('b', {}, 'The setup: '), setup));
   if (plan.length > 0) {
-    paragraphs.push(element('p', {}, element('b', {}, 'The fault schedule: '), plan.join('; ')));
+    const faults = withoutBinary(plan.join('; '));
+    paragraphs.push(element('p', {}, element('b', {}, 'The fault schedule: '), faults));
   }
 
   if (replay) {

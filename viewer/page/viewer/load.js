@@ -5,7 +5,6 @@
 import { createDisplay } from '../display.js';
 import { Citations } from '../run/citations.js';
 import { noNode } from '../run/events.js';
-import { lacksWitnessOfStall } from '../run/failure.js';
 import { Run } from '../run/run.js';
 import { Simplifier } from '../run/simplify.js';
 import { readTrace } from '../run/trace.js';
@@ -33,9 +32,7 @@ export function loadRuns(recordedRuns, part) {
       simplifications.push(...simplifier.notes);
     }
 
-    const run = new Run(trace, data);
-    if (run.head.is_timeout && lacksWitnessOfStall(run.head)) blameOverdueRequest(run, part);
-    return run;
+    return new Run(trace, data);
   });
 
   const [first] = runs;
@@ -60,17 +57,6 @@ function nounsOf(run, part) {
   return endOf(run, part)
     .ofEachNode()
     .map((end) => [end.id, unlessFieldsDiffer(() => part.topic.nounOf?.(end)) ?? part.commonNoun]);
-}
-
-/**
- * The last change to a stalled node may concern any of its requests, so we ask the topic which one
- * the test has been waiting for.
- * @param {Run} run
- * @param {Part} part
- */
-function blameOverdueRequest(run, part) {
-  const request = unlessFieldsDiffer(() => part.topic.overdueRequest?.(endOf(run, part)));
-  if (request) run.blame(request);
 }
 
 /**

@@ -14,7 +14,7 @@ import { announce, byId, element, setChildren } from '../util/dom.js';
 import { button } from '../util/widgets.js';
 import { Comparison } from './comparison.js';
 import { listenToKeys } from './diagram_keys.js';
-import { showEvidence } from './evidence.js';
+import { Explanation } from './explanation.js';
 import { exportMenu } from './export_menu.js';
 import { showHeader } from './header.js';
 import { isShowingScene, onNewColorScheme, setShowingScene } from './mode.js';
@@ -22,12 +22,14 @@ import { Search } from './search.js';
 
 const maxNodesInScene = 24;
 
-/** With more nodes, the scene has to scroll, so the page opens with the diagram instead. */
+/** With more nodes, the scene has to scroll, so a run that has passed opens with the diagram. */
 const maxNodesToOpenWithScene = 12;
 
 export class RunPage {
   /** @type {Player | null} */
   player = null;
+  /** @type {Explanation | null} */
+  #explanation = null;
   #toggle = element('button', { id: 'toggle', onclick: () => this.#toggleScene() });
 
   /** @param {{runs: Run[], display: Display, simplifications: string[]}} loaded */
@@ -42,6 +44,9 @@ export class RunPage {
     this.search = new Search(this);
 
     showHeader(this.panes, simplifications, (pane, event) => this.goTo(event, pane));
+    if (run.findings.length > 0 && !this.comparison) {
+      this.#explanation = new Explanation(run, (event) => this.#showFinding(event));
+    }
     this.#showTools(runs, display);
     this.choose(this.activePane, null);
     this.#scrollToOpening();
@@ -157,14 +162,18 @@ export class RunPage {
    */
   #addPlayer(run, display) {
     this.player = new Player(run, display, () => this.#followPlayer());
+    this.player.scene.box.addEventListener('click', ({ target }) => this.#followField(target));
     byId('head').prepend(this.#toggle);
-    if (run.head.violation) showEvidence(run, display, (event) => this.goTo(event));
+    document.body.classList.toggle('failed', run.head.violation !== '');
+    document.body.classList.toggle('traced', !run.isTour);
+    if (!run.isTour) this.player.onRest = () => this.#describePlayerEvent();
 
     // The linearizability checker's marks appear only in the diagram.
     const linked = eventInAddress(run);
     const hasCheckerMarks = run.operations.some(({ whyUnexplained }) => whyUnexplained);
     const isSmall = run.head.nodes.length <= maxNodesToOpenWithScene;
-    this.#showScene(isSmall && !linked && !hasCheckerMarks);
+    const prefersScene = isSmall || this.#explanation !== null;
+    this.#showScene(prefersScene && !linked && !hasCheckerMarks);
 
     if (linked) {
       this.player.jumpTo(linked);
@@ -172,6 +181,42 @@ export class RunPage {
     } else if (run.head.violation && run.failure) {
       this.player.jumpTo(run.failure);
     }
+  }
+
+  /**
+   * On a narrow screen, the player is far below the explanation.
+   * @param {RunEvent} event
+   */
+  #showFinding(event) {
+    this.goTo(event);
+    this.player?.caption.scrollIntoView({ block: 'nearest' });
+  }
+
+  /**
+   * Goes to the step that set the field on which the reader has clicked in a card, if any.
+   * @param {EventTarget | null} target
+   */
+  #followField(target) {
+    if (!this.player || !(target instanceof Element)) return;
+
+    const name = target.closest('[data-field]')?.getAttribute('data-field');
+    const subscript = target.closest('[data-subscript]')?.getAttribute('data-subscript') ?? '';
+    const { scene, run, shownIndex } = this.player;
+    const position = scene.cards.findIndex(({ box }) => box.contains(target));
+    if (!name || position < 0) return;
+
+    const field = { node: Number(scene.parties[position].id), name, subscript };
+    const event = run.events[run.endOfStep(shownIndex ?? 0)];
+    this.activePane.inspector.followField(field, event, (setter) => this.goTo(setter));
+  }
+
+  /** Keeps the panel beside the scene at the player's event. */
+  #describePlayerEvent() {
+    const event = this.player?.event;
+    if (!event || !isShowingScene() || event === this.activePane.chosen) return;
+
+    this.activePane.choose(event, { fadesUnrelated: false });
+    this.#updatePanel();
   }
 
   #toggleScene() {
@@ -208,6 +253,7 @@ export class RunPage {
   #updatePanel() {
     const pane = this.activePane;
     showPanel(pane, (event) => this.goTo(event, pane));
+    this.#explanation?.follow(pane.chosen);
 
     // Two runs need the room more than an unused panel does.
     const panel = byId('panel');

@@ -1,10 +1,12 @@
 // Tests how the reader selects events, and what the page then shows.
 
+/** @import {RunEvent} from '../../page/run/events.js' */
 /** @import {RunPage} from '../../page/viewer/run_page.js' */
 import { relationTo } from '../../page/run/causality.js';
 import { numberOf } from '../../page/run/events.js';
-import { assert, assertEqual, assertIncludes, check } from '../support/report.js';
-import { find, press } from '../support/user.js';
+import { findAll } from '../../page/util/dom.js';
+import { assert, assertEqual, assertIncludes, check, inform } from '../support/report.js';
+import { click, find, press } from '../support/user.js';
 import { assertChosen, assertInView, clickAt } from './pointer.js';
 
 const maxClickedEvents = 12;
@@ -92,16 +94,46 @@ export function checkPanel(page) {
     });
   }
 
-  const effect = run.events.findLast(
-    ({ kind, node, index }) => kind === 'send' && !run.isDown(node, index),
-  );
-  const since = effect && run.stateAt(effect.node, effect.index).since;
-  if (since) {
-    check('a state leads to the event that made it', () => {
-      page.goTo(effect);
-      find('#panel h3 .link').click();
-      assertChosen(pane, since);
-      assertIncludes(find('#panel').textContent, 'Its state after this');
+  const message = run.messages.findLast(({ send, arrivals }) => send.cause && arrivals.length > 0);
+  const arrival = message?.arrivals.find(({ kind }) => kind === 'deliver');
+  if (message && arrival) {
+    check('a step leads to the one that has sent its message', () => {
+      page.goTo(arrival);
+      const rows = findAll(document, '#panel .facts tr');
+      find(
+        '.link',
+        rows.find(({ textContent }) => textContent.startsWith('sent in step')),
+      ).click();
+      assertChosen(pane, message.send.cause);
     });
   }
+
+  const step = run.events.findLast((event) => run.states.changesIn(event, 'view')?.length);
+  if (step && !page.comparison) checkHistory(page, step);
+}
+
+/**
+ * @param {RunPage} page
+ * @param {RunEvent} step one that changes its node's view
+ */
+function checkHistory(page, step) {
+  const pane = page.activePane;
+
+  check('a value leads to the step that has set it, and the keyboard continues there', () => {
+    page.goTo(pane.run.events[pane.run.endOfStep(step.index)]);
+    const begin = performance.now();
+    findAll(document, '[data-layer="view"] .value:has(mark)').at(-1)?.click();
+    inform(`a value's history takes ${(performance.now() - begin).toFixed(0)} ms`);
+
+    assertChosen(pane, step);
+    assert(document.activeElement === find('#history [aria-current]'), 'the focus is elsewhere');
+  });
+
+  check('each entry of a history leads to its step', () => {
+    const entry = find('#history .value');
+    entry.click();
+    assert(pane.chosen, 'nothing is selected');
+    assertIncludes(entry.textContent, `${numberOf(pane.chosen)},`);
+    click('close', find('#history'));
+  });
 }

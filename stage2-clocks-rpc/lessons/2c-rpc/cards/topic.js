@@ -1,14 +1,12 @@
 // Part 2c: calls, their retries, and how often the server executes each one.
 
-/** @import {RunEvent} from '../../../../viewer/page/run/events.js' */
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 /** @import {Request} from '../../../../viewer/page/topics/requests.js' */
-/** @import {Progress, Topic} from '../../../../viewer/page/topics/topic.js' */
-import { countOf, quoted } from '../../../../viewer/page/text/format.js';
+/** @import {Topic} from '../../../../viewer/page/topics/topic.js' */
+import { quoted } from '../../../../viewer/page/text/format.js';
 import { unlessFieldsDiffer } from '../../../../viewer/page/topics/moment.js';
-import { bestOf, between } from '../../../../viewer/page/topics/progress.js';
+import { between } from '../../../../viewer/page/topics/progress.js';
 import {
-  eventsOf,
   recentRequests,
   requestsAt,
   responseChip,
@@ -17,6 +15,7 @@ import {
 } from '../../../../viewer/page/topics/requests.js';
 import { chip, latest, row } from '../../../../viewer/page/topics/rows.js';
 import { present, range, unique } from '../../../../viewer/page/util/lists.js';
+import { task } from './task.js';
 
 const maxShownCalls = 3;
 const maxAttemptChips = 8;
@@ -39,20 +38,8 @@ export const topic = {
     node: (at) => (at.noun === 'server' ? executionRows(at) : callRows(at, titleWithTag)),
     covers: ['outputs', 'open', 'executing'],
   },
-  evidence,
-  overdueRequest,
 
-  sandbox: {
-    steps: [
-      'Make a call, and let the server’s handler return.',
-      'Drop the reply.',
-      'Wait for the client’s retry, and let the call return.',
-    ],
-    progress: (at) => bestOf(at.all('input Executed').map((each) => progressAfter(at, each))),
-    lesson:
-      'The client can’t tell a lost reply from a lost request, so it must retry. The server ' +
-      'recognizes the retry and repeats its saved result, which makes the call at-most-once.',
-  },
+  sandbox: task,
 
   tour: {
     hidesRoles: true,
@@ -168,24 +155,13 @@ function executionRows(at, { showsResults = true } = {}) {
 }
 
 /**
- * The tests first wait for every call to end, and then expect results. Either check reports the
- * oldest call that fails it.
- * @param {Moment} runEnd
- */
-function overdueRequest(runEnd) {
-  const calls = runEnd.cited.nodes.flatMap((id) => callsAt(runEnd.of(id)));
-  const open = calls.find(({ end }) => !end);
-  return open ?? calls.find(({ end }) => end?.kind === 'emit' && end.name !== 'Returned');
-}
-
-/**
- * Returns the call that is overdue, or else the one that has ended last.
+ * Returns the call that the explanation of a failure begins with, or else the last one to end.
  * @param {Moment} at
  */
 function followedCall(at) {
   const calls = at.ofEachNode().flatMap(callsAt);
-  const overdue = calls.find(({ input }) => input.index === at.cited.overdueInput);
-  return overdue ?? sortedByActivity(calls.filter(({ end }) => end)).at(-1);
+  const cited = calls.find(({ input }) => at.cited.includes(input));
+  return cited ?? sortedByActivity(calls.filter(({ end }) => end)).at(-1);
 }
 
 /**
@@ -215,40 +191,4 @@ function serverRowsInTour(at) {
     executed && row('saved result', chip(quoted(executed.content.result), 'good')),
     losses.length > 0 && row('replies lost', ...losses.map(() => chip('✕', 'bad'))),
   ];
-}
-
-/** @param {Moment} failure */
-function evidence(failure) {
-  // An overdue call may have been executed after the decisive event.
-  const isOverdue = failure.cited.overdueInput >= 0;
-  const nodes = (isOverdue ? failure.whole : failure).ofEachNode();
-  const requests = nodes.flatMap((at) => [...callsAt(at), ...executionsAt(at)]);
-
-  // If the list is too long, the page keeps its end.
-  const bodies = relevantBodies(failure);
-  const related = requests.filter(({ input }) => bodies.includes(input.content.body));
-  return present([...related, followedCall(failure)]).flatMap(eventsOf);
-}
-
-/**
- * @param {Moment} at
- * @param {RunEvent} answer the handler's return
- * @returns {Progress}
- */
-function progressAfter(at, answer) {
-  const server = at.of(answer.node);
-  const executions = executionsAt(server);
-  const body = executions.find(({ end }) => end?.index === answer.index)?.input.content.body;
-  const calls = at.ofEachNode().flatMap(callsAt);
-  const end = calls.find(({ input }) => input.content.body === body)?.end;
-
-  const losses = between(server.own('lose'), answer, end);
-  if (losses.length === 0) return { doneCount: 1 };
-  if (end?.name !== 'Returned') return { doneCount: 2 };
-
-  const count = executions.filter(({ input }) => input.content.body === body).length;
-  const outcome =
-    `${quoted(body)} returned although ${countOf(losses.length, 'reply was', 'replies were')} ` +
-    `lost, and the server executed it ${count === 1 ? 'only once' : `${count} times`}.`;
-  return { doneCount: 3, outcome };
 }

@@ -1,16 +1,11 @@
-// Tests which calls a client's card shows, and which one counts as overdue.
+// Tests which calls a client's card shows.
 
 /** @import {Display} from '../../../../viewer/page/display.js' */
 /** @import {RunEvent} from '../../../../viewer/page/run/events.js' */
 import { Citations } from '../../../../viewer/page/run/citations.js';
 import { cardText, endOf } from '../../../../viewer/tests/support/cards.js';
 import { displayWith } from '../../../../viewer/tests/support/displays.js';
-import {
-  assertEqual,
-  assertIncludes,
-  check,
-  finishReport,
-} from '../../../../viewer/tests/support/report.js';
+import { assertIncludes, check, finishReport } from '../../../../viewer/tests/support/report.js';
 import { topic } from '../cards/topic.js';
 
 /**
@@ -38,30 +33,8 @@ check('a client shows the call that has ended last, however many have begun sinc
   assertIncludes(cardText(display, end), 'call 1 | returned "x"');
 });
 
-/**
- * Returns the tag of the overdue call, if the verdict names client 7.
- * @param {...Partial<RunEvent>} ending
- */
-function overdueTagAfter(...ending) {
-  const display = displayWith({ topic }, {}, { cited: new Citations({ nodes: [7] }) });
-  return topic.overdueRequest?.(afterFiveCalls(display, ...ending))?.input.content.tag;
-}
-
-check('the oldest open call is overdue, even if an older one has timed out', () => {
-  assertEqual(overdueTagAfter(outcome('Unknown', 1), outcome('Returned', 2)), 3);
-});
-
-check('once all calls have ended, the oldest one without a result is overdue', () => {
-  const timeouts = [5, 2, 3, 4].map((tag) => outcome('Unknown', tag));
-  assertEqual(overdueTagAfter(outcome('Returned', 1), ...timeouts), 2);
-});
-
-check('a call that is lost in a crash is not overdue', () => {
-  assertEqual(overdueTagAfter({ kind: 'crash', node: 7 }), undefined);
-});
-
-check('a client shows the overdue call, however many have begun since', () => {
-  const cited = new Citations({ overdueInput: 0 });
+check('a client shows the call that the explanation names, however many have begun since', () => {
+  const cited = new Citations({ steps: [0] });
   const display = displayWith({ topic }, { 7: 'client' }, { cited });
   assertIncludes(cardText(display, afterFiveCalls(display)), 'call 1 | waiting');
 });

@@ -2,7 +2,7 @@
 
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 import { countOf } from '../../../../viewer/page/text/format.js';
-import { chip, moreChip } from '../../../../viewer/page/topics/rows.js';
+import { chip, moreChip, row } from '../../../../viewer/page/topics/rows.js';
 
 /**
  * @typedef {object} HeldSlot
@@ -41,4 +41,22 @@ export function mapChips(at, { owners }) {
   const shown = owners.slice(0, maxSlotsOfMap);
   const chips = shown.map((owner, slot) => chip(`slot ${slot} → ${at.tag(owner)}`));
   return [...chips, moreChip(owners.length - shown.length)];
+}
+
+/**
+ * Returns the newest map that any server has been given, or undefined.
+ * @param {Moment} at
+ */
+export function newestMap(at) {
+  const maps = at.all('input NewMap').map(({ content }) => content.map);
+  return maps.sort((one, other) => one.epoch - other.epoch).at(-1);
+}
+
+/**
+ * Shows the newest map on the board, once a server has been given one.
+ * @param {Moment} at
+ */
+export function newestMapRows(at) {
+  const map = newestMap(at);
+  return map ? [row(`the newest map, epoch ${map.epoch}`, ...mapChips(at, map))] : [];
 }

@@ -5,7 +5,7 @@
 /** @import {Topic} from '../../../../viewer/page/topics/topic.js' */
 import { quoted } from '../../../../viewer/page/text/format.js';
 import { unlessFieldsDiffer } from '../../../../viewer/page/topics/moment.js';
-import { chip, row, tally } from '../../../../viewer/page/topics/rows.js';
+import { aboutField, chip, row, tally } from '../../../../viewer/page/topics/rows.js';
 import { unique } from '../../../../viewer/page/util/lists.js';
 
 /** @type {Topic} */
@@ -52,7 +52,8 @@ export function voteChip(at, votedFor, look = '') {
  * @param {Moment} at
  */
 export function voteRow(at) {
-  return 'voted_for' in at.view ? row('', voteChip(at, at.view.voted_for)) : null;
+  if (!('voted_for' in at.view)) return null;
+  return aboutField('voted_for', row('', voteChip(at, at.view.voted_for)));
 }
 
 /**

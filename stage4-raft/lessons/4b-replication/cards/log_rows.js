@@ -3,7 +3,6 @@
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 import { listOf } from '../../../../viewer/page/text/format.js';
 import { chip, row, tally } from '../../../../viewer/page/topics/rows.js';
-import { present } from '../../../../viewer/page/util/lists.js';
 
 /** @typedef {{index: number, term: number, command: string}} Entry */
 
@@ -95,9 +94,13 @@ function entryRow(at, entry, obstacle) {
   const servers = at.ofEachNode();
   const holders = servers.filter(({ view }) => hasEntry(view, entry));
 
-  const tags = holders.map(({ id }) => at.tag(id));
+  // We can't tell whether the disk of a server that is down has what its memory had.
+  const tags = holders.filter(({ isDown }) => !isDown).map(({ id }) => at.tag(id));
+  const crashed = holders.filter(({ isDown }) => isDown).map(({ id }) => at.tag(id));
+  const doubt = crashed.length > 0 && chip(`${listOf(crashed)} had it before crashing`, 'vacant');
+
   const status = statusChip(at, entry, holders, obstacle);
-  return row(`${at.boxLabel(entry.command)} is on`, ...tally(tags, servers.length), status);
+  return row(`${at.boxLabel(entry.command)} is on`, ...tally(tags, servers.length), doubt, status);
 }
 
 /**
@@ -138,17 +141,4 @@ function hasLostEntry(server, entry) {
 function hasEntry(view, { index, term, command }) {
   const own = view?.log[index - (view.first ?? 1)];
   return own?.term === term && own.command === command;
-}
-
-/**
- * Returns the proposal and the first commit of each command that a verdict quotes.
- * @param {Moment} failure
- */
-export function historyOfCitedCommands(failure) {
-  const events = failure.cited.values.flatMap((command) =>
-    ['input Propose', 'emit Committed'].map((pattern) =>
-      failure.all(pattern).find(({ content }) => content.command === command),
-    ),
-  );
-  return present(events);
 }

@@ -1,19 +1,11 @@
 // Part 4b: Raft's log replication.
 
-/** @import {RunEvent} from '../../../../viewer/page/run/events.js' */
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
-/** @import {Progress, Topic} from '../../../../viewer/page/topics/topic.js' */
+/** @import {Topic} from '../../../../viewer/page/topics/topic.js' */
 import { abbreviated } from '../../../../viewer/page/drawings/box_labels.js';
-import { listOf, quoted } from '../../../../viewer/page/text/format.js';
-import { bestOf, between } from '../../../../viewer/page/topics/progress.js';
 import { electionRows, raft, voteRow } from '../../4a-election/cards/raft.js';
-import {
-  commandsOf,
-  historyOfCitedCommands,
-  overwrittenProposals,
-  proposalRows,
-  replicationRows,
-} from './log_rows.js';
+import { proposalRows, replicationRows } from './log_rows.js';
+import { task } from './task.js';
 
 /** @type {Topic} */
 export const topic = {
@@ -24,19 +16,8 @@ export const topic = {
     board: (at) => replicationRows(at),
     covers: ['voted_for', 'outputs'],
   },
-  evidence: historyOfCitedCommands,
 
-  sandbox: {
-    steps: [
-      'Isolate the leader, and have it propose a few commands.',
-      'Once the others have elected a new leader, propose a command there, and let it commit.',
-      'Heal the network, and watch the old leader’s log.',
-    ],
-    progress: (at) => bestOf(at.all('note isolate').map((each) => progressAfter(at, each))),
-    lesson:
-      'An isolated leader can append entries, but can’t commit them without a majority. Since no ' +
-      'client was told that they succeeded, the new leader may safely overwrite them.',
-  },
+  sandbox: task,
 
   tour: {
     words: {
@@ -67,33 +48,4 @@ function obstacleInTour({ term }, leader) {
 function entryWordsInTour({ entries }) {
   const commands = entries.map(({ command }) => abbreviated(command));
   return commands.length > 0 ? `store ${commands.join(', ')}` : 'heartbeat';
-}
-
-/**
- * @param {Moment} at
- * @param {RunEvent} isolation
- * @returns {Progress}
- */
-function progressAfter(at, isolation) {
-  const oldLeader = at.of(isolation.node);
-  const proposals = between(oldLeader.own('input Propose'), isolation);
-  const appended = proposals.filter((each) =>
-    commandsOf(at.after(each)).some(({ command }) => command === each.content.command),
-  );
-  if (appended.length === 0) return { doneCount: 0 };
-
-  const allProposals = between(at.all('input Propose'), isolation);
-  const rivals = allProposals.filter(({ node }) => node !== oldLeader.id);
-  const commits = at.all('emit Committed').map(({ content }) => content.command);
-  const winner = rivals.find(({ content }) => commits.includes(content.command));
-  if (!winner) return { doneCount: 1 };
-
-  const overwritten = between(overwrittenProposals(oldLeader), isolation);
-  if (overwritten.length === 0) return { doneCount: 2 };
-
-  const lost = listOf(overwritten.map(({ content }) => quoted(content.command)));
-  const outcome =
-    `The new leader, ${at.tag(winner.node)}, committed ${quoted(winner.content.command)} and ` +
-    `overwrote ${lost} in the log of the old leader, ${at.tag(oldLeader.id)}.`;
-  return { doneCount: 3, outcome };
 }

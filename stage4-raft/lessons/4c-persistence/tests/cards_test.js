@@ -29,12 +29,12 @@ function raftBoardAfter(...ending) {
   return textOf(topic.cards?.board?.(end));
 }
 
-check('a log counts toward a majority even while its server is down', () => {
+check('the board neither shows the log of a server that is down, nor blames the leader', () => {
   const board = raftBoardAfter(
     { kind: 'start', node: 2, state: { log: [entry], commit_index: 0 } },
     { kind: 'crash', node: 2 },
   );
-  assertEqual(board, 'a is on | S1 | S2 | committed');
+  assertEqual(board, 'a is on | S1 | S2 had it before crashing | committed');
 });
 
 check('the board blames a server that commits an entry that a majority never had', () => {

@@ -2,8 +2,8 @@
 
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 /** @import {Request} from '../../../../viewer/page/topics/requests.js' */
-/** @import {Progress, Topic} from '../../../../viewer/page/topics/topic.js' */
-import { countOf, quoted, readable } from '../../../../viewer/page/text/format.js';
+/** @import {Topic} from '../../../../viewer/page/topics/topic.js' */
+import { countOf, readable } from '../../../../viewer/page/text/format.js';
 import {
   alternativeOf,
   keyText,
@@ -12,17 +12,16 @@ import {
 } from '../../../../viewer/page/topics/operations.js';
 import { between } from '../../../../viewer/page/topics/progress.js';
 import {
-  eventsOf,
   recentRequests,
   requestsAt,
   responseChip,
   unsuccessfulChip,
 } from '../../../../viewer/page/topics/requests.js';
-import { chip, row } from '../../../../viewer/page/topics/rows.js';
+import { aboutField, chip, row } from '../../../../viewer/page/topics/rows.js';
 import { raft } from '../../4a-election/cards/raft.js';
+import { task } from './task.js';
 
 const maxShownCalls = 2;
-const maxCallsInEvidence = 3;
 const maxAskedServers = 5;
 const maxValueLength = 20;
 
@@ -45,20 +44,8 @@ export const topic = {
     node: (at) => (isServer(at) ? serverRows(at) : callRows(at, titleWithOperation)),
     covers: ['values', 'log', 'applied', 'outputs'],
   },
-  evidence: (failure) =>
-    recentRequests(failure, callsOnCurrentKey(failure), maxCallsInEvidence).flatMap(eventsOf),
 
-  sandbox: {
-    steps: [
-      'Have the client append to x, and drop the leader’s reply.',
-      'Wait until the client has retried, and its call has returned.',
-      'Do it again, but crash the leader before the retry arrives.',
-    ],
-    progress,
-    lesson:
-      'Every server records each client’s calls as it applies the log. A retry is therefore ' +
-      'recognized even after the leader has crashed, and simply gets the old result.',
-  },
+  sandbox: task,
 
   tour: {
     tiers: { upper: [2, 70, 4], lower: [21, 9, 37] },
@@ -97,12 +84,6 @@ function keyOf({ input }) {
 function currentKey(at) {
   const [latest] = recentRequests(at, allCalls(at), 1);
   return latest ? keyOf(latest) : 'x';
-}
-
-/** @param {Moment} at */
-function callsOnCurrentKey(at) {
-  const key = currentKey(at);
-  return allCalls(at).filter((call) => keyOf(call) === key);
 }
 
 /** @param {Request} call */
@@ -150,19 +131,24 @@ function outcomeChip(at, call) {
  * @param {string} key
  */
 function valueRow(at, key) {
-  const value = readable(at.view.values[key] ?? '');
+  const { values } = at.view;
+  const isSet = Object.hasOwn(values, key);
+  const value = isSet ? readable(values[key]) : '';
   const end = value.length > maxValueLength ? `…${value.slice(-maxValueLength)}` : value;
-  return row(`${keyText(key)} =`, value ? chip(`"${end}"`, 'good') : chip('unset', 'vacant'));
+
+  const shown = isSet ? chip(`"${end}"`, 'good') : chip('unset', 'vacant');
+  return aboutField('values', row(`${keyText(key)} =`, shown));
 }
 
 /** @param {Moment} at */
 function serverRows(at) {
   const { log, applied } = at.view;
+  const entries = countOf(log.last_index, 'entry', 'entries');
   const uncommittedCount = log.last_index - log.commit_index;
 
   return [
     valueRow(at, currentKey(at)),
-    row('applied', chip(`${applied} of ${countOf(log.last_index, 'entry', 'entries')}`)),
+    aboutField('applied', row('applied', chip(`${applied} of ${entries}`))),
     uncommittedCount > 0 && row('', chip(`${uncommittedCount} not committed`, 'busy')),
     log.is_recovering && row('', chip('recovering', 'busy')),
   ];
@@ -183,48 +169,4 @@ function serverRowsInTour(at) {
     awaitsCommit && row('', chip(`logged entry ${log.last_index}`, 'busy')),
     repeated && row('', chip(`#${repeated.content.id.sequence} is a repeat`, 'busy')),
   ];
-}
-
-/**
- * @param {Moment} at
- * @returns {Progress}
- */
-function progress(at) {
-  const retried = allCalls(at).flatMap((call) => {
-    const loss = lostReplyOf(at, call);
-    return loss ? [{ ...call, loss }] : [];
-  });
-  if (retried.length === 0) return { doneCount: 0 };
-
-  const returned = retried.filter(({ end }) => end?.name === 'Done');
-  if (returned.length === 0) return { doneCount: 1 };
-
-  const failover = returned.find(
-    ({ loss, end }) => between(at.of(loss.node).own('crash'), loss, end).length > 0,
-  );
-  if (!failover?.end) return { doneCount: 2 };
-
-  const appended = quoted(failover.input.content.operation.Append.value);
-  const responder = at.after(failover.end).of(failover.end.cause?.peer ?? 0);
-  const outcome =
-    `The reply for appending ${appended} was lost and ${at.tag(failover.loss.node)} crashed, so ` +
-    `${at.tag(responder.id)} answered the retry. x is ${quoted(responder.view.values.x)}: each ` +
-    'append took effect once.';
-  return { doneCount: 3, outcome };
-}
-
-/**
- * Returns the loss of a message to the client from a server that had already applied the call.
- * @param {Moment} at
- * @param {Request} call
- */
-function lostReplyOf(at, { input, end }) {
-  const { value } = input.content.operation.Append;
-  const losses = between(at.all('lose'), input, end).filter(({ peer }) => peer === input.node);
-
-  // The appended values end with spaces, so a leading one keeps "1 " from matching "11 ".
-  return losses.find((loss) => {
-    const applied = at.after(loss).view.values.x ?? '';
-    return ` ${applied}`.includes(` ${value}`);
-  });
 }

@@ -11,7 +11,8 @@ import { attemptsOf, tasksOfJob } from './attempts.js';
 const maxTiles = 13;
 
 /**
- * Returns the tiles of the job. If there are too many, it prefers those of eventful tasks.
+ * Returns the tiles of the job. If there are too many, it prefers those of the tasks that a verdict
+ * names, and then those of eventful ones.
  * @param {Moment} at
  */
 export function tileRow(at) {
@@ -22,9 +23,22 @@ export function tileRow(at) {
     return tileOf(task, own, statusOf(at, own, job));
   });
 
-  const shown = latest(tiles, maxTiles, ({ isEventful }) => isEventful);
+  const cited = tiles.filter(({ task }) => isCited(at, task));
+  const eventful = latest(tiles, maxTiles, ({ isEventful }) => isEventful);
+  const candidates = tiles.filter((tile) => cited.includes(tile) || eventful.includes(tile));
+
+  const shown = latest(candidates, maxTiles, (tile) => cited.includes(tile));
   const chips = shown.map(({ text, tone }) => chip(text, `tile ${tone}`));
   return row('', ...chips, moreChip(tiles.length - shown.length, 'tile vacant'));
+}
+
+/**
+ * @param {Moment} at
+ * @param {string} task such as "map 3"
+ */
+function isCited(at, task) {
+  const [phase, number] = task.split(' ');
+  return at.cited.quotes({ phase, number: Number(number) });
 }
 
 /**
@@ -80,7 +94,7 @@ function tileOf(task, attempts, { text, tone }) {
   ]);
 
   const isEventful = attempts.length > 1 || tone === 'bad' || tone === 'busy';
-  return { text: lines.join('\n'), tone, isEventful };
+  return { task, text: lines.join('\n'), tone, isEventful };
 }
 
 /**

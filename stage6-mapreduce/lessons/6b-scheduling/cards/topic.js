@@ -3,12 +3,14 @@
 /** @import {Names} from '../../../../viewer/page/text/names.js' */
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 /** @import {Tone} from '../../../../viewer/page/topics/rows.js' */
-/** @import {Progress, Topic} from '../../../../viewer/page/topics/topic.js' */
+/** @import {Topic} from '../../../../viewer/page/topics/topic.js' */
 /** @import {Attempt} from './attempts.js' */
-import { countOf, listOf } from '../../../../viewer/page/text/format.js';
+import { countOf } from '../../../../viewer/page/text/format.js';
+import { responseChip } from '../../../../viewer/page/topics/requests.js';
 import { chip, listRow, row } from '../../../../viewer/page/topics/rows.js';
-import { present, unique } from '../../../../viewer/page/util/lists.js';
+import { unique } from '../../../../viewer/page/util/lists.js';
 import { attemptsOf, taskName, tasksOfJob } from './attempts.js';
+import { task } from './task.js';
 import { tileRow } from './task_tiles.js';
 import { boardRowsInTour } from './tour_cards.js';
 
@@ -16,7 +18,6 @@ import { boardRowsInTour } from './tour_cards.js';
 const maxNodesWithWideCoordinator = 5;
 
 const maxTaskChips = 8;
-const maxSetbacksInEvidence = 4;
 
 /** @type {Topic} */
 export const topic = {
@@ -35,22 +36,12 @@ export const topic = {
   nounOf: (end) => (end.own('input StartJob').length > 0 ? 'coordinator' : 'worker'),
   cards: {
     node: (at) => (at.noun === 'coordinator' ? coordinatorRows(at) : workerRows(at)),
+    disk: crashRows,
     board: (at) => (hasRoomForTiles(at) ? [] : [tileRow(at)]),
     covers: ['outputs'],
   },
-  evidence,
 
-  sandbox: {
-    steps: [
-      'Start the job. Leave one worker waiting, and finish other tasks until its task gets a backup.',
-      'Crash a worker that has finished a map task, and wait until that task runs again.',
-      'Finish the remaining tasks.',
-    ],
-    progress,
-    lesson:
-      'A map task’s output is on its worker, so a crash undoes finished work. Tasks are ' +
-      'deterministic, which lets the coordinator run one again, or twice at once, and count it once.',
-  },
+  sandbox: task,
 
   tour: {
     cards: { node: (at) => (at.noun === 'coordinator' ? boardRowsInTour(at) : workerRows(at)) },
@@ -89,20 +80,31 @@ function jobRow(at) {
   const end = at.own('emit JobDone', 'emit JobFailed').at(-1);
   if (!end) return row('the job', chip('is running', 'busy'));
   if (end.name === 'JobDone') {
-    return row('the job', chip(`is done: ${end.content.records} records`, 'good'));
+    return row(
+      'the job',
+      responseChip(at, end, `is reported done: ${end.content.records} records`),
+    );
   }
-  return row('the job', chip(`has failed because of ${taskName(end.content)}`, 'bad'));
+  return row('the job', chip(`is reported failed because of ${taskName(end.content)}`, 'bad'));
+}
+
+/**
+ * Shows the tasks that a worker that is down was running, or whose outputs it held.
+ * @param {Moment} at
+ */
+function crashRows(at) {
+  const crash = at.isDown && at.noun === 'worker' ? at.own('crash').at(-1) : undefined;
+  if (!crash) return null;
+
+  const lost = attemptsOf(at).filter(({ end }) => end?.index === crash.index);
+  return [listRow('lost in the crash', taskChips(lost, 'bad'), 'no task')];
 }
 
 /** @param {Moment} at */
 function workerRows(at) {
-  const own = attemptsOf(at).filter(({ worker }) => worker === at.id);
-  const lastCrash = at.isDown ? at.own('crash').at(-1) : undefined;
-  if (lastCrash) {
-    const lost = own.filter(({ end }) => end?.index === lastCrash.index);
-    return [listRow('held or ran', taskChips(lost, 'bad'), 'no task')];
-  }
+  if (at.isDown) return [];
 
+  const own = attemptsOf(at).filter(({ worker }) => worker === at.id);
   const running = own.filter(({ state }) => state === 'running');
   const done = own.filter(({ state }) => state === 'done');
   const isReleased = at.own('crash', 'emit Released').at(-1)?.name === 'Released';
@@ -119,54 +121,8 @@ function workerRows(at) {
  * @param {Tone} tone
  */
 function taskChips(attempts, tone) {
-  if (attempts.length > maxTaskChips) return [chip(countOf(attempts.length, 'task'), tone)];
-  return attempts.map(({ task }) => chip(task, tone));
-}
-
-/**
- * Returns the starts and ends of the latest attempts that have gone wrong.
- * @param {Moment} failure
- */
-function evidence(failure) {
-  const setbacks = attemptsOf(failure).filter(({ state }) =>
-    ['failed', 'unreachable', 'lost'].includes(state),
-  );
-  return present(setbacks.slice(-maxSetbacksInEvidence).flatMap(({ start, end }) => [start, end]));
-}
-
-/**
- * @param {Moment} at
- * @returns {Progress}
- */
-function progress(at) {
-  const attempts = attemptsOf(at);
-  /** @param {Attempt} attempt */
-  const othersBefore = (attempt) => {
-    // We need the states that the earlier attempts had when this one started.
-    const earlier = attemptsOf(at.after(attempt.start)).slice(0, -1);
-    return earlier.filter(({ task }) => task === attempt.task);
-  };
-
-  const repeats = attempts.filter(
-    (each, position) => attempts.findIndex(({ task }) => task === each.task) < position,
-  );
-  const backup = repeats.find((attempt) =>
-    othersBefore(attempt).some(({ state }) => state === 'running'),
-  );
-  if (!backup) return { doneCount: 0 };
-
-  const reruns = repeats.filter((attempt) =>
-    othersBefore(attempt).every(({ state }) => state === 'lost'),
-  );
-  if (reruns.length === 0) return { doneCount: 1 };
-
-  const end = at.all('emit JobDone').at(0);
-  if (!end) return { doneCount: 2 };
-
-  const repeated = listOf(unique(reruns.map(({ task }) => task)));
-  const outcome =
-    `${at.tag(backup.worker)} ran a backup of ${backup.task}, and ${repeated} ran again after a ` +
-    `crash. The job still reports ${end.content.records} records, counting each of its ` +
-    `${tasksOfJob(at).length} tasks once.`;
-  return { doneCount: 3, outcome };
+  // A worker may have made several attempts at one task.
+  const tasks = unique(attempts.map(({ task }) => task));
+  if (tasks.length > maxTaskChips) return [chip(countOf(tasks.length, 'task'), tone)];
+  return tasks.map((task) => chip(task, tone));
 }

@@ -1,9 +1,15 @@
-// Tests what the coordinator's card says about lost map outputs.
+// Tests what the coordinator's card says about lost map outputs, and what a verdict adds to it.
 
 /** @import {RunEvent} from '../../../../viewer/page/run/events.js' */
+import { Citations } from '../../../../viewer/page/run/citations.js';
 import { cardText, endOf } from '../../../../viewer/tests/support/cards.js';
 import { displayWith } from '../../../../viewer/tests/support/displays.js';
-import { assertIncludes, check, finishReport } from '../../../../viewer/tests/support/report.js';
+import {
+  assertEqual,
+  assertIncludes,
+  check,
+  finishReport,
+} from '../../../../viewer/tests/support/report.js';
 import { topic } from '../cards/topic.js';
 
 /** @type {Record<string, Partial<RunEvent>>} the events of a job with one task in each phase */
@@ -56,6 +62,20 @@ check('a lost map output stops mattering once the job is complete', () => {
 check('a lost map output still matters if the end of the job is announced too early', () => {
   const card = coordinatorAfter(job.reduceStarts, job.mapperCrashes, job.isAnnounced);
   assertIncludes(card, 'map 0 lost on W2');
+});
+
+check('a worker lists a task once, however many attempts it has made at it', () => {
+  const display = displayWith({ topic }, { 1: 'coordinator', 2: 'worker' });
+  const events = [job.start, job.mapStarts, job.mapEnds, job.mapStarts, job.mapEnds];
+  const card = cardText(display, endOf(display, [2, 1], events));
+  assertEqual(card, 'runs | nothing | outputs | map 0');
+});
+
+check('the task that a verdict names has a tile, however many tasks there are', () => {
+  const cited = new Citations({ values: ['{"phase":"map","number":7}'] });
+  const display = displayWith({ topic }, { 1: 'coordinator' }, { cited });
+  const start = { ...job.start, content: { splits: Array(200).fill([2]), reduce_tasks: 1 } };
+  assertIncludes(cardText(display, endOf(display, [1], [start])), 'map 7 waiting');
 });
 
 finishReport();

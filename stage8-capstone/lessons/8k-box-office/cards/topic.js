@@ -1,6 +1,5 @@
 // Part 8k: the box office, whose gateways and servers sell seats that a replicated store records.
 
-/** @import {RunEvent} from '../../../../viewer/page/run/events.js' */
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 /** @import {Request} from '../../../../viewer/page/topics/requests.js' */
 /** @import {Rows} from '../../../../viewer/page/topics/rows.js' */
@@ -8,13 +7,12 @@
 import { countOf, quoted } from '../../../../viewer/page/text/format.js';
 import { alternativeOf, resultWords } from '../../../../viewer/page/topics/operations.js';
 import {
-  eventsOf,
   requestsAt,
   responseChip,
   sortedByActivity,
   unsuccessfulChip,
 } from '../../../../viewer/page/topics/requests.js';
-import { chip, listRow, row } from '../../../../viewer/page/topics/rows.js';
+import { aboutField, chip, moreChip, row } from '../../../../viewer/page/topics/rows.js';
 import { boxOfficeTour } from './tour_cards.js';
 
 const maxShownRequests = 3;
@@ -50,7 +48,6 @@ export const topic = {
       'outputs',
     ],
   },
-  evidence,
 
   tour: boxOfficeTour,
 };
@@ -136,28 +133,22 @@ function currentCharges(at) {
 /** @param {Moment} at */
 function serverRows(at) {
   const charges = currentCharges(at).filter(({ node }) => node === at.id);
-  const chips = charges.map(({ content }) => chip(`order ${content.order}`, 'good'));
+  const chips = charges.map(({ content }) => chip(`order ${content.order}`));
   const answer = at.own('input Done').at(-1);
 
   return [
     row(`${countOf(at.own('emit Work').length, 'job')} so far`),
-    chips.length > 0 && row('charged', ...chips),
+    chips.length > 0 && row('asked to charge', ...chips),
     answer && row('the store said', chip(resultWords(answer.content.result))),
   ];
 }
 
 /** @param {Moment} at */
 function replicaRows(at) {
-  const values = Object.entries(at.view.values).slice(-maxShownValues);
-  const chips = values.map(([key, value]) => chip(`${key}\n${quoted(value)}`, 'good'));
-  return [listRow('', chips, 'empty')];
-}
+  const values = Object.entries(at.view.values);
+  if (values.length === 0) return [row('', chip('empty', 'vacant'))];
 
-/**
- * @param {Moment} failure
- * @returns {RunEvent[]}
- */
-function evidence(failure) {
-  const requests = currentRequests(failure).slice(-maxShownRequests);
-  return [...requests.flatMap(eventsOf), ...currentCharges(failure).slice(-maxShownRequests)];
+  const shown = values.slice(-maxShownValues);
+  const chips = shown.map(([key, value]) => chip(`${key}\n${quoted(value)}`, 'good'));
+  return [aboutField('values', row('', ...chips, moreChip(values.length - shown.length)))];
 }
