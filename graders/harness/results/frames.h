@@ -1,12 +1,18 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 
 /// Shortens the frames of a stack trace for reports and hints.
 namespace octet::grading {
 
-/// Removes template arguments and parameters from a function's signature.
-inline std::string without_arguments(const std::string& signature) {
+/// Removes template arguments, ABI tags and parameters from a function's signature.
+inline std::string without_arguments(std::string signature) {
+  constexpr std::string_view tag = "[abi:cxx11]";
+  for (std::size_t at = 0; (at = signature.find(tag, at)) != signature.npos;) {
+    signature.erase(at, tag.size());
+  }
+
   std::string function;
   int depth = 0;
   for (const char c : signature) {

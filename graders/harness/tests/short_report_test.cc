@@ -61,6 +61,13 @@ TEST(ShortReport, ACrashShowsOnlyTheFramesOfTheSolution) {
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "world.cc", text);
 }
 
+TEST(ShortReport, AFrameLosesItsAbiTag) {
+  const std::string text = on_screen(
+      {.messages = {"killed"},
+       .trace = {"octet::Codec::next[abi:cxx11]() at stage7-demo/starter/codec.cc:62"}});
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "  in next at stage7-demo/starter/codec.cc:62\n", text);
+}
+
 TEST(ShortReport, AnAssertionOfTheStandardLibraryKeepsItsCondition) {
   const std::string message =
       "aborted: /usr/include/c++/12/bits/stl_vector.h:1142: const_reference "

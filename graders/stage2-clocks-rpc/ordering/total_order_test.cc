@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/world/quoting.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
-#include "graders/stage2-clocks-rpc/quoting.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 

@@ -8,8 +8,8 @@
 
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/quoting.h"
 #include "graders/harness/world/witnesses.h"
-#include "graders/stage2-clocks-rpc/quoting.h"
 #include "runtime/codec/shown.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"

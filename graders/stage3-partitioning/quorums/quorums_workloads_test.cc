@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "graders/harness/nemesis/drawn_workload.h"
+#include "graders/harness/world/quoting.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
-#include "graders/stage3-partitioning/quoting.h"
 #include "runtime/contains.h"
 #include "runtime/describe.h"
 

@@ -4,8 +4,8 @@
 #include <span>
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/world/quoting.h"
 #include "graders/harness/world/witnesses.h"
-#include "graders/stage3-partitioning/quoting.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"
 

@@ -6,8 +6,8 @@
 
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
+#include "graders/harness/world/quoting.h"
 #include "graders/harness/world/witnesses.h"
-#include "graders/stage3-partitioning/quoting.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
 #include "runtime/describe.h"

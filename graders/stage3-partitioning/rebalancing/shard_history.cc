@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "graders/harness/world/about.h"
+#include "graders/harness/world/quoting.h"
 #include "graders/harness/world/witnesses.h"
-#include "graders/stage3-partitioning/quoting.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 #include "runtime/text/count_of.h"
