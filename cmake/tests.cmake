@@ -111,7 +111,8 @@ function(add_part_tests n id has_nodes)
   find_files(drills ${grader_folder}/${part_folder}/drills.yaml)
   if(drills)
     add_suite(drills.${id} drills ${id} ${labels} PROPERTIES COST 50 RUN_SERIAL ON
-              READS ${reference} ${plain} octet_drill */selftest/drills.cc graders/stage${n}-*/${part_folder}/*)
+              READS ${reference} ${plain} octet_drill */selftest/drills.cc graders/stage${n}-*/${part_folder}/*
+                    viewer/page/* viewer/tests/cards.js stage${n}-*/lessons/${id}-*/cards/*)
   endif()
 
   if(part_main_path)

@@ -81,9 +81,10 @@ class Comparison {
     if (before.starts_with('{')) return after.starts_with('{');
     if (!before.starts_with('[') || !after.starts_with('[')) return false;
 
-    // A short list is often a set, whose positions mean nothing.
+    // A short list of plain values is often a set, whose positions mean nothing.
     constexpr std::size_t max_short = 40;
-    return layer_ == Layer::view || std::max(before.size(), after.size()) > max_short;
+    const std::string_view longer = before.size() > after.size() ? before : after;
+    return layer_ == Layer::view || longer.size() > max_short || longer.starts_with("[{");
   }
 
   /// Keeps an insertion or a removal from making all the later elements look changed.

@@ -38,6 +38,24 @@ std::string describe_timers_of(const Run& run, NodeId node) {
   return fmt::format("{}'s running timers: {}", node_name(node), fmt::join(timers, ", "));
 }
 
+std::string describe_nodes_without_timers(const Run& run, std::optional<NodeId> except) {
+  std::set<NodeId> have_started;
+  std::set<NodeId> have_set_timer;
+  for (Number number = 1; number <= run.size(); ++number) {
+    const trace::Event& event = run.at(number);
+    if (event.kind == Kind::start) have_started.insert(event.node);
+    if (event.kind == Kind::set_timer) have_set_timer.insert(event.node);
+  }
+
+  std::vector<std::string> names;
+  for (const NodeId node : have_set_timer) {
+    const bool is_known = have_started.contains(node) && node != except;
+    if (is_known && run.pending_timers(node).empty() && run.outage_of(node) == 0)
+      names.push_back(node_name(node));
+  }
+  return names.empty() ? "" : fmt::format("no timer is running at {}", fmt::join(names, ", "));
+}
+
 std::string describe_faults_at_end(const Run& run) {
   std::vector<std::string> faults;
   for (const NodeId node : run.trace().nodes) {

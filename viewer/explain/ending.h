@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,6 +10,10 @@
 namespace octet::explain {
 
 std::string describe_timers_of(const Run& run, NodeId node);
+
+/// Names the running nodes, apart from one, that have set a timer at some point and now have none.
+std::string describe_nodes_without_timers(const Run& run, std::optional<NodeId> except);
+
 std::string describe_faults_at_end(const Run& run);
 std::string describe_logs(const Run& run, const std::vector<NodeId>& nodes);
 

@@ -23,13 +23,13 @@ class Sources {
   Sources(const Run& run, Search& search)
       : run_(run), about_(run.trace().violation.mentions), search_(search), end_(run.size() + 1) {}
 
-  void add_witnesses() {
+  void add_witnesses(bool is_stall) {
     const trace::Trace& trace = run_.trace();
     const bool has_faults_as_witnesses = trace.world == "search";
     int distance = 0;
     for (const Number witness : trace.witnesses | std::views::reverse) {
-      const bool is_last = distance == 0;
-      search_.add(distance, {.event = witness, .remark = is_last ? "fails here" : ""});
+      const bool is_wrong = distance == 0 && !is_stall;
+      search_.add(distance, {.event = witness, .remark = is_wrong ? "fails here" : ""});
       distance = has_faults_as_witnesses ? 7 : 1;
     }
   }
@@ -164,7 +164,7 @@ std::vector<Finding> findings_of(const Run& run) {
   const bool has_stalled = is_stall(run.trace());
 
   add_counts(run, search);
-  sources.add_witnesses();
+  sources.add_witnesses(has_stalled);
   if (has_stalled) {
     add_stall(run, search);
     sources.add_fields(2);

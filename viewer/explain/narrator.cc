@@ -12,6 +12,7 @@
 #include "runtime/parse.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/text.h"
+#include "viewer/explain/effects.h"
 #include "viewer/explain/links.h"
 
 namespace octet::explain {
@@ -152,7 +153,12 @@ std::string Narrator::describe_details(const Finding& finding, Rows rows) const 
   const auto is_time = [](const Phrase& change) { return change.priority == Priority::time; };
   const bool has_changed = !std::ranges::all_of(phrases, is_time);
   const bool is_same = phrases.empty();
-  if (!has_changed && rows.details < on_page.details) phrases.clear();
+  if (has_changed) {  // one change outranks the effects
+    Priority& best = std::ranges::min_element(phrases, {}, &Phrase::priority)->priority;
+    best = std::min(best, Priority::seen_by_check);
+  } else if (rows.details < on_page.details) {
+    phrases.clear();
+  }
 
   const std::vector<Phrase> effects = effects_of(finding, rows);
   phrases.insert(phrases.end(), effects.begin(), effects.end());
@@ -226,51 +232,16 @@ std::set<std::string> Narrator::routine_before(Number step) const {
   return routine;
 }
 
-/// Returns phrases such as "writes Vote", "sends Reply to 4, 9 (lost)" and "outputs Elected".
 std::vector<Phrase> Narrator::effects_of(const Finding& finding, Rows rows) const {
-  static const std::map<Kind, std::string> verbs = {{Kind::send, "sends "},
-                                                    {Kind::persist, "writes "},
-                                                    {Kind::emit, "outputs "},
-                                                    {Kind::set_timer, "sets "},
-                                                    {Kind::cancel_timer, "cancels "}};
+  constexpr std::size_t max_rows = 4;
   const bool has_room = rows.details >= on_page.details;
-  const bool shows_timers = has_room || run_.trace().kind == FailureKind::progress;
-
-  Number asked_for = finding.effect;
-  if (asked_for > 0 && run_.at(asked_for).kind == Kind::result)
-    asked_for = run_.at(asked_for).cause;
-
-  std::vector<Phrase> phrases;
-  const trace::Event* last = nullptr;
-  for (const Number number : run_.effects_of(finding.event)) {
-    const trace::Event& effect = run_.at(number);
-    const bool is_timer = effect.kind == Kind::set_timer || effect.kind == Kind::cancel_timer;
-    if (!verbs.contains(effect.kind) || (is_timer && !shows_timers && number != asked_for))
-      continue;
-
-    // A message's contents appear in the step that gets it.
-    const bool has_fields = effect.kind == Kind::send
-                                ? number == asked_for && run_.deliveries_of(number).empty()
-                                : number == asked_for || (has_room && !is_timer);
-    if (has_fields || last == nullptr || last->kind != effect.kind || last->name != effect.name) {
-      phrases.push_back(
-          {is_timer ? Priority::routine : Priority::action,
-           verbs.at(effect.kind) + effect.name + (effect.kind == Kind::send ? " to " : ""),
-           /*is_action=*/true});
-    } else if (effect.kind == Kind::send) {
-      phrases.back().text += ", ";
-    }
-
-    std::string& text = phrases.back().text;
-    if (effect.kind == Kind::send) text += codec::id_text(effect.peer);
-    if (run_.is_lost(number)) text += " (lost)";
-    if (has_fields)
-      text = with_fields(text, effect, std::min<std::size_t>(rows.details, 4) * row_width * 2 / 3);
-    if (number == asked_for && effect.kind != Kind::emit)
-      phrases.back().priority = Priority::seen_by_check;
-    last = has_fields ? nullptr : &effect;
-  }
-  return phrases;
+  const auto describe_contents = [&](const std::string& action, const trace::Event& effect) {
+    return with_fields(action, effect, std::min(rows.details, max_rows) * row_width * 2 / 3);
+  };
+  return effect_phrases(run_, finding,
+                        {.has_room = has_room,
+                         .shows_timers = has_room || run_.trace().kind == FailureKind::progress,
+                         .with_contents = describe_contents});
 }
 
 std::vector<Phrase> Narrator::state_of(NodeId node, Number event, std::vector<std::string> paths,

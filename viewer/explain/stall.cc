@@ -80,6 +80,7 @@ class Stall {
 
   void add_ending() {
     search_.add_fact(3, describe_faults_at_end(run_));
+    search_.add_fact(awaited_ ? 4 : 1, describe_nodes_without_timers(run_, awaited_));
     if (!awaited_) return;
     add_state_of(*awaited_, 2);
     search_.add_fact(3, describe_timers_of(run_, *awaited_));
@@ -156,11 +157,14 @@ class Stall {
     return count >= min_count ? count : 0;
   }
 
-  /// Prefers a step with a quoted value. The end of the run may have cut the last round short.
+  /// Prefers a recent step with a quoted value. The end of the run may have cut the last round
+  /// short.
   Number example_of(const Numbers& steps) const {
-    const auto quoting = std::find_if(steps.rbegin(), steps.rend(),
+    const std::ptrdiff_t count = repetitions_in(steps);
+    const auto oldest = count > 0 ? steps.rbegin() + count / 4 : steps.rend();
+    const auto quoting = std::find_if(steps.rbegin(), oldest,
                                       [&](Number step) { return has_quoted_value(run_.at(step)); });
-    if (quoting != steps.rend() && quoting != steps.rbegin()) return *quoting;
+    if (quoting != oldest && quoting != steps.rbegin()) return *quoting;
 
     const Numbers& effects = run_.effects_of(steps.back());
     const bool is_cut_short = std::ranges::any_of(effects, [&](Number effect) {
