@@ -55,7 +55,7 @@ std::string describe_type(const Tally& type, const Mentions::Traffic& counted) {
   for (const auto& [node, count] : type.by_node) {
     ends.push_back(codec::id_text(node) + (count > 1 ? fmt::format(" ({}x)", count) : ""));
   }
-  return fmt::format("{} {} {}", type.name, direction, fmt::join(ends, ", "));
+  return fmt::format("{} {} {} {}", type.count, type.name, direction, fmt::join(ends, ", "));
 }
 
 void add_traffic(const Run& run, const Mentions::Traffic& counted, int distance, Search& search) {
@@ -66,9 +66,11 @@ void add_traffic(const Run& run, const Mentions::Traffic& counted, int distance,
       counted.from ? "sends" : "send", counted.to ? " node " + codec::id_text(*counted.to) : "");
   if (types.empty()) text += " nothing";
 
+  // After a missed deadline, the latest round already is an example.
+  const int to_example = run.trace().is_timeout ? 8 : 2;
   for (std::size_t row = 0; row < std::min(types.size(), max_rows); ++row) {
     text += (row == 0 ? " " : "\n  and ") + describe_type(types[row], counted);
-    search.add(distance + 2 + 3 * static_cast<int>(row),
+    search.add(distance + to_example + 3 * static_cast<int>(row),
                {.event = types[row].last, .remark = "its last " + types[row].name});
   }
   if (types.size() > max_rows) text += ", and " + count_of(types.size() - max_rows, "other type");

@@ -92,7 +92,8 @@ class Sources {
     search_.add_fact(is_stall ? 3 : 5, describe_logs(run_, nodes));
     if (is_stall) return;
 
-    int distance = 8;
+    // A minimal run shows how a state has come about, whereas a long one can only show the result.
+    int distance = run_.is_minimal() ? 8 : 4;
     for (const NodeId node : nodes) {
       // A step that fails without returning already shows the state before it.
       const Number witness = last_witness();

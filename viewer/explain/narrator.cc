@@ -39,6 +39,17 @@ std::size_t limit_for(Narrator::Rows rows) {
   return rows.details * row_width / 3;
 }
 
+/// Words a step without any recorded effect or change. Effects can still be waiting for the disk,
+/// so their absence means something only at a start.
+std::string describe_inaction(const Run& run, Number step) {
+  const bool is_cut_short = step < run.size() && run.at(step + 1).kind == Kind::crash;
+  if (run.at(step).kind == Kind::start && run.effects_of(step).empty() && !is_cut_short)
+    return "sends nothing and sets no timer";
+
+  const bool sees_all = !run.members().after(run.at(step).node, step - 1).empty();
+  return sees_all ? "changes nothing" : "";
+}
+
 std::string prints_of(const trace::Event& step, std::size_t max_lines) {
   const std::vector<std::string> lines = lines_printed_in(step);
   const std::size_t count = std::min(lines.size(), max_lines);
@@ -164,23 +175,15 @@ std::string Narrator::describe_details(const Finding& finding, Rows rows) const 
   phrases.insert(phrases.end(), effects.begin(), effects.end());
   if (has_changed) return fit(phrases, room);
 
-  // Effects can still be waiting for the disk, so their absence means something only at a start.
   const bool has_returned = !event.state.empty();
-  if (event.kind == Kind::start) {
-    const bool is_idle = has_returned && run_.effects_of(step).empty() &&
-                         (step == run_.size() || run_.at(step + 1).kind != Kind::crash);
-    return is_idle ? "sends nothing and sets no timer" : fit(phrases, room);
-  }
-
-  const bool is_known = has_returned && !run_.members().after(event.node, step - 1).empty();
-  const std::string done = phrases.empty() && is_known && is_same
-                               ? "changes nothing"
-                               : fit(phrases, std::max(room / 2, row_width * 2 / 3));
+  std::string done = fit(phrases, std::max(room / 2, row_width * 2 / 3));
+  if (done.empty() && is_same && has_returned) done = describe_inaction(run_, step);
 
   std::vector<std::string> entries = run_.entries_with_keys(event.node, step - 1, keys_);
   if (entries.empty()) entries = run_.entries_addressed_by(step);
   rows.details = std::max(rows.details, ample.details);
-  const std::vector<Phrase> state = state_of(event.node, step - 1, entries, rows);
+  const std::vector<Phrase> state =
+      state_of(event.node, has_returned ? step : step - 1, entries, rows);
   if (state.empty()) return done;
 
   const std::string lead =

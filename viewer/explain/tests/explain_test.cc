@@ -123,7 +123,7 @@ TEST(Explain, ACountShowsWhatWasCounted) {
   script.heartbeats(3);
   script.trace.violation.mentions.traffic = {{.from = 1, .since = script.trace.end}};
   script.heartbeats(4);
-  EXPECT_PRED_FORMAT2(IsSubstring, "node 1 sends Beat to 2 (4x)", script.text());
+  EXPECT_PRED_FORMAT2(IsSubstring, "node 1 sends 4 Beat to 2 (4x)", script.text());
 }
 
 TEST(Explain, ASizeNamesTheLargestMember) {
