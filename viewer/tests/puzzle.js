@@ -189,6 +189,18 @@ if (page.correctGame) {
     visit(addressOfBuggy);
     assertWon();
   });
+
+  check('the address of the correct protocol keeps the winning moves', () => {
+    page.compare();
+    const addressOfCorrect = location.hash;
+    const comparison = remark.textContent;
+
+    visit('#moves/');
+    visit(addressOfCorrect);
+    assertEqual(remark.textContent, comparison);
+    page.backToPuzzle();
+    assertWon();
+  });
 }
 
 // The remaining checks make many moves, and none depends on the layout.

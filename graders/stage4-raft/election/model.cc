@@ -12,9 +12,8 @@ model_checker::Model electing_servers(std::size_t size) {
 
 const grading::NamedModel five_electors(
     "4a", "five",
-    "Isolate the leader until the others have replaced it, and then heal the network. For a split "
-    "vote, stop the clock and fire several election timers. Can you make one vote count twice by "
-    "duplicating it?",
+    "Five servers elect a leader. How does a leader that was cut off find out that it has been "
+    "replaced? Afterward, stop the clock and try to make one vote count twice by duplicating it.",
     [] { return electing_servers(5); });
 
 const grading::NamedModel three_electors(

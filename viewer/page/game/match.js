@@ -3,7 +3,7 @@
 /** @import {Display} from '../display.js' */
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {Fault} from '../scene/card_content.js' */
-/** @import {Game, Turn} from './game.js' */
+/** @import {Game, Packet, Turn} from './game.js' */
 import { EventLog } from '../run/event_log.js';
 import { noNode } from '../run/events.js';
 import { Moment } from '../topics/moment.js';
@@ -14,6 +14,8 @@ export class Match {
   turns = [];
   /** @type {{turn: Turn, firstEvent: number}[]} what the log reflects, including the prelude */
   #logged = [];
+  /** @type {WeakMap<Packet, number>} the `id` that the events of each packet share */
+  #messageIds = new WeakMap();
 
   /** @param {Game} game */
   constructor(game) {
@@ -112,12 +114,33 @@ export class Match {
     const firstEvent = this.log.events.length;
     this.#logged.push({ turn, firstEvent });
 
-    for (const event of eventsOfTurn(this.game, turn)) {
+    const events = eventsOfTurn(this.game, turn);
+    this.#identifyMessages(turn, events, firstEvent);
+
+    for (const event of events) {
       event.index = this.log.events.length;
 
       // Topics look for the start of a write, which in a game is also its end.
       if (event.kind === 'durable') event.kind = 'persist';
       this.log.append(event);
+    }
+  }
+
+  /**
+   * Gives all events of a message the same `id`, as a trace does. We use the number of its send.
+   * @param {Turn} turn
+   * @param {RunEvent[]} events one for each of the turn's entries
+   * @param {number} firstEvent
+   */
+  #identifyMessages({ move, entries, sent }, events, firstEvent) {
+    const [cause] = events;
+    if (move.packet) cause.id = this.#messageIds.get(move.packet) ?? 0;
+
+    const sends = [...entries.keys()].filter((position) => entries[position].message !== undefined);
+    for (const position of sends) events[position].id = firstEvent + position + 1;
+
+    for (const [count, packet] of sent.entries()) {
+      this.#messageIds.set(packet, packet.copyOf ? cause.id : events[sends[count]].id);
     }
   }
 }

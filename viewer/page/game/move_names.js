@@ -13,6 +13,8 @@
 
 const grammar = /^(?<time>\d+:)?(?<base>[^@~!]*)(?<variation>.*?)(?<crash>!\d+)?$/s;
 
+const winningMovesMarker = '&won';
+
 /**
  * Splits a name into its parts, whose concatenation is the name again.
  * @param {string} name
@@ -51,8 +53,19 @@ function globToRegex(glob) {
 export function movesInAddress() {
   if (!location.hash) return null;
 
-  const [, ...names] = decodeURIComponent(location.hash).split('/');
-  return names.filter(Boolean);
+  const [names] = listsInAddress();
+  return names;
+}
+
+/** Returns the moves that have won a puzzle, if the address is that of its correct protocol. */
+export function winningMovesInAddress() {
+  const [, names = []] = listsInAddress();
+  return names;
+}
+
+function listsInAddress() {
+  const lists = decodeURIComponent(location.hash).split(winningMovesMarker);
+  return lists.map((list) => list.split('/').slice(1).filter(Boolean));
 }
 
 /** Whether the moves in the page's address are meant for a puzzle's correct protocol. */
@@ -61,18 +74,18 @@ export function isCorrectProtocolInAddress() {
 }
 
 /**
- * Returns "#moves/NAME/NAME", or "#correct/NAME/NAME" for a puzzle's correct protocol.
+ * Returns "#moves/NAME/NAME", or "#correct/NAME/NAME&won/NAME/NAME" for a puzzle's correct protocol.
  * @param {string[]} names
- * @param {{isCorrectProtocol?: boolean}} options
+ * @param {{winningMoves?: string[]}} options these select the correct protocol
  */
-export function fragmentWithMoves(names, { isCorrectProtocol = false } = {}) {
-  const prefix = isCorrectProtocol ? '#correct' : '#moves';
-  return `${prefix}/${names.join('/')}`;
+export function fragmentWithMoves(names, { winningMoves } = {}) {
+  if (!winningMoves) return `#moves/${names.join('/')}`;
+  return `#correct/${names.join('/')}${winningMovesMarker}/${winningMoves.join('/')}`;
 }
 
 /**
  * @param {string[]} names
- * @param {{isCorrectProtocol?: boolean}} options
+ * @param {{winningMoves?: string[]}} options
  */
 export function storeMovesInAddress(names, options = {}) {
   history.replaceState(null, '', fragmentWithMoves(names, options));

@@ -1,7 +1,6 @@
-// Helps a topic to tell how far the player has come with a sandbox's task.
+// Helps cards and tasks to tell what has happened during some stretch of a run.
 
 /** @import {RunEvent} from '../run/events.js' */
-/** @import {Progress} from './topic.js' */
 
 /**
  * Keeps the events that have happened after `begin` and, if there is an `end`, before that.
@@ -11,17 +10,4 @@
  */
 export function between(events, begin, end) {
   return events.filter(({ index }) => index > begin.index && index < (end?.index ?? Infinity));
-}
-
-/**
- * Returns the progress of the attempt that has come furthest, preferring earlier ones.
- * @param {Progress[]} attempts
- */
-export function bestOf(attempts) {
-  /** @type {Progress} */
-  let best = { doneCount: 0 };
-  for (const attempt of attempts) {
-    if (attempt.doneCount > best.doneCount) best = attempt;
-  }
-  return best;
 }

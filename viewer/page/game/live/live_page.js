@@ -48,6 +48,11 @@ export async function startLiveGame(part, transport) {
   const page = new LivePage(session, first, part);
   addEventListener('hashchange', () => page.go(movesInAddress() ?? []));
 
+  // The address lacks the moves that a running game has made by itself, which Back should restore.
+  addEventListener('click', ({ target }) => {
+    if (target instanceof HTMLAnchorElement) storeMovesInAddress(page.match.names);
+  });
+
   const { opening } = first.game.table;
   const moves = movesInAddress() ?? (opening.length > 0 ? opening : null);
   if (moves) {
@@ -62,11 +67,13 @@ export class LivePage {
   isRunning = false;
   /** While this is set, the clock of a running game stands still. */
   isOutOfSight = false;
+  /** Whether the game has no moves but those that it has made by itself. */
+  isUntouched = true;
   /** The moves that the player wants. They are ahead of the match while a request is pending. */
   #wantedMoves = /** @type {string[]} */ ([]);
   #isPlanning = false;
   #isOver = false;
-  #tasks = new TaskList();
+  #tasks = new TaskList(() => this.startAgain());
 
   /**
    * @param {Session} session
@@ -105,6 +112,11 @@ export class LivePage {
   /** Whether the page is showing a violation. */
   get isOver() {
     return this.#isOver;
+  }
+
+  /** Whether the page is showing a violation, or damage that no invariant reports. */
+  get showsHarm() {
+    return this.#isOver || this.#tasks.harm !== undefined;
   }
 
   /**
@@ -259,6 +271,7 @@ export class LivePage {
   /** @param {string[]} names */
   #setWantedMoves(names) {
     this.#wantedMoves = names;
+    this.isUntouched = names.length === 0;
     storeMovesInAddress(names);
   }
 
@@ -343,15 +356,15 @@ export class LivePage {
     this.view.stage.now = Math.max(now, snapshot.end);
 
     this.#setRunning(false);
-    this.#showTask();
     const { transport } = this.session;
     const page = { taskList: this.#tasks.box, transport, play: this.play.bind(this) };
     this.view.show(this.match, commentOn(snapshot, this.view.display, page));
+    this.#showTask();
   }
 
   #showTask() {
-    if (this.traffic.plan.game.table.model !== 'sandbox') return;
-    this.#tasks.show(this.match, this.view.display, { hasFailed: this.#isOver });
+    const game = this.traffic.plan.game.table.model;
+    this.#tasks.show(this.match, this.view.display, { game, hasFailed: this.#isOver });
   }
 
   #showControls() {

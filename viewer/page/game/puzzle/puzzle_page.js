@@ -14,6 +14,7 @@ import {
   movesInAddress,
   parseMoveName,
   storeMovesInAddress,
+  winningMovesInAddress,
 } from '../move_names.js';
 import { describeDivergence } from './divergence.js';
 import { followUntilWon, searchWin, suggestMove, verdictOf } from './solver.js';
@@ -80,6 +81,7 @@ export class PuzzlePage {
   followAddress() {
     const correctGame = isCorrectProtocolInAddress() ? this.correctGame : undefined;
     this.game = correctGame ?? this.buggyGame;
+    this.#winningMoves = winningMovesInAddress();
     this.#show(movesInAddress() ?? []);
   }
 
@@ -88,7 +90,8 @@ export class PuzzlePage {
    * @param {string[]} names
    */
   go(names) {
-    storeMovesInAddress(names, { isCorrectProtocol: this.game === this.correctGame });
+    const winningMoves = this.game === this.correctGame ? this.#winningMoves : undefined;
+    storeMovesInAddress(names, { winningMoves });
     this.#show(names);
   }
 
@@ -109,6 +112,7 @@ export class PuzzlePage {
     });
     this.view.reportImpossibleMove(names);
     this.#markHintedCrash();
+    if (game === this.correctGame) this.#explainDivergence(names);
   }
 
   /** Marks the button of a move that leads to a win. */
@@ -130,17 +134,27 @@ export class PuzzlePage {
     this.#hintedCrash = crash ? { after: [...match.names, base], name: prospect.move } : null;
   }
 
-  /** Replays the winning moves on the correct protocol, and explains where it resists. */
+  /** Replays the winning moves on the correct protocol, where the page explains the difference. */
   compare() {
     if (!this.correctGame) return;
 
-    const buggy = this.match;
-    this.#winningMoves = buggy.names;
+    this.#winningMoves = this.match.names;
     this.game = this.correctGame;
-    this.go(translateMoves(buggy.turns, this.game));
-
-    this.view.say(...describeDivergence({ buggy, correct: this.match }, this.view.display));
+    this.go(translateMoves(this.match.turns, this.game));
     this.view.remark.focus();
+  }
+
+  /**
+   * Compares the two protocols if these moves are the counterparts of the winning ones.
+   * @param {string[]} names
+   */
+  #explainDivergence(names) {
+    const buggy = new Match(this.buggyGame);
+    buggy.setTurns(this.buggyGame.follow(this.buggyGame.start, this.#winningMoves));
+
+    const counterparts = translateMoves(buggy.turns, this.game);
+    if (names.length === 0 || names.join('/') !== counterparts.join('/')) return;
+    this.view.say(...describeDivergence({ buggy, correct: this.match }, this.view.display));
   }
 
   /** Returns to the buggy protocol, at the position in which the player won. */

@@ -15,7 +15,7 @@ import { addressOf } from './address.js';
  * @property {string} challenge how to exploit the missing rule
  * @property {string} [game] the game in which to do so, unless it is the part's first
  * @property {string[]} moves one way to do so
- * @property {boolean} [is_checked] false if no invariant reports the result
+ * @property {boolean} [is_checked] false if the task's harm() reports the result, not an invariant
  */
 
 export class RuleSwitches {

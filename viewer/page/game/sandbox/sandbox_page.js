@@ -8,7 +8,14 @@
 import { element } from '../../util/dom.js';
 import { reportHeightToBook } from '../../viewer/book_frame.js';
 import { startLiveGame } from '../live/live_page.js';
-import { addressOf, choiceInAddress, storeChoiceInAddress } from './address.js';
+import {
+  addressOf,
+  choiceInAddress,
+  rememberAddress,
+  restoreAddress,
+  storeChoiceInAddress,
+  withColorScheme,
+} from './address.js';
 import { Engine } from './engine.mjs';
 import { RuleSwitches } from './rule_switches.js';
 
@@ -29,6 +36,7 @@ export async function startSandbox(declaration, part) {
   if (isInFrame) {
     document.body.classList.add('embedded');
     reportHeightToBook();
+    restoreAddress();
   }
 
   const transport = new EngineTransport(declaration, part);
@@ -109,10 +117,10 @@ function addSwitches(page, transport, switches) {
  * @param {LivePage} page
  */
 async function replayAndExplain(page) {
-  const wasOver = page.isOver;
+  const hadHarm = page.showsHarm;
   const oldCount = page.match.turns.length;
   await page.replay();
-  if (page.isRunning || page.isOver) return;
+  if (page.isRunning || page.showsHarm) return;
 
   const newCount = page.match.turns.length;
   if (newCount < oldCount) {
@@ -120,7 +128,7 @@ async function replayAndExplain(page) {
       `Under these rules, move ${newCount + 1} can’t happen, so the game has gone back to just ` +
         'before it. Press Run to see what happens instead.',
     );
-  } else if (wasOver) {
+  } else if (hadHarm) {
     page.view.say('Under these rules, the same moves do no harm.');
   }
 }
@@ -140,9 +148,22 @@ function adaptToFrame(page) {
     }
   });
 
+  addEventListener('pagehide', () => rememberAddress(addressOfGame(page)));
+
+  // A reader may also open the link in a new tab, which involves no click.
   const link = element('a', { href: location.href, target: '_top' }, 'Open as a full page');
-  link.addEventListener('click', () => {
-    link.href = addressOf(choiceInAddress(), page.isRunning ? undefined : page.match.names);
-  });
+  for (const type of ['click', 'pointerdown', 'focus']) {
+    link.addEventListener(type, () => {
+      link.href = withColorScheme(addressOfGame(page));
+    });
+  }
   document.body.append(element('footer', {}, link));
+}
+
+/**
+ * Leaves out the moves of a game that has only been running by itself, so that it starts to run again.
+ * @param {LivePage} page
+ */
+function addressOfGame(page) {
+  return addressOf(choiceInAddress(), page.isUntouched ? undefined : page.match.names);
 }

@@ -1,10 +1,13 @@
 // The browser's half of check-sandboxes, which lists the lessons to check at the end of our
 // address: #PAGE,PAGE...
 
-import { find } from '../../../../../viewer/experiment/dom.js';
+/** @import {PageWindow} from './frame.js' */
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { audit } from './audit.js';
 import { nextAnimationFrame, openPage, windowOf } from './frame.js';
+import { Player } from './player.js';
 import { check, expect, submitProblems } from './problems.js';
+import { games } from './tasks.js';
 import { Visitor } from './visitor.js';
 
 const frontPage = 'index.html';
@@ -15,7 +18,13 @@ const votingRule = 'Voters reject';
  * @param {string} page
  */
 async function visit(page) {
-  const window = await openPage(page);
+  await openPage('icon.svg'); // a sandbox saves its game when we leave it
+  sessionStorage.clear();
+  return scrollToSandbox(await openPage(page));
+}
+
+/** @param {PageWindow} window */
+async function scrollToSandbox(window) {
   /** @type {HTMLIFrameElement} */
   const frame = find('iframe.sandbox', window.document);
 
@@ -62,6 +71,71 @@ async function overwriteEntriesOfIsolatedLeader(visitor) {
   await visitor.click('Heal');
   await visitor.runUntil('the task is done', () => visitor.textOf('.conclusion') !== '');
   expect(visitor.textOf('.conclusion').includes('overwrote'), 'no entry was overwritten');
+  expect(visitor.isOnScreen('.verdict.good'), '"Done" is out of view');
+}
+
+/**
+ * Follows a rule's link out of the lesson, and returns to a new copy of the lesson.
+ * @param {Visitor} visitor
+ */
+async function leaveAndComeBack(visitor) {
+  await visitor.takeOverClock();
+  await visitor.click(votingRule);
+  await visitor.runUntil('a leader', () => visitor.leaders.length === 1);
+  await visitor.click('isolate', visitor.cards[0]);
+  await visitor.runUntil('more moves', () => visitor.page.now > 500);
+  const { names } = visitor.page.match;
+
+  /** @type {HTMLAnchorElement} */
+  const link = find('.rules a', visitor.window.document);
+  await openPage(link.href.split('/course/')[1]);
+  const returned = await scrollToSandbox(await openPage(frontPage));
+
+  expect(returned.page.match.names.join() === names.join(), 'the moves are lost');
+  expect(returned.textOf('.challenge') !== '', 'the rule is back on');
+}
+
+/** @param {Visitor} visitor */
+async function openAsFullPage({ window }) {
+  const link = find('footer a', window.document);
+  for (const scheme of ['dark', 'light']) {
+    /** @type {HTMLElement} */ (window.frameElement).style.colorScheme = scheme;
+    await nextAnimationFrame(window);
+    await nextAnimationFrame(window);
+
+    link.dispatchEvent(new Event('pointerdown'));
+    expect(`${link.getAttribute('href')}`.includes(`scheme=${scheme}`), `it forgets ${scheme}`);
+  }
+}
+
+/**
+ * @param {Visitor} visitor
+ * @param {string} part
+ */
+async function playGames(visitor, part) {
+  for (const [name, play] of Object.entries(games[part])) {
+    await visitor.page.go([]);
+    await check(`${part}, ${name}`, () => play(new Player(visitor)));
+  }
+}
+
+/**
+ * Every switch's "Show me" has to end with a verdict.
+ * @param {Visitor} visitor
+ */
+async function followShowMe(visitor) {
+  const addresses = [];
+  for (const input of findAll('.rules input', visitor.window.document)) {
+    input.click();
+    await visitor.settle();
+    addresses.push(find('.challenge a:last-child', visitor.window.document).getAttribute('href'));
+  }
+
+  for (const address of addresses) {
+    await openPage('icon.svg'); // a new fragment alone would load nothing
+    const shown = await Visitor.of(await openPage(`${address}`.split('/course/')[1]));
+    expect(shown.textOf('.verdict.bad') !== '', `${address} ends without a verdict`);
+  }
 }
 
 /**
@@ -108,10 +182,17 @@ async function proposeAndCommit(visitor, leader) {
 }
 
 for (const lesson of location.hash.slice(1).split(',').filter(Boolean)) {
-  await check(lesson, async () => checkStoppedGame(await visit(lesson)));
+  await check(lesson, async () => {
+    const visitor = await visit(lesson);
+    await checkStoppedGame(visitor);
+    await playGames(visitor, visitor.page.view.display.part.id);
+    await followShowMe(visitor);
+  });
 }
 await check('overwriting entries', async () => {
   await overwriteEntriesOfIsolatedLeader(await visit(frontPage));
 });
 await check('switching a rule off', async () => breakRaftAndRepairIt(await visit(frontPage)));
+await check('leaving the lesson', async () => leaveAndComeBack(await visit(frontPage)));
+await check('the full page', async () => openAsFullPage(await visit(frontPage)));
 await submitProblems();
