@@ -77,6 +77,21 @@ void add_traffic(const Run& run, const Mentions::Traffic& counted, int distance,
   search.add_fact(distance, text);
 }
 
+/// Descends from a container to the innermost one that still makes up most of its text.
+trace::Change bulk_of(trace::Change outer, trace::Layer layer) {
+  if (!outer.after.starts_with('{')) return outer;
+
+  for (trace::Change& inner : trace::changes("", outer.after, layer)) {
+    if (2 * inner.after.size() <= outer.after.size() || trace::items_of(inner.after).empty())
+      continue;
+    inner.field.insert(0, inner.field.starts_with('[') ? outer.field : outer.field + '.');
+
+    const trace::Change bulk = bulk_of(std::move(inner), layer);
+    return trace::items_of(bulk.after).size() > trace::items_of(outer.after).size() ? bulk : outer;
+  }
+  return outer;
+}
+
 /// We compare members by the length of their text, and report only how many items they have.
 void add_size(const Run& run, NodeId node, Search& search) {
   const States& states = run.states_of(node, run.size());
@@ -85,7 +100,8 @@ void add_size(const Run& run, NodeId node, Search& search) {
                            [](const trace::Change& member) { return member.after.size(); });
 
   std::vector<std::string> largest;
-  for (const trace::Change& member : members) {
+  for (trace::Change& member : members) {
+    member = bulk_of(std::move(member), states.layer());
     const std::size_t items = trace::items_of(member.after).size();
     if (items > 0 && largest.size() < max_rows)
       largest.push_back(fmt::format("{} ({})", member.field, count_of(items, "item")));

@@ -174,7 +174,7 @@ void Search::follow_faults(Number step, int distance) {
   while (next <= run_.size() && run_.at(next).cause == step) ++next;
   const bool is_cut_short = next <= run_.size() && run_.at(next).kind == Kind::crash &&
                             run_.at(next).node == node && run_.at(next).at == run_.at(step).at;
-  if (is_cut_short) add(distance + 1, {.event = next});
+  if (is_cut_short && !run_.at(step).state.empty()) add(distance + 1, {.event = next});
 
   const Number own_fault = run_.find_last(step, [&](const trace::Event& event) {
     const bool is_fault = event.kind == Kind::pause || event.kind == Kind::clock ||

@@ -128,9 +128,10 @@ TEST(Explain, ACountShowsWhatWasCounted) {
 
 TEST(Explain, ASizeNamesTheLargestMember) {
   Script script;
-  script.step({.kind = Kind::fire, .node = 1}, R"({"few_":[1],"table_":{"seen_":[1,2,3]}})");
+  script.step({.kind = Kind::fire, .node = 1},
+              R"({"few_":[1],"table_":{"[7]":{"seen":[101,102,103,104,105]}}})");
   script.trace.violation.mentions.sizes = {1};
-  EXPECT_PRED_FORMAT2(IsSubstring, "table_.seen_ (3 items), few_ (1 item)", script.text());
+  EXPECT_PRED_FORMAT2(IsSubstring, "table_[7].seen (5 items), few_ (1 item)", script.text());
 }
 
 TEST(Explain, TheMemoryOfACrashedNodeIsInThePast) {
