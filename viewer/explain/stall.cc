@@ -45,10 +45,13 @@ class Stall {
     });
   }
 
-  /// Adds the request that has no answer, or else the last thing that the node has achieved.
+  /// Adds the named nodes' last crash or restart, the unanswered request, and the last progress.
   void add_beginning() {
     for (const NodeId node : run_.trace().violation.mentions.nodes) {
-      search_.add(3, {.event = run_.outage_of(node)});
+      const Number start = run_.find_last(end(), [&](const trace::Event& event) {
+        return event.kind == Kind::start && event.node == node;
+      });
+      search_.add(3, {.event = std::max(start, run_.outage_of(node))});
     }
 
     if (!awaited_) return;
