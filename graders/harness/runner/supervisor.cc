@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <limits>
@@ -236,6 +237,8 @@ Outcome run_test(TestInvocation invocation, const Limits& limits) try {
   return outcome;
 } catch (const std::runtime_error& fault) {
   return no_result(fault.what());
+} catch (const Terminated&) {
+  _exit(1);
 }
 
 Outcome run_test_once(const TestInvocation& invocation, const Limits& limits) try {
@@ -244,6 +247,8 @@ Outcome run_test_once(const TestInvocation& invocation, const Limits& limits) tr
   return run.outcome;
 } catch (const std::runtime_error& fault) {
   return no_result(fault.what());
+} catch (const Terminated&) {
+  _exit(1);
 }
 
 }  // namespace octet::grading

@@ -13,7 +13,6 @@
 #include <array>
 #include <cerrno>
 #include <cstdlib>
-#include <optional>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -131,8 +130,8 @@ void exec_child(const std::string& program, std::vector<std::string> arguments, 
 /// Collects a child's output and enforces the limits until the child exits.
 class ChildMonitor {
  public:
-  ChildMonitor(pid_t child, Pipe out, Pipe err, Descriptor signals,
-               std::optional<TemporaryFolder>& folder, const Report& report, const Limits& limits)
+  ChildMonitor(pid_t child, Pipe out, Pipe err, Descriptor signals, const TemporaryFolder& folder,
+               const Report& report, const Limits& limits)
       : child_(child),
         report_(report),
         out_(std::move(out)),
@@ -162,7 +161,7 @@ class ChildMonitor {
     result_.wall_seconds = std::chrono::duration<double>(SteadyClock::now() - start_).count();
     result_.leaked_processes = living_children(getpid()).size();
     kill_descendants();
-    result_.lost_folder = !std::filesystem::exists(folder_->path());
+    result_.lost_folder = !std::filesystem::exists(folder_.path());
     drain(out_.read, result_.standard_output);
     drain(err_.read, result_.standard_error);
     return std::move(result_);
@@ -181,10 +180,8 @@ class ChildMonitor {
     if (read(signals_.number(), &signal, sizeof signal) != sizeof signal) return true;
     if (signal.ssi_signo == SIGCHLD) return true;
 
-    // We have been told to terminate.
     kill_descendants();
-    folder_.reset();
-    _exit(1);
+    throw Terminated();
   }
 
   void drain(Descriptor& from, CappedText& into) {
@@ -255,7 +252,7 @@ class ChildMonitor {
   Pipe out_;
   Pipe err_;
   Descriptor signals_;
-  std::optional<TemporaryFolder>& folder_;
+  const TemporaryFolder& folder_;
   HandlerWatch handlers_;
   BlockedWatch blocked_;
   const Limits& limits_;
@@ -305,14 +302,14 @@ SandboxResult run_in_sandbox(const std::string& program, const std::vector<std::
   Pipe err = make_pipe();
   // Carries errno if exec fails. We don't use an exit status, since the program could fake one.
   Pipe exec_error = make_pipe();
-  std::optional<TemporaryFolder> folder(std::in_place);
+  const TemporaryFolder folder;
 
   const pid_t supervisor = getpid();
   const pid_t child = fork();
   if (child < 0) throw_errno("fork");
   int error = 0;
   if (child == 0) {
-    exec_child(program, arguments, out, err, keep, supervisor, *folder, limits);
+    exec_child(program, arguments, out, err, keep, supervisor, folder, limits);
     error = errno;
     _exit(write(exec_error.write.number(), &error, sizeof error) > 0 ? 1 : 127);
   }

@@ -38,13 +38,16 @@ bool is_too_slow(const SandboxResult& result, const Limits& limits);
 /// Whether the program reached any of the time limits.
 bool has_timed_out(const SandboxResult& result, const Limits& limits);
 
+/// Thrown on SIGTERM, so that callers can remove their temporary files before they exit.
+struct Terminated {};
+
 /// Runs `program` (or this executable, if empty) under `limits` and returns once it and all
 /// descendants are dead. The program inherits the descriptors in `keep` and a private TMPDIR that
 /// we remove afterward. We use `report` to find the running handler and the worker. Throws
 /// std::system_error if the program cannot start.
 ///
 /// Call this from a dedicated fork, because the caller becomes a subreaper, blocks signals, and
-/// responds to SIGTERM by killing its children and exiting.
+/// responds to SIGTERM by killing its children and throwing Terminated.
 SandboxResult run_in_sandbox(const std::string& program, const std::vector<std::string>& arguments,
                              const std::vector<int>& keep, const Report& report,
                              const Limits& limits);

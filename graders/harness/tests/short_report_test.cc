@@ -62,9 +62,9 @@ TEST(ShortReport, ACrashShowsOnlyTheFramesOfTheSolution) {
 }
 
 TEST(ShortReport, AFrameLosesItsAbiTag) {
-  const std::string text = on_screen(
-      {.messages = {"killed"},
-       .trace = {"octet::Codec::next[abi:cxx11]() at stage7-demo/starter/codec.cc:62"}});
+  const std::string text =
+      on_screen({.messages = {"killed"},
+                 .trace = {"octet::Codec::next[abi:cxx11]() at stage7-demo/starter/codec.cc:62"}});
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "  in next at stage7-demo/starter/codec.cc:62\n", text);
 }
 

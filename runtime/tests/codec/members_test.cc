@@ -72,10 +72,11 @@ struct Flags {
 
 struct Unusual {
   void serialize(auto& archive) {
-    archive & flags;
-    archive(bits, CEREAL_NVP(text))(pair, letters);
+    archive & count;
+    archive(flags, bits, CEREAL_NVP(text))(pair, letters);
   }
 
+  int count = 0;
   Flags flags;
   std::bitset<8> bits;
   std::string text = "x";
