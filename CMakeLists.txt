@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(octet LANGUAGES CXX)
 # Don't search near PATH, where Miniconda and pip install libraries that are incompatible with the system's.
 set(CMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH OFF)

@@ -1,5 +1,5 @@
 # The compiler and the libraries for a Linux without root (docs/learn/setup.md).
-# Whatever a solution can use has the version of Debian 12, so that the same code compiles here and in class.
+# Asio and fmt have the versions of Debian 12, so that the same code compiles here and in class.
 channels:
   - conda-forge
   - nodefaults
@@ -8,15 +8,15 @@ dependencies:
   - binutils
   - bubblewrap
   - cereal
-  - clangxx=19
+  - clangxx=22
   - cli11
-  - cmake
+  - cmake=4.4
   - cmark-gfm
-  - compiler-rt=19
+  - compiler-rt=22
   - expat
   - fmt=9
   - gtest
-  - gxx=12
+  - gxx=16
   - isa-l
   - jq
   - libabseil
@@ -26,7 +26,7 @@ dependencies:
   - libseccomp
   - libsodium
   - libutf8proc
-  - lld=19
+  - lld=22
   - mkdocs-material
   - ninja
   - nlohmann_json

@@ -6,8 +6,6 @@
 #include <array>
 #include <utility>
 
-#include "runtime/contains.h"
-
 namespace octet::checker {
 namespace {
 
@@ -37,7 +35,7 @@ std::string_view take_word(std::string_view& text) {
 bool begins_with_columns(std::string_view line) {
   take_word(line);
   const std::string_view second = take_word(line);
-  return second.starts_with(':') || contains(entry_types, second);
+  return second.starts_with(':') || std::ranges::contains(entry_types, second);
 }
 
 /// Removes a prefix such as "INFO jepsen.util - " or "INFO [date] worker 0 - jepsen.util ".
@@ -56,7 +54,7 @@ bool has_a_type(std::string_view text) {
   while (!text.empty()) {
     std::string_view word = take_word(text);
     word = word.substr(0, word.find_first_of(",}"));
-    if (word.starts_with(':') && contains(entry_types, word.substr(1))) return true;
+    if (word.starts_with(':') && std::ranges::contains(entry_types, word.substr(1))) return true;
   }
   return false;
 }
@@ -84,7 +82,7 @@ bool enter_history(FormReader& forms) {
 
 void Entry::check_type() const {
   const std::string_view name = type.value_or(Form()).text;
-  if (contains(entry_types, name)) return;
+  if (std::ranges::contains(entry_types, name)) return;
   throw ParseError(fmt::format("{:?} is not a :type; use invoke, ok, fail or info", name));
 }
 

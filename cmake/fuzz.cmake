@@ -35,7 +35,7 @@ function(add_fuzzers)
     set(findings ${CMAKE_CURRENT_BINARY_DIR}/${codec}_findings)
     add_custom_command(
       OUTPUT ${fuzzer}
-      COMMAND ${FUZZ_CXX} -std=c++20 -O1 -g -fsanitize=fuzzer,address,undefined
+      COMMAND ${FUZZ_CXX} ${fuzz_options} -std=c++23 -O1 -g
               -fno-sanitize-recover=all -I${CMAKE_SOURCE_DIR} -I${reference}
               ${here}/${codec}_fuzz.cc ${reference}/${source}.cc ${FUZZ_SOURCES} ${FUZZ_LIBRARIES}
               -o ${fuzzer}
@@ -49,15 +49,16 @@ function(add_fuzzers)
   endforeach()
 endfunction()
 
-# Sets FUZZ_CXX, and FUZZ_LINKS when it has libFuzzer.
+# Sets FUZZ_CXX and fuzz_options, and FUZZ_LINKS when it has libFuzzer.
 macro(find_fuzzer)
-  find_program(FUZZ_CXX NAMES clang++-19 clang++)
+  set(fuzz_options -fsanitize=fuzzer,address,undefined --gcc-install-dir=${gcc_folder} -Wl,-rpath,${gcc_runtime})
+  find_program(FUZZ_CXX NAMES clang++-22 clang++)
   if(FUZZ_CXX AND NOT DEFINED FUZZ_LINKS)
     # A Clang without its run-time library finds out only when it links.
     file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/probe.cc
          "extern \"C\" int LLVMFuzzerTestOneInput(const char*, unsigned long) { return 0; }\n")
     execute_process(
-      COMMAND ${FUZZ_CXX} -fsanitize=fuzzer,address,undefined probe.cc -o probe
+      COMMAND ${FUZZ_CXX} ${fuzz_options} probe.cc -o probe
       WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
       RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
     if(status EQUAL 0)

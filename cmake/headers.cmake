@@ -90,7 +90,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Debug)
     $<IF:$<CXX_COMPILER_ID:Clang>,-fsanitize=bool,-fno-lifetime-dse>)
   include(checked_iterators)
   check_iterators(checked)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 18)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
     # Filling large buffers with the pattern would commit memory for every idle connection.
     set(untouched_buffers -ftrivial-auto-var-init-max-size=1024)
   endif()

@@ -3,7 +3,7 @@
 #   cmake [-D TREE=FOLDER] -P cmake/report.cmake
 #
 # TREE defaults to this tree. For another commit, extract its stage*/CMakeLists.txt and stage*/withheld.json into a folder.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 set(CMAKE_MESSAGE_LOG_LEVEL ERROR)  # a stage's messages would end up in the JSON
 include(${CMAKE_CURRENT_LIST_DIR}/files.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/part.cmake)

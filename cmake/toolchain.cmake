@@ -1,9 +1,18 @@
 # Project-wide compiler and linker settings.
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_CURRENT_LIST_DIR}/cached)
+
+if(NOT EMSCRIPTEN)
+  include(${CMAKE_CURRENT_LIST_DIR}/gcc.cmake)
+  set(CMAKE_BUILD_RPATH ${gcc_runtime})
+endif()
+
+if(OCTET_LINT)
+  add_compile_definitions(__clang_analyzer__)
+endif()
 
 option(OCTET_DEBUG "Compile solutions without optimization and with full debug information" OFF)
 if(OCTET_DEBUG)
@@ -34,7 +43,7 @@ endif()
 # Given an object containing LTO code, the linker would run a compiler outside the submission jail
 # (tools/shared/grading/submission_compiler.h).
 add_link_options(-fno-lto)
-# CMake 3.27 and later have the linker write a dependency file into the build folder, which the jail forbids.
+# By default, the linker would write a dependency file into the build folder, which the jail forbids.
 set(CMAKE_LINK_DEPENDS_USE_LINKER OFF)
 
 # We use unity builds for our code because shared headers dominate compile time. Student files and patched files are
@@ -84,12 +93,10 @@ add_library(octet_warnings INTERFACE)
 # With -Wpedantic, GCC 16 would ignore the precompiled headers.
 target_compile_options(octet_warnings INTERFACE -Wall -Wextra $<$<CXX_COMPILER_ID:Clang>:-Wpedantic> -Wshadow -Wconversion)
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  # Unlike GCC's, Clang's -Wconversion includes sign conversions. Also, std::stable_sort in libstdc++ 12 calls a
-  # function that C++17 deprecated.
+  # Unlike GCC's, Clang's -Wconversion includes sign conversions. Also, Debian's libraries use deprecated features.
   target_compile_options(octet_warnings INTERFACE -Wno-sign-conversion -Wno-deprecated-declarations)
 else()
-  # When optimizing, GCC 12 reports false positives for std::string (bug 105651), empty optionals (bug 80635) and
-  # coroutine frames.
+  # When optimizing, GCC reports false positives for std::string, empty optionals (bug 80635) and coroutine frames.
   target_compile_options(octet_warnings INTERFACE
     -Wno-array-bounds -Wno-free-nonheap-object -Wno-maybe-uninitialized -Wno-mismatched-new-delete -Wno-restrict
     -Wno-stringop-overflow -Wno-stringop-overread)
@@ -99,7 +106,7 @@ endif()
 target_compile_options(octet_warnings INTERFACE $<IF:$<CXX_COMPILER_ID:GNU>,-Wno-subobject-linkage,-Wno-shadow>)
 add_library(octet_strict INTERFACE)
 target_link_libraries(octet_strict INTERFACE octet_warnings)
-# Limit -Werror to Clang 19 and the linter, so that a newer compiler's warnings can't prevent grading.
-if(OCTET_LINT OR (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION MATCHES "^19[.]"))
+# Limit -Werror to Clang 22, so that a newer compiler's warnings can't prevent grading.
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION MATCHES "^22[.]")
   target_compile_options(octet_strict INTERFACE -Werror)
 endif()

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "runtime/trace/excerpt.h"
 #include "viewer/roles.h"
 
@@ -22,7 +21,7 @@ bool stays_in_group(const trace::Trace& trace, const trace::Event& event) {
 
 const trace::Group* group_of(const trace::Trace& trace, NodeId node) {
   for (const trace::Group& group : trace.groups) {
-    if (contains(group.nodes, node)) return &group;
+    if (std::ranges::contains(group.nodes, node)) return &group;
   }
   return nullptr;
 }
@@ -33,7 +32,7 @@ std::set<std::uint64_t> internal_events(const trace::Trace& trace) {
   std::set<std::uint64_t> internal;
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
     const trace::Event& event = trace.events[number - 1];
-    if (stays_in_group(trace, event) && !contains(trace.witnesses, number)) {
+    if (stays_in_group(trace, event) && !std::ranges::contains(trace.witnesses, number)) {
       internal.insert(number);
     } else {
       internal.erase(event.cause);

@@ -24,7 +24,11 @@ jobs:
       address: ${{ steps.deployment.outputs.page_url }}
       has_sandboxes: ${{ steps.sandboxes.outcome == 'success' }}
     steps:
+      - run: apt-get update && apt-get install -y ca-certificates
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - run: tools/install-toolchain
 
       # The sandboxes run our solutions, so a course's release can't build them.
       - name: Build the book of a release

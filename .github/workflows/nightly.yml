@@ -32,6 +32,11 @@ jobs:
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}  # some tests clone the repository
       - run: chown -R root .
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - run: tools/install-toolchain
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
       - if: matrix.shard == 'sandboxes'
         run: apt-get install -y --no-install-recommends emscripten
       - run: .ci/shard ${{ matrix.shard }}
@@ -51,6 +56,11 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - run: sudo tools/install-toolchain
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
       - name: Grade our solution to stage 1
         run: |
           ./lab grade 1 --reference | tee "$RUNNER_TEMP/grade.log"

@@ -42,4 +42,9 @@ jobs:
           key: ${{ matrix.image }}-${{ github.sha }}
           restore-keys: ${{ matrix.image }}-
       - run: chown -R root .
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - run: tools/install-toolchain
+      - uses: actions/setup-node@v6
+        with: {node-version: 26}
       - run: .ci/gate

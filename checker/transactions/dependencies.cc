@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
-
 namespace octet::checker {
 
 using enum Dependency::Kind;
@@ -87,7 +85,7 @@ void Dependencies::add_chains(const VersionOrder& key) {
 
     // For a read-modify-write, the write-read edge already implies this order.
     const bool is_update = next.witness->transaction == next.write->transaction &&
-                           contains(version.readers, *next.witness);
+                           std::ranges::contains(version.readers, *next.witness);
     if (!version.write || is_update) continue;
     add_from(Scope::writes, {write_write, *version.write, *next.write, next.witness});
   }

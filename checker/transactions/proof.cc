@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 
 namespace octet::checker {
@@ -59,7 +58,7 @@ constexpr std::array<Names, 6> names = {
      {"write skew", "G2-item", "stale read"}}};
 
 bool has(const Cycle& cycle, Dependency::Kind kind) {
-  return contains(cycle, kind, &Dependency::kind);
+  return std::ranges::contains(cycle, kind, &Dependency::kind);
 }
 
 /// Returns true for an anti-dependency whose reader doesn't write the key. A reader that also

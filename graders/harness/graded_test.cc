@@ -1,5 +1,6 @@
 #include "graders/harness/graded_test.h"
 
+#include <algorithm>
 #include <new>
 #include <utility>
 
@@ -8,7 +9,6 @@
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "runtime/check.h"
-#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "runtime/text/untrusted_text.h"
 
@@ -79,12 +79,12 @@ LogRedirect::~LogRedirect() {
 }
 
 bool is_claimed(std::string_view rule) {
-  return contains(claimed_rules(), rule);
+  return std::ranges::contains(claimed_rules(), rule);
 }
 
-void fail(Violation violation, CallSite site) {
+void fail(Violation violation, std::source_location site) {
   if (violation.location.empty())
-    violation.location = std::string(site.file) + ":" + std::to_string(site.line);
+    violation.location = std::string(site.file_name()) + ":" + std::to_string(site.line());
 
   // A zero byte would cut off what().
   Description& text = violation.text;
@@ -92,11 +92,11 @@ void fail(Violation violation, CallSite site) {
   throw Failed(std::move(violation));
 }
 
-void fail_as(FailureKind kind, Violation violation, CallSite site) {
+void fail_as(FailureKind kind, Violation violation, std::source_location site) {
   fail(of_kind(kind, std::move(violation)), site);
 }
 
-void fail_claim(const Violation& violation, CallSite site) {
+void fail_claim(const Violation& violation, std::source_location site) {
   fail(violation + Citation{.rules = claimed_rules()}, site);
 }
 

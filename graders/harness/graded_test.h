@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <source_location>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -66,26 +67,20 @@ struct Failed : std::runtime_error {
   Violation violation;
 };
 
-/// As a default argument, this is the caller's position. Clang 14 lacks std::source_location.
-struct CallSite {
-  CallSite(const char* caller_file = __builtin_FILE(), int caller_line = __builtin_LINE())
-      : file(caller_file), line(caller_line) {}
-
-  const char* file;
-  int line;
-};
-
 /// Fails the test. The call site tells this check from others, however its text is worded.
-[[noreturn]] void fail(Violation violation, CallSite site = {});
+[[noreturn]] void fail(Violation violation,
+                       std::source_location site = std::source_location::current());
 
 /// Like fail(), for a helper that knows the kind of a failure but no rule, as when one of the
 /// solution's processes dies.
-[[noreturn]] void fail_as(FailureKind kind, Violation violation, CallSite site = {});
+[[noreturn]] void fail_as(FailureKind kind, Violation violation,
+                          std::source_location site = std::source_location::current());
 
 /// Like fail(), but cites the rules of the running test's claim, so that tests of different rules
 /// can share a helper. Use it only for a wrong result, never for a missing one, because the claim
 /// might cite a safety rule, which a missing result doesn't violate.
-[[noreturn]] void fail_claim(const Violation& violation, CallSite site = {});
+[[noreturn]] void fail_claim(const Violation& violation,
+                             std::source_location site = std::source_location::current());
 
 namespace detail {
 /// If set, run_body() calls this instead of the body. It runs the test in another process, and

@@ -7,13 +7,11 @@
 #include <map>
 #include <set>
 
-#include "runtime/contains.h"
-
 namespace octet::grading {
 namespace {
 
 bool has_test(const Part& part, const GradedTest& test) {
-  return contains(part.suites, test.suite);
+  return std::ranges::contains(part.suites, test.suite);
 }
 
 /// Strips "_test.cc" so that "resp" will sort before "resp_limits".
@@ -57,10 +55,12 @@ RuleKinds RegisteredTest::rule_kinds() const {
   const bool is_named = is_named_in_safety(*this);
   if (is_named) kinds.safety.insert(kinds.safety.end(), claimed.begin(), claimed.end());
 
-  const auto is_safety_rule = [&](const std::string& rule) { return contains(kinds.safety, rule); };
+  const auto is_safety_rule = [&](const std::string& rule) {
+    return std::ranges::contains(kinds.safety, rule);
+  };
   if (is_named || std::ranges::any_of(claimed, is_safety_rule)) {
     kinds.of_claim = FailureKind::safety;
-  } else if (!claimed.empty() && contains(kinds.cost, claimed.front())) {
+  } else if (!claimed.empty() && std::ranges::contains(kinds.cost, claimed.front())) {
     kinds.of_claim = FailureKind::cost;
   }
   return kinds;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
-
 namespace octet::partitioning::grader {
 
 std::vector<NodeId> ids_of_size(std::size_t size) {
@@ -29,7 +27,7 @@ void drop_after_first(World& world, NodeId from, const std::vector<NodeId>& to,
                       std::size_t messages) {
   const auto sent = std::make_shared<std::map<NodeId, std::size_t>>();
   world.drop([=](const Envelope& message) {
-    if (message.from != from || !contains(to, message.to)) return false;
+    if (message.from != from || !std::ranges::contains(to, message.to)) return false;
     return ++(*sent)[message.to] > messages;
   });
 }

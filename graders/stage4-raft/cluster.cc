@@ -5,7 +5,6 @@
 
 #include "graders/stage4-raft/watched_node.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
@@ -83,7 +82,7 @@ std::string Cluster::path_of(const std::string& field) const {
 
 bool Cluster::has_in_log(NodeId id, const std::string& command) const {
   const View now = view(id);
-  return octet::contains(now.log, command, &Entry::command);
+  return std::ranges::contains(now.log, command, &Entry::command);
 }
 
 Index Cluster::end_of_log(NodeId id) const {

@@ -359,7 +359,7 @@ void InvariantChecker::check_input(const Change& step) {
   }
 
   const NodeId to = std::get<Transfer>(input).to;
-  if (!leads || to == step.id || !contains(config_.servers, to)) {
+  if (!leads || to == step.id || !std::ranges::contains(config_.servers, to)) {
     if (checks(ExtraRule::transfer) && (step.sends != 0 || step.after != server.state)) {
       report(step, "only a leader acts on a Transfer, and only to another member" + cite("4g.2"),
              (step.sends != 0 ? "sends a message" : describe_change(step)) +

@@ -9,7 +9,6 @@
 #include "graders/harness/world/model_check.h"
 #include "graders/harness/world/report/unreached_goal.h"
 #include "graders/stage4-raft/cluster.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
@@ -186,7 +185,7 @@ bool is_candidate_in(const Snapshot& at, NodeId id, std::uint64_t term) {
 
 bool has_in_log(const Snapshot& at, NodeId id, const std::string& command) {
   const View* const view = at.view<View>(id);
-  return view != nullptr && octet::contains(view->log, command, &Entry::command);
+  return view != nullptr && std::ranges::contains(view->log, command, &Entry::command);
 }
 
 bool is_in_flight_from(const Snapshot& at, NodeId sender) {

@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "graders/stage4-raft/invariant_checker.h"
-#include "runtime/contains.h"
 
 /// Checks what a server recovers after a real or hypothetical crash (part 4c).
 namespace octet::raft::grader {
@@ -92,7 +91,8 @@ void InvariantChecker::check_crash_points(const Change& step, HardState before) 
     server.disk.complete_write();
   }
 
-  const bool compacts = octet::contains(step.effects, AnyEffect::Kind::compact, &AnyEffect::kind);
+  const bool compacts =
+      std::ranges::contains(step.effects, AnyEffect::Kind::compact, &AnyEffect::kind);
   const HardState& after = server.exposed;
   if (after.term != before.term || after.vote != before.vote || compacts)
     check_recovery(step, after, "after this step");

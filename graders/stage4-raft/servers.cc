@@ -57,10 +57,6 @@ Config with_reads(Reads reads, std::uint32_t max_drift_ppm) {
   return {.servers = {}, .reads = reads, .max_drift_ppm = max_drift_ppm};
 }
 
-bool contains(const std::vector<NodeId>& servers, NodeId id) {
-  return std::ranges::find(servers, id) != servers.end();
-}
-
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
                                     const std::function<Status(NodeId)>& status) {
   std::optional<NodeId> leader;
@@ -119,14 +115,16 @@ bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& se
 std::shared_ptr<Traffic> measure(World& world, const std::vector<NodeId>& receivers,
                                  std::optional<NodeId> sender) {
   return measure_matching(world, receivers, sender, [=](const sim::SentMessage& sent) {
-    return !sent.is_lost && contains(receivers, sent.to) && sent.from == sender.value_or(sent.from);
+    return !sent.is_lost && std::ranges::contains(receivers, sent.to) &&
+           sent.from == sender.value_or(sent.from);
   });
 }
 
 std::shared_ptr<Traffic> measure_including_lost(World& world,
                                                 const std::vector<NodeId>& receivers) {
-  return measure_matching(world, receivers, /*sender=*/{},
-                          [=](const Envelope& sent) { return contains(receivers, sent.to); });
+  return measure_matching(world, receivers, /*sender=*/{}, [=](const Envelope& sent) {
+    return std::ranges::contains(receivers, sent.to);
+  });
 }
 
 }  // namespace octet::raft::grader

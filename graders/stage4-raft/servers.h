@@ -58,8 +58,6 @@ Config with_max_bytes(std::size_t bytes);
 Config with_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
 inline constexpr Reads read_modes[] = {Reads::index, Reads::lease};
 
-bool contains(const std::vector<NodeId>& servers, NodeId id);
-
 /// Returns the server in `among` that leads the highest term reached by those servers, if any.
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
                                     const std::function<Status(NodeId)>& status);

@@ -38,7 +38,7 @@ void Cluster::elect(NodeId chosen, const std::vector<NodeId>& voters) {
   // elect someone, except when one of them has been leader and could have changed the membership.
   std::vector<NodeId> all = voters;
   all.push_back(chosen);
-  const auto is_one = [&](const auto& leader) { return contains(all, leader.second); };
+  const auto is_one = [&](const auto& leader) { return std::ranges::contains(all, leader.second); };
   if (agreement_.has_fixed_members() || std::ranges::none_of(figure3_.leaders(), is_one)) {
     connect({all});
     wait_for_leader(all);

@@ -4,7 +4,6 @@
 
 #include "graders/harness/world/shadow_restart.h"
 #include "graders/stage4-raft/basic_rules.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::grader {
@@ -94,7 +93,7 @@ void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
   const std::string command = cluster.propose(at);
   const auto is_answered = [&] {
     return cluster.is_committed(command) ||
-           octet::contains(refusals(world, at), command, &NotLeader::command);
+           std::ranges::contains(refusals(world, at), command, &NotLeader::command);
   };
 
   // A forwarded proposal gets twice the usual time.

@@ -10,7 +10,6 @@
 #include <stdexcept>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/text/lines.h"
@@ -123,7 +122,7 @@ bool Cluster::send(int id, const std::string& line) {
 }
 
 bool Cluster::is_remote(int id) const {
-  return id != Operator::id && !contains(ids_, id);
+  return id != Operator::id && !std::ranges::contains(ids_, id);
 }
 
 /// Describes why a process cannot currently be reached.
@@ -239,7 +238,7 @@ void Cluster::input(int id, std::string_view line) {
 int Cluster::parse_id(const std::string& word) const {
   std::string others;
   for (const int other : {Gateway::id, Controller::id}) {
-    if (!contains(ids_, other)) continue;
+    if (!std::ranges::contains(ids_, other)) continue;
     if (word == name_of(other)) return other;
     others = " and " + name_of(other);
   }

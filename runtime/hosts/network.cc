@@ -6,8 +6,6 @@
 #include <fstream>
 #include <system_error>
 
-#include "runtime/contains.h"
-
 namespace octet::hosts {
 namespace {
 
@@ -33,7 +31,7 @@ Network::Network() try {
 }
 
 int Network::add(const std::string& host) {
-  if (!contains(hosts_, host, &Host::name)) plug_in(hosts_.emplace_back(Host{host}));
+  if (!std::ranges::contains(hosts_, host, &Host::name)) plug_in(hosts_.emplace_back(Host{host}));
   return find(host).space.descriptor();
 }
 

@@ -4,8 +4,6 @@
 #include <bit>
 #include <utility>
 
-#include "runtime/contains.h"
-
 namespace octet::sim {
 
 std::uint64_t Envelope::type() const {
@@ -61,7 +59,9 @@ void Network::apply_link_fault(const Fault& fault, const Envelope& message, std:
   using Effect = faults::FaultyLinks::Effect;
   const auto* const links = std::get_if<faults::FaultyLinks>(&fault.what);
   if (links == nullptr) return;
-  if (!contains(links->from, message.from) || !contains(links->to, message.to)) return;
+  if (!std::ranges::contains(links->from, message.from) ||
+      !std::ranges::contains(links->to, message.to))
+    return;
 
   const std::uint64_t salt = mix(fault.number);
   if (loss_.at(salt ^ (links->is_by_type ? message.type() : key)) % 100 >= links->percent) return;

@@ -4,7 +4,6 @@
 #include <ranges>
 
 #include "runtime/check.h"
-#include "runtime/contains.h"
 #include "runtime/sim/world.h"
 
 namespace octet::sim {
@@ -29,9 +28,9 @@ std::optional<NodeId> target_of(const Fault& fault) {
 bool cuts(const Fault& fault, NodeId from, NodeId to) {
   const auto* const partition = std::get_if<faults::Partition>(&fault.what);
   if (partition == nullptr) return false;
-  const auto is_inside = [&](NodeId id) { return contains(partition->group, id); };
+  const auto is_inside = [&](NodeId id) { return std::ranges::contains(partition->group, id); };
   const auto is_outside = [&](NodeId id) {
-    return partition->others ? contains(*partition->others, id) : !is_inside(id);
+    return partition->others ? std::ranges::contains(*partition->others, id) : !is_inside(id);
   };
   return (is_inside(from) && is_outside(to)) ||
          (!partition->is_one_way && is_inside(to) && is_outside(from));

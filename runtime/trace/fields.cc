@@ -8,7 +8,6 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "runtime/random.h"
 #include "runtime/text/count_of.h"
@@ -177,7 +176,7 @@ Json without_dull_fields(const Json& value, const std::set<std::string>& constan
       rest.push_back(is_in_focus("", item, focus) && item.is_object()
                          ? item
                          : without_dull_fields(item, constants, focus));
-    } else if (contains(focus, name)) {
+    } else if (std::ranges::contains(focus, name)) {
       rest[name] = item;
     } else if (!is_dull || is_in_focus(name, item, focus)) {
       rest[name] = without_dull_fields(item, constants, focus);
@@ -201,7 +200,7 @@ bool is_time(std::string_view json) {
   const std::size_t unit = json.find_first_not_of("-.0123456789", 1);
   constexpr std::array<std::string_view, 4> units = {"s\"", "ms\"", "us\"", "ns\""};
   return json.starts_with('"') && unit > 1 && unit != json.npos &&
-         contains(units, json.substr(unit));
+         std::ranges::contains(units, json.substr(unit));
 }
 
 std::set<std::string> constant_fields(std::span<const Event> events) {

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include "runtime/contains.h"
-
 namespace octet::trace {
 
 std::vector<const std::string*> states_before(const Trace& trace) {
@@ -27,7 +25,7 @@ std::uint64_t culprit(const Trace& trace, std::uint64_t detected) {
 
   for (std::uint64_t number = detected > 0 ? detected : last; number > 0; --number) {
     const Event& event = trace.events[number - 1];
-    const bool is_named = named.empty() || contains(named, event.node);
+    const bool is_named = named.empty() || std::ranges::contains(named, event.node);
     const bool is_output = event.kind == Event::Kind::emit;
     if (number == detected && (is_named || is_output)) return number;
 

@@ -7,7 +7,6 @@
 #include <sstream>
 
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/history.h"
@@ -122,7 +121,7 @@ void write_head(std::ostream& out, const Trace& trace) {
 
 void write_line(std::ostream& out, const Trace& trace, std::uint64_t number) {
   const Event& event = trace.events[number - 1];
-  const bool is_witness = contains(trace.witnesses, number);
+  const bool is_witness = std::ranges::contains(trace.witnesses, number);
   out << fmt::format("{:>6}{} {:>14}  {:<9} {}", number, is_witness ? '*' : ' ',
                      time_text(event.at), actor_of(event), to_sentence(event));
   out << origin(trace, number) << '\n';

@@ -64,7 +64,7 @@ TEST(Classes, EachWrongHandlerIsOneSentenceAtItsLine) {
 
   for (const char* const compiler : {OCTET_COMPILER, "c++"}) {
     CompilerErrors errors(root.path());
-    run_lines({compiler, "-std=c++20", "-fsyntax-only", "-I", OCTET_ROOT,
+    run_lines({compiler, "-std=c++23", "-fsyntax-only", "-I", OCTET_ROOT,
                root.path() / "starter/server.cc"},
               [&](std::string_view line) { errors.read(line); });
     errors.locate_in_solution("starter/");

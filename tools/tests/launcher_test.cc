@@ -23,8 +23,9 @@ class FreshTree {
  public:
   FreshTree() {
     copy("lab");
-    for (const fs::path tool : {"repair-build", "install", "progress.sh", "build-jobs",
-                                "ssh-advice", "without-servers", "help", "released.txt"}) {
+    for (const fs::path tool :
+         {"repair-build", "install", "install-toolchain", "progress.sh", "build-jobs", "ssh-advice",
+          "without-servers", "help", "released.txt"}) {
       copy("tools" / tool);
     }
     write("tools/packages/build.txt", "bash\n");
@@ -209,14 +210,25 @@ TEST(Launcher, TheDoctorUnderstandsARecentUbuntu) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "AppArmor restricts user namespaces", output);
 }
 
-TEST(Launcher, ANewerClangReplacesClang19) {
+TEST(Launcher, ANewerClangReplacesClang22) {
   const FreshTree tree;
   tree.copy("tools/doctor");
-  tree.write("tools/packages/build.txt", "clang-19\nlibclang-rt-19-dev\nlld-19\n");
+  tree.write("tools/packages/build.txt", "clang-22\nlibclang-rt-22-dev\nlld-22\n");
   tree.fake_program("dpkg-query", "echo installed clang");
-  tree.fake_program("clang++", "echo 21.1.0");
+  tree.fake_program("clang++", "echo 23.1.0");
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "install -y libclang-rt-dev lld\n",
                       tree.lab({"doctor"}).output);
+}
+
+TEST(Launcher, NamesTheVersionsThatItRequires) {
+  for (const auto& [program, version] :
+       {std::pair("g++", "15.2.0"), std::pair("cmake", "cmake version 4.3.10")}) {
+    const FreshTree tree;
+    tree.fake_program(program, std::string("echo ") + version);
+    const Captured answer = tree.lab({"grade", "1"});
+    EXPECT_EQ(answer.status, 3);
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "requires GCC 16 and CMake 4.4", answer.output);
+  }
 }
 
 TEST(Launcher, RecreatesTheBuildOnAWipedScratchDisk) {

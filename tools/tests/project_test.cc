@@ -85,7 +85,7 @@ TEST(FailedStep, BlamesMemoryForAKillOnlyIfTheKernelSaysSo) {
   for (const char* line : {"c++: fatal error: Killed signal terminated program cc1plus",
                            "g++: internal compiler error: Killed (program cc1plus)",
                            "collect2: fatal error: ld terminated with signal 9 [Killed]",
-                           "clang++-19: error: unable to execute command: Killed", "Killed"}) {
+                           "clang++-22: error: unable to execute command: Killed", "Killed"}) {
     EXPECT_TRUE(fault_after(line).ends_with("killed by SIGKILL")) << line;
     EXPECT_TRUE(
         fault_after(line, /*has_oom_killer_run=*/true).starts_with("the build ran out of memory"))
@@ -108,7 +108,7 @@ TEST(FailedStep, NamesTheFaultThatTheToolReports) {
 
   EXPECT_TRUE(fault_after("ld.lld: error: cannot open output file x: Read-only file system")
                   .starts_with("the build cannot read or write"));
-  EXPECT_EQ(fault_after("clang++-19: error: unable to execute command: Bus error"), "none");
+  EXPECT_EQ(fault_after("clang++-22: error: unable to execute command: Bus error"), "none");
 }
 
 TEST(CompilerErrors, LocatesAFileThatClangCannotDecode) {

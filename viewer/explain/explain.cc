@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <ranges>
 
-#include "runtime/contains.h"
 #include "runtime/trace/json_text.h"
 #include "viewer/explain/counts.h"
 #include "viewer/explain/ending.h"
@@ -54,7 +53,7 @@ class Sources {
 
     int distance = 3;
     for (const NodeId node : about_.nodes | std::views::take(max_subjects)) {
-      if (contains(about_.fields, node, &Mentions::ViewField::node)) continue;
+      if (std::ranges::contains(about_.fields, node, &Mentions::ViewField::node)) continue;
       if (witness > 0 && run_.at(witness).node == node) continue;
 
       const std::string path = changes.empty() ? "" : changes.front().field;
@@ -85,7 +84,7 @@ class Sources {
   void add_final_states(bool is_stall) {
     std::vector<NodeId> nodes = about_.nodes;
     if (const Number witness = last_witness();
-        witness > 0 && !contains(nodes, run_.at(witness).node))
+        witness > 0 && !std::ranges::contains(nodes, run_.at(witness).node))
       nodes.push_back(run_.at(witness).node);
     nodes.resize(std::min(nodes.size(), max_subjects));
 
@@ -136,8 +135,8 @@ class Sources {
       } else {
         last_loss = std::max(last_loss, step);
       }
-      const bool is_involved =
-          contains(about_.nodes, node) || (witness > 0 && run_.at(witness).node == node);
+      const bool is_involved = std::ranges::contains(about_.nodes, node) ||
+                               (witness > 0 && run_.at(witness).node == node);
       if (is_involved) search_.add(distance + 3, {.event = step});
     }
     search_.add(distance + 2, {.event = first_gain});

@@ -8,7 +8,6 @@
 #include <ranges>
 
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/text.h"
@@ -30,7 +29,7 @@ trace::Focus keys_of(const Mentions& about) {
     const std::string rest = field.path.substr(dot + 1);
     const std::string key = rest.substr(0, rest.find_first_of(".["));
     const std::string json = to_integer<std::uint64_t>(key) ? key : codec::to_json(key);
-    if (!contains(keys, json)) keys.push_back(json);
+    if (!std::ranges::contains(keys, json)) keys.push_back(json);
   }
   return keys;
 }
@@ -95,7 +94,8 @@ std::string action_of(const trace::Event& event) {
 std::string debugger_command(const trace::Trace& trace) {
   const std::vector<std::string> words = split_at_spaces(trace.replay);
   const bool can_debug = trace.replay.starts_with("./lab replay ") && trace.world != "search" &&
-                         !contains(words, "--program") && !contains(words, "--on-reference");
+                         !std::ranges::contains(words, "--program") &&
+                         !std::ranges::contains(words, "--on-reference");
   return can_debug ? printable_line(trace.replay) + " --gdb --until " : "";
 }
 

@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/trace/json_text.h"
 
 namespace octet::explain {
@@ -25,7 +24,7 @@ void collect_entries(const std::string& path, std::string_view state,
     if (!item.field.starts_with('[')) {
       collect_entries(path + (path.empty() ? "" : ".") + item.field, item.after, keys, found);
     } else if (found.size() < max_entries &&
-               contains(keys, item.field.substr(1, item.field.size() - 2))) {
+               std::ranges::contains(keys, item.field.substr(1, item.field.size() - 2))) {
       found.push_back(path + item.field);
     }
   }

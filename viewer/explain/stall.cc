@@ -8,7 +8,6 @@
 #include <set>
 #include <tuple>
 
-#include "runtime/contains.h"
 #include "runtime/trace/json_text.h"
 #include "viewer/explain/ending.h"
 #include "viewer/explain/narrator.h"
@@ -36,7 +35,7 @@ class Stall {
     for (const Number call : run.open_calls()) named_.push_back(run.at(call).peer);
 
     const auto running = std::ranges::find_if(named_, [&](NodeId node) {
-      return contains(run.trace().nodes, node) && run.outage_of(node) == 0;
+      return std::ranges::contains(run.trace().nodes, node) && run.outage_of(node) == 0;
     });
     if (running != named_.end()) awaited_ = *running;
 
@@ -141,8 +140,9 @@ class Stall {
     const std::ptrdiff_t count = repetitions_in(steps);
 
     const Number receiver = receiver_of(example);
-    const bool is_with_named = (event.kind == Kind::deliver && contains(named_, event.peer)) ||
-                               (receiver > 0 && contains(named_, run_.at(receiver).node));
+    const bool is_with_named =
+        (event.kind == Kind::deliver && std::ranges::contains(named_, event.peer)) ||
+        (receiver > 0 && std::ranges::contains(named_, run_.at(receiver).node));
     const bool is_exchange = event.kind == Kind::deliver || receiver > 0 || loss_in(example) > 0;
     return {.repeats_quoted_value = count > 0 && has_quoted_value(event),
             .repeats_with_named_node = count > 0 && is_with_named,

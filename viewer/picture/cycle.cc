@@ -6,7 +6,6 @@
 #include <set>
 
 #include "checker/transactions/proof.h"
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "viewer/picture/glyphs.h"
 #include "viewer/picture/typeset.h"
@@ -64,7 +63,7 @@ class AnomalyPicture {
   void draw_steps() {
     std::vector<std::uint32_t> drawn;
     for (const checker::StepId step_id : found_.steps) {
-      if (contains(drawn, step_id.transaction)) continue;
+      if (std::ranges::contains(drawn, step_id.transaction)) continue;
       if (!drawn.empty()) y_ += line;
       draw_box(drawn.emplace_back(step_id.transaction));
     }

@@ -8,7 +8,6 @@
 #include <numbers>
 #include <set>
 
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "viewer/outages.h"
 #include "viewer/picture/glyphs.h"
@@ -161,7 +160,7 @@ void draw_lanes(std::ostream& out, const Layout& layout) {
 void draw_outage_legend(std::ostream& out, const Layout& layout, Point left) {
   const std::vector<OutageBand> bands = outage_bands(layout);
   for (const bool is_down : {true, false}) {
-    if (!contains(bands, is_down, &OutageBand::is_down)) continue;
+    if (!std::ranges::contains(bands, is_down, &OutageBand::is_down)) continue;
     draw_outage(out, is_down, {left.x, left.y - 11}, {14, 14});
     fmt::print(out, "<text x='{:.0f}' y='{:.0f}'>{}</text>\n", left.x + 19, left.y,
                is_down ? "down" : "paused");

@@ -6,7 +6,6 @@
 #include <optional>
 
 #include "checker/linearizability/explain/removals.h"
-#include "runtime/contains.h"
 #include "runtime/minimize/ddmin.h"
 
 namespace octet::checker {
@@ -63,7 +62,7 @@ class Shrinker {
   /// Removes as many groups as possible, but never the offending operation, which returns last.
   void reduce(std::vector<Group> groups, const Without& without) {
     std::erase_if(groups, [last = last_to_return(current())](const Group& group) {
-      return contains(group, last);
+      return std::ranges::contains(group, last);
     });
 
     const Operations all = current();

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -9,7 +10,6 @@
 #include "checker/linearizability/explain/timeline.h"
 #include "checker/linearizability/formats/vocabulary.h"
 #include "checker/trace_operations.h"
-#include "runtime/contains.h"
 #include "runtime/text/json_limits.h"
 #include "runtime/trace/history.h"
 #include "runtime/trace/whole_number.h"
@@ -63,7 +63,7 @@ void check_unknown_fields(const json& fields) {
   constexpr std::array<std::string_view, 8> known = {"client", "call",      "return", "op",
                                                      "result", "arguments", "events", "outcome"};
   for (const auto& each : fields.items()) {
-    if (contains(known, each.key())) continue;
+    if (std::ranges::contains(known, each.key())) continue;
     for (const char* const name : {"arguments", "result", "events"}) {
       const bool is_list = name == std::string_view("events");
       const bool is_alike = is_list ? each.value().is_array() : each.value().is_object();

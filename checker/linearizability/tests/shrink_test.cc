@@ -7,7 +7,6 @@
 #include "checker/linearizability/explain/removals.h"
 #include "checker/linearizability/tests/brute_force.h"
 #include "checker/linearizability/tests/random_history.h"
-#include "runtime/contains.h"
 
 namespace octet::checker {
 namespace {
@@ -28,7 +27,7 @@ Group members_of(const std::vector<Group>& groups, Random& random) {
 std::pair<Operations, Operations> split(const Operations& all, const Group& removed) {
   std::pair<Operations, Operations> parts;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    const bool is_removed = contains(removed, i);
+    const bool is_removed = std::ranges::contains(removed, i);
     (is_removed ? parts.first : parts.second).push_back(all[i]);
   }
   return parts;

@@ -6,7 +6,6 @@
 #include <map>
 
 #include "checker/transactions/tests/database.h"
-#include "runtime/contains.h"
 
 namespace octet::checker {
 namespace {
@@ -42,11 +41,11 @@ struct AllOrders {
   }
 
   bool is_missing(const Transaction& one) const {
-    return one.outcome == Transaction::Outcome::committed && !contains(order, &one);
+    return one.outcome == Transaction::Outcome::committed && !std::ranges::contains(order, &one);
   }
 
   bool can_be_next(const Transaction& next) const {
-    if (next.outcome == Transaction::Outcome::aborted || contains(order, &next)) {
+    if (next.outcome == Transaction::Outcome::aborted || std::ranges::contains(order, &next)) {
       return false;
     }
     for (const Transaction& other : history) {
@@ -158,7 +157,7 @@ bool is_read_committed(const Transactions& rest,
     if (fits && is_read_committed(others, states)) return true;
     states.pop_back();
   }
-  return !contains(rest, Transaction::Outcome::committed, &Transaction::outcome);
+  return !std::ranges::contains(rest, Transaction::Outcome::committed, &Transaction::outcome);
 }
 
 TEST(AllOrders, AgreeOnReadCommitted) {
@@ -187,7 +186,7 @@ TEST(Isolation, AcceptsConcatenatedClientLogs) {
                                       /*seed=*/1);
 
   std::ranges::stable_sort(history, {}, &Transaction::client);
-  for (std::size_t now = 0; Transaction & transaction : history) {
+  for (std::size_t now = 0; Transaction& transaction : history) {
     transaction.called = now++;
     transaction.returned = now++;
   }

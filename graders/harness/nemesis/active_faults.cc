@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
-
 namespace octet::grading {
 
 void ActiveFaults::begin_turn(std::uint64_t turn) {
@@ -62,7 +60,7 @@ std::vector<NodeId> ActiveFaults::end_if(const std::function<bool(const Entry&)>
 }
 
 bool ActiveFaults::is_target(NodeId id) const {
-  return contains(entries_, id, &Entry::target);
+  return std::ranges::contains(entries_, id, &Entry::target);
 }
 
 std::size_t ActiveFaults::count_without_noise() const {

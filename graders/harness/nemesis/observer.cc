@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "graders/harness/node_lists.h"
-#include "runtime/contains.h"
 
 namespace octet::grading {
 
@@ -61,7 +60,7 @@ void Observer::on_sent(const sim::Envelope& message, std::uint64_t id) {
   // A message is rare if its sender hasn't recently sent one of that type to this receiver.
   if (++samples.count == 1 || world_.now() - samples.last > 2 * nemesis_.timeout) {
     const NodeId end = draw % 2 == 0 ? message.from : message.to;
-    if (contains(nemesis_.nodes, end)) rare_ = end;
+    if (std::ranges::contains(nemesis_.nodes, end)) rare_ = end;
     if (on_rare_message) on_rare_message(predecessors_of(message));
   }
 

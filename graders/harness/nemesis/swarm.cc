@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "graders/harness/node_lists.h"
-#include "runtime/contains.h"
 
 namespace octet::grading {
 namespace {
@@ -29,7 +28,7 @@ Nodes about_half_of(Nodes nodes, Random& random) {
 
 Nodes alone_or_with_group(const Nemesis& nemesis, NodeId id, Random& random) {
   for (const Nodes& group : nemesis.groups) {
-    if (contains(group, id) && !one_in(random, 3)) return group;
+    if (std::ranges::contains(group, id) && !one_in(random, 3)) return group;
   }
   return {id};
 }

@@ -9,7 +9,6 @@
 #include <thread>
 
 #include "graders/harness/runner/googletest.h"
-#include "runtime/contains.h"
 #include "runtime/support/run_main.h"
 
 namespace octet::grading {
@@ -162,7 +161,7 @@ void scale_for_build(Limits& limits) {
 /// false for any other program.
 bool read_program_name(const Stage& stage, const std::string& name, GradeOptions& options) {
   const std::string id = name.substr(name.rfind('.') + 1);
-  if (!contains(stage.parts, id, &Part::id)) return false;
+  if (!std::ranges::contains(stage.parts, id, &Part::id)) return false;
   options.parts = {id};
   for (const auto kind : {GradedCode::Kind::reference, GradedCode::Kind::drill}) {
     const GradedCode code{.kind = kind};

@@ -10,7 +10,6 @@
 #include "graders/harness/results/full_report.h"
 #include "graders/harness/results/scorecard.h"
 #include "graders/harness/runner/runner.h"
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 
 namespace octet::grading {
@@ -27,7 +26,7 @@ void exclude_all_but(const std::vector<RegisteredTest>& tests) {
   std::string& filter = testing::GTEST_FLAG(filter);
   for (const GradedTest& test : graded_tests()) {
     const std::string name = test.suite + "." + test.name;
-    if (test.body == nullptr || contains(tests, name, &RegisteredTest::name)) continue;
+    if (test.body == nullptr || std::ranges::contains(tests, name, &RegisteredTest::name)) continue;
     filter += (filter.find('-') == filter.npos ? "-" : ":") + name;
   }
 }

@@ -22,7 +22,6 @@
 #include "graders/harness/runner/googletest.h"
 #include "graders/harness/runner/runner.h"
 #include "graders/harness/runner/shown_failure.h"
-#include "runtime/contains.h"
 #include "runtime/support/exit_status.h"
 #include "runtime/terminal/capabilities.h"
 
@@ -58,7 +57,7 @@ struct ResultsFiles {
 
 bool is_selected(const RegisteredTest& registered, const GradeOptions& options) {
   const auto is_named = [&](const std::string& pattern) { return registered.matches(pattern); };
-  return (options.parts.empty() || contains(options.parts, registered.part->id)) &&
+  return (options.parts.empty() || std::ranges::contains(options.parts, registered.part->id)) &&
          (options.tests.empty() || std::ranges::any_of(options.tests, is_named));
 }
 
@@ -67,7 +66,7 @@ bool is_selected(const RegisteredTest& registered, const GradeOptions& options) 
 std::vector<RegisteredTest> select(const Stage& stage, const std::vector<RegisteredTest>& tests,
                                    const GradeOptions& options) {
   for (const std::string& id : options.parts) {
-    if (contains(stage.parts, id, &Part::id)) continue;
+    if (std::ranges::contains(stage.parts, id, &Part::id)) continue;
     throw std::invalid_argument(fmt::format("there is no part {}", id));
   }
 
@@ -148,7 +147,7 @@ std::optional<TestResult> result_without_run(const RegisteredTest& registered,
 
   const std::string& part = registered.part->id;
   if (options.broken.contains(part)) return failed(PartState::broken, options.broken.at(part));
-  if (contains(options.not_begun, part)) {
+  if (std::ranges::contains(options.not_begun, part)) {
     return failed(PartState::not_begun, fmt::format("part {} is not begun", part));
   }
 
@@ -212,7 +211,7 @@ void isolate_network(const std::vector<std::string>& worker) {
   try {
     enter_network_namespace();
   } catch (const std::system_error&) {
-    if (!contains(worker, "--or-weaker")) throw;
+    if (!std::ranges::contains(worker, "--or-weaker")) throw;
   }
 }
 

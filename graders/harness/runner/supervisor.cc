@@ -14,7 +14,6 @@
 #include "graders/harness/runner/explanation.h"
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "graders/harness/sandbox/machine/machine.h"
-#include "runtime/contains.h"
 #include "runtime/descriptor.h"
 #include "runtime/support/builtin_properties.h"
 #include "runtime/temporary_folder.h"
@@ -86,7 +85,8 @@ bool was_killed(const TestRun& run) {
 /// Returns true if the judge received a SIGKILL that the solution could not have sent.
 bool is_killed_from_outside(const TestRun& run, const TestInvocation& invocation) {
   const int status = run.result.status;
-  const bool is_out_of_reach = is_jailed(invocation) && !contains(invocation.worker, "--or-weaker");
+  const bool is_out_of_reach =
+      is_jailed(invocation) && !std::ranges::contains(invocation.worker, "--or-weaker");
   return WIFSIGNALED(status) && WTERMSIG(status) == SIGKILL && is_out_of_reach &&
          !run.report->has_worker_ended;
 }

@@ -1,6 +1,6 @@
 #include "graders/harness/sandbox/rule_kinds.h"
 
-#include "runtime/contains.h"
+#include <algorithm>
 
 namespace octet::grading {
 
@@ -9,8 +9,8 @@ FailureKind RuleKinds::kind_of(const Violation& violation) const {
   if (violation.is_timeout) return FailureKind::progress;
   if (violation.rules.empty()) return of_claim;
 
-  if (contains(safety, violation.rule())) return FailureKind::safety;
-  return contains(cost, violation.rule()) ? FailureKind::cost : FailureKind::progress;
+  if (std::ranges::contains(safety, violation.rule())) return FailureKind::safety;
+  return std::ranges::contains(cost, violation.rule()) ? FailureKind::cost : FailureKind::progress;
 }
 
 }  // namespace octet::grading

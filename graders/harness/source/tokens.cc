@@ -4,8 +4,6 @@
 #include <cctype>
 #include <string>
 
-#include "runtime/contains.h"
-
 namespace octet::source {
 namespace {
 
@@ -61,7 +59,7 @@ std::size_t length_of_token(std::string_view code) {
     };
     return static_cast<std::size_t>(std::ranges::find_if_not(code, continues_word) - code.begin());
   }
-  return contains(two_char_operators, code.substr(0, 2)) ? 2 : 1;
+  return std::ranges::contains(two_char_operators, code.substr(0, 2)) ? 2 : 1;
 }
 
 }  // namespace

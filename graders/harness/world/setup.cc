@@ -7,7 +7,6 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 
 namespace octet::grading {
@@ -67,14 +66,15 @@ class UnusualSettings {
   bool is_node(const Json& value, const Json& usual) const {
     const bool is_unset = usual.is_null() || usual == 0;
     return is_unset && value.is_number_unsigned() &&
-           contains(nodes_, NodeId(value.get<std::uint32_t>()));
+           std::ranges::contains(nodes_, NodeId(value.get<std::uint32_t>()));
   }
 
   void add(const std::string& name, const Json& value, const Json& usual) {
-    if (!contains(settings_, name, &Setting::name)) settings_.push_back({name, plain_text(usual)});
+    if (!std::ranges::contains(settings_, name, &Setting::name))
+      settings_.push_back({name, plain_text(usual)});
 
     std::vector<std::string>& values = std::ranges::find(settings_, name, &Setting::name)->values;
-    if (!contains(values, plain_text(value))) values.push_back(plain_text(value));
+    if (!std::ranges::contains(values, plain_text(value))) values.push_back(plain_text(value));
   }
 
   const std::vector<NodeId>& nodes_;
@@ -89,7 +89,7 @@ void begin_setup() {
 
 void note_node(const NodeMaker& maker, const Bytes& arguments) {
   auto node = std::pair(&maker, arguments);
-  if (noted_nodes.size() < max_noted_nodes && !contains(noted_nodes, node))
+  if (noted_nodes.size() < max_noted_nodes && !std::ranges::contains(noted_nodes, node))
     noted_nodes.push_back(std::move(node));
 }
 

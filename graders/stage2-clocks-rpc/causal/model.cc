@@ -3,7 +3,6 @@
 
 #include "graders/harness/world/models.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_model.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -23,7 +22,7 @@ std::span<const Output> delivered_before(const Snapshot& at, NodeId id, const Ou
 /// sender's earlier deliveries.
 std::span<const Output> dependencies_of(const Snapshot& at, const Output& text) {
   const NodeId sender = std::get<Delivered>(text).from;
-  if (!contains(at.nodes(), sender)) return {};  // caught by "exactly once" (2e.2)
+  if (!std::ranges::contains(at.nodes(), sender)) return {};  // caught by "exactly once" (2e.2)
   return delivered_before(at, sender, text);
 }
 
@@ -31,7 +30,7 @@ Violation check_dependencies(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& text : at.outputs<Output>(id)) {
       for (const Output& cause : dependencies_of(at, text)) {
-        if (contains(delivered_before(at, id, text), cause)) continue;
+        if (std::ranges::contains(delivered_before(at, id, text), cause)) continue;
         return describe("member {} delivers {} before {}, on which it depends", id,
                         quote(std::get<Delivered>(text).text),
                         quote(std::get<Delivered>(cause).text)) +
@@ -46,7 +45,7 @@ Violation check_dependencies(const Snapshot& at) {
 bool has_chain_backwards(const Snapshot& at) {
   const auto& texts = at.outputs<Output>(4);
   const auto depends_on_next = [&](std::size_t i) {
-    return contains(dependencies_of(at, texts[i]), texts[i + 1]);
+    return std::ranges::contains(dependencies_of(at, texts[i]), texts[i + 1]);
   };
   return texts.size() == 3 && depends_on_next(0) && depends_on_next(1);
 }

@@ -10,7 +10,6 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::election::grader {
@@ -69,7 +68,7 @@ void ElectionCluster::on_output(NodeId id, const Elected& elected) {
             cite("2f.2"));
   }
 
-  if (!contains(ranks_, elected.leader)) {
+  if (!std::ranges::contains(ranks_, elected.leader)) {
     world_.fail("the leader is a member",
                 describe("process {} must follow a member, but follows {}, which is not one", id,
                          codec::id_text(elected.leader)) +
@@ -94,7 +93,7 @@ void ElectionCluster::expect_messages_along_the_ring() {
   routing_ = world_.observe([this, sent](const sim::Envelope& message) mutable {
     const std::vector<NodeId> ahead = successors_of(message.from);
     const bool is_answer = sent.contains({message.to, message.from});
-    if (!is_answer && message.from != message.to && !contains(ahead, message.to)) {
+    if (!is_answer && message.from != message.to && !std::ranges::contains(ahead, message.to)) {
       world_.fail("messages follow the ring",
                   describe("process {} must send to process {}, the next one on the ring that is "
                            "up, but it sends to process {}",

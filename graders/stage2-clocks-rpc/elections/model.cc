@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "graders/harness/world/models.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -16,7 +15,7 @@ Violation check_leader(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const NodeId leader = std::get<Elected>(output).leader;
-      if (leader >= id && contains(at.nodes(), leader)) continue;
+      if (leader >= id && std::ranges::contains(at.nodes(), leader)) continue;
       return describe("process {} must not accept a lower leader, but accepts process {}", id,
                       leader) +
              cite("2f.3");

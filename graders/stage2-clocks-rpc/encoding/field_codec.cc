@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "graders/harness/graded_test.h"
-#include "runtime/contains.h"
 
 namespace octet::grading {
 namespace {
@@ -91,7 +90,7 @@ void expect_malformed(std::string_view bytes, std::string_view why, const Fields
                              hex(bytes), why, text(wanted)));
     }
     for (const Field& field : got.fields) {
-      if (contains(before, field)) continue;
+      if (std::ranges::contains(before, field)) continue;
       fail_claim(fmt::format("{} is malformed, {}, but the reader returns {}", hex(bytes), why,
                              text(field)));
     }

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "graders/harness/world/models.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -56,7 +55,8 @@ const std::vector<std::pair<NodeId, Put>> model_puts = {{1, {"limit", "50"}},
 Violation check_values_were_put(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const auto& [key, value] : at.view<Contents>(id)->values) {
-      if (contains(model_puts, Put{key, value}, &std::pair<NodeId, Put>::second)) continue;
+      if (std::ranges::contains(model_puts, Put{key, value}, &std::pair<NodeId, Put>::second))
+        continue;
       return describe("process {} shows {} for the key {}, but no process has put that", id,
                       quote(value), quote(key)) +
              cite("2g.4");

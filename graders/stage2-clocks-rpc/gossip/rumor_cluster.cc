@@ -9,7 +9,6 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/audit.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/untrusted_text.h"
 #include "stage2-clocks-rpc/api/solution.h"
@@ -124,7 +123,7 @@ void RumorCluster::expect_spreading(const std::string& rumor, std::size_t others
 void RumorCluster::expect_delivered_once() const {
   for (const auto& [id, rumors] : deliveries_) {
     for (const auto& [rumor, times] : rumors) {
-      if (!contains(broadcasts_, rumor)) {
+      if (!std::ranges::contains(broadcasts_, rumor)) {
         world_.fail(
             "only broadcast rumors are delivered",
             describe("process {} reports {}, but no application broadcast it", id, shown(rumor)) +

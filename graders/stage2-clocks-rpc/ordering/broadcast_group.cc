@@ -11,7 +11,6 @@
 #include "graders/harness/world/quoting.h"
 #include "graders/harness/world/witnesses.h"
 #include "graders/stage2-clocks-rpc/sizes.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/count_of.h"
 
@@ -99,7 +98,7 @@ Violation BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) co
   if (const auto next = next_undelivered(at, delivery)) return check_order(at, *next);
 
   const auto sender = [this](std::size_t text) { return messages_[text].from; };
-  if (!contains(found->second, delivery.from, sender)) {
+  if (!std::ranges::contains(found->second, delivery.from, sender)) {
     return describe("process {} delivers {} as from process {}, but process {} sent it", at,
                     quote_briefly(delivery.text), delivery.from, sender(found->second[0])) +
            exactly_once;

@@ -11,7 +11,6 @@
 #include "graders/harness/world/models.h"
 #include "graders/harness/world/sandbox_inputs.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_model.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -143,7 +142,8 @@ class LockModel final : public AnyNode {
 
   /// Hands the outputs of a handler to the application, and returns the handler's result.
   bool observe(bool handled, AnyEffects& effects) {
-    view_.uses_timers |= contains(effects, AnyEffect::Kind::set_timer, &AnyEffect::kind);
+    view_.uses_timers |=
+        std::ranges::contains(effects, AnyEffect::Kind::set_timer, &AnyEffect::kind);
     const auto entries = std::ranges::count(effects, AnyEffect::Kind::emit, &AnyEffect::kind);
     if (entries == 0) return handled;
 

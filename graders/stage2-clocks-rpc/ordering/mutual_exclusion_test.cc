@@ -15,7 +15,6 @@
 #include "graders/harness/world/witnesses.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::mutual_exclusion::grader {
@@ -131,7 +130,7 @@ void request_in_order(World& world, std::size_t size) {
   std::vector<NodeId> queue;
   for (int i = 0; i < 60; ++i) {
     const NodeId who = clients.members()[random.below(size)];
-    if (!contains(queue, who)) {
+    if (!std::ranges::contains(queue, who)) {
       queue.push_back(who);
       clients.request(who);
     } else {

@@ -10,7 +10,6 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::queue::grader {
@@ -68,7 +67,7 @@ void drain_queue(World& world, Workload& workload) {
 
   for (const std::string& body : workload.unacknowledged) {
     const auto& dead = workload.queue.dead();
-    if (contains(received, body) || contains(dead, body)) continue;
+    if (std::ranges::contains(received, body) || std::ranges::contains(dead, body)) continue;
     world.fail(
         "no accepted message is lost",
         describe(

@@ -11,7 +11,6 @@
 #include "graders/harness/world/quoting.h"
 #include "graders/harness/world/witnesses.h"
 #include "runtime/codec/shown.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
 #include "runtime/text/count_of.h"
@@ -262,7 +261,7 @@ Violation RpcRun::find_violation(const CallRecord& call) const {
 
 Violation RpcRun::check_result(const CallRecord& call, const std::string& result) const {
   const BodyStats& stats = bodies_.at(call.what);
-  if (contains(stats.results, result)) return {};
+  if (std::ranges::contains(stats.results, result)) return {};
 
   const Citation rules = call.incarnation > 1 ? cite("2c.3", "2c.7") : cite("2c.3");
   const Description returned =

@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
-#include "runtime/contains.h"
 
 /// Reorders messages to tempt a leader into exposing a write before its dependencies (3d.4), which
 /// leaders_checker.h checks after every event.
@@ -20,8 +19,9 @@ void write(Group& group, NodeId at, const std::string& name, bool is_set) {
 /// Drops messages to leader `id` unless they come from `these`.
 void receive_only(World& world, Group& group, NodeId id, const std::vector<NodeId>& these) {
   group.heal();
-  world.drop(
-      [=](const Envelope& message) { return message.to == id && !contains(these, message.from); });
+  world.drop([=](const Envelope& message) {
+    return message.to == id && !std::ranges::contains(these, message.from);
+  });
 }
 
 /// Builds a chain of dependent writes that the last leader misses, and then opens a link for 15 ms

@@ -1,8 +1,9 @@
 
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
+
+#include <algorithm>
 
 /// Tests multi-leader replication under random faults.
 namespace octet::multi_leader::grader {
@@ -28,7 +29,7 @@ void write_with_faults(World& world) {
     const std::string key = fmt::format("at {}", world.now().count());
     group.set(healthy.front(), key);
     for (const NodeId id : topology.neighbors(healthy.front())) {
-      if (!contains(healthy, id)) continue;
+      if (!std::ranges::contains(healthy, id)) continue;
       mark("a write must spread while a leader is away");
       if (world.run_until([&] { return group.view(id).values.contains(key); }, group.bound()))
         continue;

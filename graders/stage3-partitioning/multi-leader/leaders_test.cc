@@ -47,7 +47,7 @@ GRADED_TEST(MultiLeader, AnyTopology, 3,
                 cite("3d.1", "3d.2")) {
   for (std::size_t which = 0; which < topologies(0).size(); ++which) {
     simulate(once, [=](World& world) {
-      Group group(world, topologies(world.seed())[which], {.causal = which % 2 == 1});
+      Group group(world, topologies(world.seed()) [which], { .causal = which % 2 == 1 });
       world.run_for(300ms);
       write_everywhere(world, group);
       const std::size_t shared_keys = 3;  // besides one private key per leader

@@ -108,7 +108,7 @@ void expect_collisions_harmless(const Kind& kind) {
       const std::span left = std::span(members).subspan(gone);
       for (const auto& [key, list] : lists_of(*placement, keys)) {
         const bool are_all_there = std::ranges::all_of(
-            left, [&](const Member& member) { return contains(list, member.id); });
+            left, [&](const Member& member) { return std::ranges::contains(list, member.id); });
         if (are_all_there && list.size() == left.size()) continue;
         fail(fmt::format("the preference list of the key {} must contain all {} remaining members, "
                          "but it is {}",

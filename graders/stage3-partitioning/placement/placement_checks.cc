@@ -7,7 +7,6 @@
 #include <set>
 
 #include "graders/harness/graded_test.h"
-#include "runtime/contains.h"
 
 namespace octet::grading::placing {
 namespace {
@@ -32,7 +31,7 @@ void expect_members(const AnyPlacement& placement, const std::vector<NodeId>& me
                     const std::vector<std::string>& keys) {
   for (const std::string& key : keys) {
     const NodeId owner = owner_of(placement, key);
-    if (!contains(members, owner)) {
+    if (!std::ranges::contains(members, owner)) {
       fail(fmt::format("the key {} must belong to one of {}, but it belongs to {}", quote_key(key),
                        to_text(members), to_text(owner)) +
            cite("3a.2"));
@@ -154,7 +153,7 @@ void expect_lists_of_different_nodes(const Kind& kind) {
         }
 
         for (const Member& member : members) {
-          if (contains(all, member.id)) continue;
+          if (std::ranges::contains(all, member.id)) continue;
           fail(fmt::format("a full preference list must contain all {} members, but the list of "
                            "the key {} is {}, which omits {}",
                            size, quote_key(key), to_text(all), to_text(member.id)) +
@@ -163,10 +162,6 @@ void expect_lists_of_different_nodes(const Kind& kind) {
       }
     }
   });
-}
-
-bool contains(const std::vector<NodeId>& ids, NodeId id) {
-  return octet::contains(ids, id);
 }
 
 Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& keys) {

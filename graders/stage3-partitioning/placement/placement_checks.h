@@ -65,6 +65,4 @@ std::unique_ptr<AnyPlacement> make_placement(const Kind& kind, HashKind hash,
 /// Calls `check` with each kind of hash, adding the hash's name to any failure message.
 void with_every_hash(const std::function<void(HashKind hash, Random&)>& check);
 
-bool contains(const std::vector<NodeId>& ids, NodeId id);
-
 }  // namespace octet::grading::placing

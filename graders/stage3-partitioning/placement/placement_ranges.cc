@@ -6,7 +6,6 @@
 #include <functional>
 
 #include "graders/harness/graded_test.h"
-#include "runtime/contains.h"
 
 namespace octet::grading::placing {
 namespace {
@@ -167,14 +166,14 @@ void CheckedRanges::make(const Change& change) {
 }
 
 bool CheckedRanges::has_begin(std::string_view key) const {
-  return octet::contains(ranges(), key, &Range::begin);
+  return std::ranges::contains(ranges(), key, &Range::begin);
 }
 
 void CheckedRanges::look_up(const std::vector<std::string>& keys) const {
   const std::vector<Range> all = ranges();
   for (const std::string& key : keys) {
     const Range got = map_->range_of(key);
-    if (is_in(key, got) && octet::contains(all, got)) continue;
+    if (is_in(key, got) && std::ranges::contains(all, got)) continue;
     fail(fmt::format("range_of({}) must return the range that contains this key, but it returns "
                      "{}; the ranges are{}",
                      quote_key(key), with_epoch(got), all_bounds(all)) +

@@ -6,7 +6,6 @@
 
 #include "graders/harness/world/models.h"
 #include "graders/harness/world/sandbox_inputs.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::store::grader {
@@ -39,7 +38,7 @@ Violation missed_item(const model_checker::Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const GetResult& got : reads_at(at, id)) {
       if (!reads_an_item(got.number)) continue;  // check_request_numbers() reports it
-      const auto shows = [&](const char* item) { return contains(got.values, item); };
+      const auto shows = [&](const char* item) { return std::ranges::contains(got.values, item); };
       const char* const item = packing_list.at(got.number / 2 - 1);
       if (shows(item) || shows(packing_list.back())) continue;
       return describe(

@@ -4,7 +4,6 @@
 
 #include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
-#include "runtime/contains.h"
 
 /// Tests that only durable replicas on distinct nodes count toward R and W (3e.1).
 namespace octet::store::grader {
@@ -114,7 +113,7 @@ std::size_t holders(const StoreCluster& store, const std::vector<NodeId>& nodes,
   const auto holds = [&](const std::map<Slot, View::Keys>& slots) {
     return std::ranges::any_of(slots, [&](const auto& slot) {
       const auto place = slot.second.find("k");
-      return place != slot.second.end() && contains(place->second, value);
+      return place != slot.second.end() && std::ranges::contains(place->second, value);
     });
   };
 

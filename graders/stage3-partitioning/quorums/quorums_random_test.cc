@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/quorums/store_load.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests quorum reads and writes under random faults.
@@ -15,7 +14,7 @@ using Copies = std::set<std::pair<NodeId, std::string>>;
 Copies reachable_copies(const RandomStore& store, const std::string& key) {
   Copies copies;
   for (const NodeId node : store.component()) {
-    const bool is_owner = contains(store.reachable_owners(key), node);
+    const bool is_owner = std::ranges::contains(store.reachable_owners(key), node);
     View view = store.view(node);
     for (auto& [slot, keys] : is_owner ? view.slots : view.hints) {
       for (const std::string& value : keys[key]) copies.emplace(node, value);
@@ -32,7 +31,7 @@ Citation quorum_rules(const RandomStore& store) {
 void expect_merged(const RandomStore& store, const std::string& key, const Copies& before,
                    const GetResult& got) {
   for (const auto& [node, value] : reachable_copies(store, key)) {
-    if (!before.contains({node, value}) || contains(got.values, value)) continue;
+    if (!before.contains({node, value}) || std::ranges::contains(got.values, value)) continue;
     if (store.checker().may_be_replaced(key, value)) continue;
     fail(describe("a read omits {}, although no write has replaced it and node {}, which the read "
                   "needs for its quorum, holds it",

@@ -3,7 +3,6 @@
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/quoting.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Random runs that also draw keys and values. Requests run one at a time, and every write reaches
@@ -17,7 +16,7 @@ using grading::quote_briefly;
 /// Says how the values of a read differ from the `expected` ones, which they must do.
 Description first_difference(const Values& shown, const std::set<std::string>& expected) {
   for (const std::string& value : expected) {
-    if (!contains(shown, value))
+    if (!std::ranges::contains(shown, value))
       return describe("it omits {}, which no write has replaced", quote_briefly(value));
   }
   for (const std::string& value : shown) {

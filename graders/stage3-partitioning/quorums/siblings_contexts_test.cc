@@ -1,8 +1,9 @@
 #include <fmt/format.h>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
+
+#include <algorithm>
 
 /// Tests that a context covers exactly the versions that the read observed (3e.2 to 3e.4).
 namespace octet::store::grader {
@@ -25,7 +26,7 @@ void connect_only(World& world, const std::vector<NodeId>& group) {
 /// Checks the `values` of the read that has just ended.
 void expect_value(const StoreCluster& store, const Values& values, const std::string& value,
                   const Violation& why) {
-  if (contains(values, value)) return;
+  if (std::ranges::contains(values, value)) return;
   fail(describe("a read omits {}: ", quote(value)) + why + store.about_last_response());
 }
 
@@ -62,7 +63,7 @@ void write_with_partial_context(World& world, bool restarts) {
                "it was Stored 50 ms earlier while the second replica was reachable, and the read "
                "needs that replica" +
                    cite("3e.1"));
-  if (!contains(seen.values, "a")) {
+  if (!std::ranges::contains(seen.values, "a")) {
     expect_value(
         store, all.values, "a",
         "the client that wrote \"c\" had not read this value, so \"c\" must not replace it" +

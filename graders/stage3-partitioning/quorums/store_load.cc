@@ -6,8 +6,9 @@
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/steps.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
+
+#include <algorithm>
 
 namespace octet::store::grader {
 namespace {
@@ -252,7 +253,7 @@ void request_with_faults(World& world, bool sloppy, bool moves) {
 
   for (const NodeId node : store.nodes()) {
     for (const std::string& key : workload_keys) store.read(node, key);
-    const bool has_left = !contains(store.latest_map().owners, node);
+    const bool has_left = !std::ranges::contains(store.latest_map().owners, node);
     if (has_left && !store.view(node).slots.empty())
       fail(describe("node {} has left the map, but it still serves a slot", node) +
            store.about_slots(node, store.latest_map()) + cite("3e.8"));

@@ -2,7 +2,6 @@
 
 #include "graders/stage3-partitioning/repair/away.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests that a hint survives crashes, compaction and lost or late acknowledgments, until its owner
@@ -78,7 +77,7 @@ void hint_for_the_second_owner(World& world, OwnerAway& store) {
 void fill_the_log(World& world, bool with_hints) {
   OwnerAway store(world);
   const auto own_key = [&](std::string key) {
-    while (contains(store.owners(key), store.away)) key += '+';
+    while (std::ranges::contains(store.owners(key), store.away)) key += '+';
     return key;
   };
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "runtime/contains.h"
 
 namespace octet::single_leader::grader {
 namespace {
@@ -90,7 +89,7 @@ struct Users {
     if (healthy == replicas.ids() && initiator && starts() == starts_before) {
       mark("a failover must end without a new epoch");
       leader = replicas.wait_for_leader(epoch, *initiator);
-    } else if (!contains(healthy, leader)) {
+    } else if (!std::ranges::contains(healthy, leader)) {
       if (healthy != replicas.ids()) mark("a bare quorum needs a new leader");
       begin_epoch(healthy.back());
       leader = replicas.wait_for_leader(epoch, healthy.back());

@@ -8,7 +8,6 @@
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/shown.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::single_leader::grader {
@@ -165,7 +164,7 @@ Violation Replicas::check_answer(const Request& request, const Acknowledged& ans
   const std::vector<Entry>* log = checker_.log_with(answer.token);
   if (log == nullptr) return "";
   const auto seen = std::span(*log).first(number(answer.token.index));
-  if (!contains(seen, submit.write, &Entry::write)) {
+  if (!std::ranges::contains(seen, submit.write, &Entry::write)) {
     return describe(
                "an acknowledgment's token must cover the write, but {} gets {}, which does not",
                describe_request(request), to_string(answer.token)) +
@@ -274,7 +273,7 @@ void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {
 
 bool Replicas::has_in_log(NodeId id, std::size_t request) const {
   const Write& write = std::get<Submit>(requests_[request].what).write;
-  return contains(view(id).log, write, &Entry::write);
+  return std::ranges::contains(view(id).log, write, &Entry::write);
 }
 
 void Replicas::expect_agreement() {

@@ -76,9 +76,11 @@ model_checker::Model rival_proposers(const std::string& value_of_70, const std::
   const Config config = {.proposers = {70, 64}, .acceptors = model_acceptors, .learners = learners};
   model_checker::Model model{.nodes = {70, 64, 21, 4, 9},
                              .make = [config](NodeId id) -> std::unique_ptr<AnyNode> {
-                               if (contains(config.proposers, id)) return make_proposer(config);
-                               return contains(config.learners, id) ? make_learner(config)
-                                                                    : make_acceptor(config);
+                               if (std::ranges::contains(config.proposers, id))
+                                 return make_proposer(config);
+                               return std::ranges::contains(config.learners, id)
+                                          ? make_learner(config)
+                                          : make_acceptor(config);
                              },
                              .inputs = {{70, encode(Input(Propose{value_of_70}))},
                                         {64, encode(Input(Propose{value_of_64}))}},

@@ -1,6 +1,7 @@
 // Part 4i: single-decree Paxos. Start with this file, where paxos_cluster.h checks every vote, and
 // continue with paxos_model_check_test.cc, which explores the message orderings of two proposers.
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -47,9 +48,11 @@ void wait_for_a_majority(World& world, std::size_t size, int messages, Duration 
   const std::vector<NodeId> reachable = grading::first_of(config.acceptors, config.majority() - 1);
   const std::vector<NodeId> unreachable = without(config.acceptors, reachable);
   std::map<NodeId, int> sent;
-  world.duplicate([&](const Envelope& each) { return contains(config.acceptors, each.from); });
+  world.duplicate(
+      [&](const Envelope& each) { return std::ranges::contains(config.acceptors, each.from); });
   world.drop([&](const Envelope& each) {
-    return each.from == proposer && contains(unreachable, each.to) && ++sent[each.to] > messages;
+    return each.from == proposer && std::ranges::contains(unreachable, each.to) &&
+           ++sent[each.to] > messages;
   });
 
   cluster.propose(proposer);
@@ -87,7 +90,7 @@ GRADED_TEST(Paxos, VotesCountPerBallot, 1,
 
     std::map<NodeId, std::size_t> sent;
     world.drop([&](const Envelope& each) {
-      if (!contains(config.acceptors, each.to)) return false;
+      if (!std::ranges::contains(config.acceptors, each.to)) return false;
 
       // An acceptor is sent two messages per ballot, one for each phase.
       const std::size_t earlier = sent[each.to]++;
@@ -95,8 +98,9 @@ GRADED_TEST(Paxos, VotesCountPerBallot, 1,
       const bool is_phase_2 = earlier % 2 == 1;
       return ballot < config.acceptors.size() && is_phase_2 && each.to != config.acceptors[ballot];
     });
-    world.duplicate([&](const Envelope& each) { return contains(config.proposers, each.to); },
-                    2 * config.retry_timeout);
+    world.duplicate(
+        [&](const Envelope& each) { return std::ranges::contains(config.proposers, each.to); },
+        2 * config.retry_timeout);
 
     cluster.propose(config.proposers.front());
     world.run_for(6 * config.retry_timeout);
@@ -152,7 +156,7 @@ void compete(World& world, const std::set<FaultKind>& faults, int turns) {
 /// Lets phase 1 reach every acceptor but phase 2 reach only `voter`, and crashes the proposer.
 void get_one_vote(World& world, PaxosCluster& cluster, NodeId proposer, NodeId voter) {
   world.drop([=, &cluster, reached = std::set<NodeId>()](const Envelope& sent) mutable {
-    return sent.from == proposer && contains(cluster.config().acceptors, sent.to) &&
+    return sent.from == proposer && std::ranges::contains(cluster.config().acceptors, sent.to) &&
            !reached.insert(sent.to).second && sent.to != voter;
   });
   cluster.propose(proposer);
@@ -165,7 +169,8 @@ void reorder_votes_to_learners(World& world, std::size_t first, std::size_t seco
   PaxosCluster cluster(world, /*acceptors=*/3);
   const Config& config = cluster.config();
 
-  world.delay([&](const Envelope& sent) { return contains(config.learners, sent.to); }, 1s);
+  world.delay([&](const Envelope& sent) { return std::ranges::contains(config.learners, sent.to); },
+              1s);
   cluster.propose(config.proposers[first]);
   world.run_for(60ms);
   world.heal();

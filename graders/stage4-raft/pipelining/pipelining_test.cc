@@ -9,7 +9,6 @@
 
 #include "graders/stage4-raft/any-log/retransmission.h"
 #include "graders/stage4-raft/nemesis_runs.h"
-#include "runtime/contains.h"
 #include "runtime/random.h"
 
 namespace octet::raft::grader {
@@ -73,7 +72,7 @@ void propose_in_bursts(World& world, std::size_t window, bool loses_replies) {
     // A reply that gets through frees the window when it reaches the leader.
     if (sent.from != follower) return false;
     const Duration asked = world.now() - round_trip / 2;
-    if (is_lost || !octet::contains(in_flight, asked)) return is_lost;
+    if (is_lost || !std::ranges::contains(in_flight, asked)) return is_lost;
     world.at(asked + round_trip, [&in_flight, asked] {
       std::erase_if(in_flight, [=](auto at) { return at <= asked; });
     });

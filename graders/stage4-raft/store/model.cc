@@ -9,7 +9,6 @@
 #include "graders/harness/world/models.h"
 #include "graders/harness/world/sandbox_inputs.h"
 #include "graders/stage4-raft/servers.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage4-raft/api/solution.h"
 
@@ -54,7 +53,7 @@ Violation append_executed_twice(const model_checker::Snapshot& at) {
 
 Violation get_misses_append(const model_checker::Snapshot& at) {
   for (const auto& [client, letter] : appenders) {
-    if (!octet::contains(at.nodes(), client)) continue;
+    if (!std::ranges::contains(at.nodes(), client)) continue;
     for (const ClientOutput& output : at.outputs<ClientOutput>(client)) {
       const auto* const done = std::get_if<Done>(&output);
       const auto* const got = done == nullptr ? nullptr : std::get_if<Value>(&done->result);

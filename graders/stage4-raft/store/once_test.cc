@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <memory>
 
 #include "graders/stage4-raft/store/kv_cluster.h"
@@ -9,7 +10,8 @@ namespace {
 /// Drops all messages from servers to clients until the next heal().
 void drop_replies(World& world, const KvCluster& cluster) {
   world.drop([&](const Envelope& message) {
-    return contains(cluster.servers(), message.from) && contains(cluster.clients(), message.to);
+    return std::ranges::contains(cluster.servers(), message.from) &&
+           std::ranges::contains(cluster.clients(), message.to);
   });
 }
 
@@ -146,7 +148,7 @@ GRADED_TEST(Once, ADuplicateAfterManyClients, 1,
 /// followers still receive its entries.
 void drop_acknowledgments(World& world, const KvCluster& cluster, NodeId leader) {
   world.drop([&cluster, leader](const Envelope& message) {
-    return message.to == leader && contains(cluster.servers(), message.from);
+    return message.to == leader && std::ranges::contains(cluster.servers(), message.from);
   });
 }
 

@@ -7,7 +7,6 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/mismatch.h"
 #include "runtime/codec/shown.h"
-#include "runtime/contains.h"
 
 namespace octet::locks::grader {
 namespace {
@@ -74,7 +73,7 @@ void LockService::run(Operation operation, std::vector<Event> expected) {
 
   const std::string problem = grading::mismatch(actual, expected, to_string);
   const bool grants_wrongly = std::ranges::any_of(actual, [&](const Event& event) {
-    return std::holds_alternative<Granted>(event) && !octet::contains(expected, event);
+    return std::holds_alternative<Granted>(event) && !std::ranges::contains(expected, event);
   });
   const Citation rules =
       std::holds_alternative<Release>(operation) ? cite("5f.1", "5f.5") : cite("5f.1");

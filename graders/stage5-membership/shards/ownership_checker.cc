@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/trace/text.h"
 
@@ -80,7 +79,7 @@ Violation OwnershipChecker::begin_to_serve(Group group, Shard shard) {
            cite("5h.4") + recent_events(shard);
   }
 
-  if (octet::contains(log.groups, group)) grading::mark("a shard returns to a group");
+  if (std::ranges::contains(log.groups, group)) grading::mark("a shard returns to a group");
   log.groups.push_back(group);
   return "";
 }
@@ -137,7 +136,7 @@ std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) co
 
 Description OwnershipChecker::mismatch_with(const Map& map, const Nodes& ignored) const {
   for (const Server& server : servers_) {
-    if (octet::contains(ignored, server.id)) continue;
+    if (std::ranges::contains(ignored, server.id)) continue;
     if (server.group == controller_group || !world_.is_up(server.id)) continue;
 
     const View view = world_.view<View>(server.id);

@@ -4,7 +4,6 @@
 
 #include "graders/harness/world/models.h"
 #include "graders/stage5-membership/transactions/transactions.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::transactions::grader {
@@ -29,7 +28,7 @@ Violation check_agreement(const Snapshot& at) {
 }
 
 bool has_told(const Snapshot& at, NodeId id, bool committed) {
-  return octet::contains(at.outputs<Output>(id), Output(Decided{1, committed}));
+  return std::ranges::contains(at.outputs<Output>(id), Output(Decided{1, committed}));
 }
 
 bool is_split(const Snapshot& at) {

@@ -11,7 +11,6 @@
 #include "graders/harness/text.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/untrusted_text.h"
 
@@ -121,7 +120,7 @@ Violation Transactions::record_decision(NodeId by, const Decided& decided) {
            (config_.three_phase ? cite("5e.1", "5e.8") : two_phase_rules);
   }
 
-  if (octet::contains(decision.by, by)) return "";
+  if (std::ranges::contains(decision.by, by)) return "";
   if (by != coordinator && transactions_.at(number).incarnation != world_.incarnation(coordinator))
     grading::mark(committed ? "a commit outlives its coordinator"
                             : "an abort outlives its coordinator");
@@ -156,7 +155,7 @@ Violation Transactions::check_value(NodeId participant, const std::string& key,
                     name(participant), in_quotes(value), in_quotes(key)) +
            cite("5e.4");
   }
-  if (octet::contains(shown, value)) {
+  if (std::ranges::contains(shown, value)) {
     return describe("{} shows {} as the value of {} again, although {} has replaced it",
                     name(participant), in_quotes(value), in_quotes(key), in_quotes(shown.back())) +
            cite("5e.5");
@@ -197,7 +196,7 @@ Description Transactions::unfinished(const std::vector<NodeId>& cut_off) const {
     if (!world_.is_up(coordinator) || info.incarnation != world_.incarnation(coordinator)) continue;
     // We allow the coordinator to delay reporting until every participant has acknowledged.
     const auto is_cut_off = [&](const Write& write) {
-      return octet::contains(cut_off, write.participant);
+      return std::ranges::contains(cut_off, write.participant);
     };
     if (!has_decided(coordinator, number) && std::ranges::none_of(info.writes, is_cut_off)) {
       return fmt::format("the coordinator has not decided transaction {}", number);
@@ -224,7 +223,7 @@ bool Transactions::is_committed(std::uint64_t transaction) const {
 
 bool Transactions::has_decided(NodeId node, std::uint64_t transaction) const {
   const auto decision = decisions_.find(transaction);
-  return decision != decisions_.end() && octet::contains(decision->second.by, node);
+  return decision != decisions_.end() && std::ranges::contains(decision->second.by, node);
 }
 
 void Transactions::expect_committed(std::uint64_t transaction, const Description& why) const {

@@ -2,7 +2,6 @@
 
 #include "graders/harness/nemesis/swarm.h"
 #include "graders/stage5-membership/transactions/transactions.h"
-#include "runtime/contains.h"
 
 namespace octet::transactions::grader {
 namespace {
@@ -19,7 +18,7 @@ void commit_with_faults(World& world, bool draws_workload) {
   nemesis.turns = 20;
   nemesis.groups = {{coordinator}};
   nemesis.is_quorum = [](const std::vector<NodeId>& nodes) {
-    return nodes.size() > 1 && octet::contains(nodes, coordinator);
+    return nodes.size() > 1 && std::ranges::contains(nodes, coordinator);
   };
 
   const auto draw = grading::one_in(random, 3) ? grading::draw_swarm : grading::draw_busy_swarm;

@@ -12,7 +12,6 @@
 #include "graders/harness/world/audit.h"
 #include "graders/harness/world/witnesses.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/count_of.h"
 

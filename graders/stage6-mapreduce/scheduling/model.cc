@@ -3,7 +3,6 @@
 
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/models.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "stage6-mapreduce/api/solution.h"
 
@@ -27,7 +26,7 @@ std::vector<Bytes> succeed(const Bytes& bytes) {
 }
 
 bool has_begun(const JobShape& job, const model_checker::Snapshot& at, NodeId worker, Task task) {
-  if (!octet::contains(job.workers, worker)) return false;
+  if (!std::ranges::contains(job.workers, worker)) return false;
   return std::ranges::any_of(at.outputs<WorkerOutput>(worker), [&](const WorkerOutput& output) {
     return std::holds_alternative<Execute>(output) && std::get<Execute>(output).task == task;
   });

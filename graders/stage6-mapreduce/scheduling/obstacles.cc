@@ -5,7 +5,6 @@
 #include "graders/harness/world/about.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/count_of.h"
 
@@ -70,7 +69,8 @@ std::optional<Cluster::Obstacle> Cluster::obstacle_of(const Task& task) const {
 std::optional<Cluster::Obstacle> Cluster::obstacle_of_waiting(const Task& task) const {
   const std::string nobody = "no worker is executing " + to_string(task);
 
-  const bool is_lost = task.phase == Phase::map && octet::contains(lost_outputs(), task.number);
+  const bool is_lost =
+      task.phase == Phase::map && std::ranges::contains(lost_outputs(), task.number);
   if (is_lost && failed_fetches_.contains(task.number)) {
     return Obstacle{
         fmt::format("{}, whose output was lost; reduce tasks have failed to fetch it {}", nobody,
@@ -117,7 +117,7 @@ Description Cluster::missing_input(const Task& task, NodeId worker) const {
   for (const NodeId holder : holders) {
     if (holder != *holders.begin()) text += " and ";
     text += to_string(holder);
-    if (!octet::contains(workers_, holder)) {
+    if (!std::ranges::contains(workers_, holder)) {
       text += " (never joined)";
     } else if (!world_.is_up(holder)) {
       text += " (down)";

@@ -7,7 +7,6 @@
 
 #include "graders/harness/graded_test.h"
 #include "runtime/codec/shown.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/text/count_of.h"
 
@@ -83,7 +82,7 @@ void GroupChecker::track(const Leave& leave, const std::vector<Event>&) {
 }
 
 void GroupChecker::track(const Heartbeat& heartbeat, const std::vector<Event>& events) {
-  if (contains(events, Event(Rejoin{heartbeat.member}))) return;
+  if (std::ranges::contains(events, Event(Rejoin{heartbeat.member}))) return;
   if (!is_active(heartbeat.member, heartbeat.generation)) {
     fail(fmt::format("member {} has lost its partitions of generation {}, so the group must "
                      "respond to its heartbeat with Rejoin",
@@ -98,7 +97,8 @@ void GroupChecker::track(const Commit& commit, const std::vector<Event>& events)
                         partitions_of(commit.member).contains(commit.partition);
   const Committed accepted{commit.member, commit.partition, commit.position};
   const Event expected = is_owner ? Event(accepted) : Event(Rejoin{commit.member});
-  if (!contains(events, expected) || (!is_owner && contains(events, Event(accepted)))) {
+  if (!std::ranges::contains(events, expected) ||
+      (!is_owner && std::ranges::contains(events, Event(accepted)))) {
     fail(describe("member {} {} partition {} in generation {}, so the group must respond to its "
                   "commit with {}",
                   commit.member, is_owner ? "owns" : "does not own", commit.partition,

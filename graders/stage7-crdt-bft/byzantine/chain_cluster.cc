@@ -7,7 +7,6 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/cut.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::chain {
@@ -147,7 +146,7 @@ Description Cluster::describe_missing() {
            world_.incarnation(submitted.at) != submitted.incarnation;
   });
 
-  const auto is_cut_off = [this](NodeId id) { return contains(cut_off_, id); };
+  const auto is_cut_off = [this](NodeId id) { return std::ranges::contains(cut_off_, id); };
   for (const auto& [command, submitted] : pending_) {
     if (is_cut_off(submitted.at)) continue;
     return describe("no replica has committed {}, which was submitted at replica {}",

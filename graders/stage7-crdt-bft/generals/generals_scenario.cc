@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
-#include "runtime/contains.h"
 
 namespace octet::generals::grader {
 namespace {
@@ -71,7 +70,7 @@ class Rounds {
 
     const bool is_sender_next = path.size() + 1 == round_;
     for (const GeneralId next : scenario_.generals) {
-      if ((next == traitor) != is_sender_next || contains(path, next)) continue;
+      if ((next == traitor) != is_sender_next || std::ranges::contains(path, next)) continue;
       Path longer = path;
       longer.push_back(next);
       lie_on_all_paths(traitor, longer);
@@ -80,7 +79,7 @@ class Rounds {
 
   void send_traitor_messages(const Path& path) {
     for (const auto& [to, general] : loyal_) {
-      if (contains(path, to)) continue;
+      if (std::ranges::contains(path, to)) continue;
       const std::optional<Order> order = scenario_.strategy(path, to);
       if (!order) continue;
       traitor_messages_.push_back({to, path, *order});
@@ -113,8 +112,8 @@ class Rounds {
     if (path.size() != round_ + 1) {
       return fmt::format("although a path of this length belongs in round {}", path.size());
     }
-    if (contains(path, message.to)) return "to a general on its path";
-    if (!contains(scenario_.generals, message.to)) return "to an unknown general";
+    if (std::ranges::contains(path, message.to)) return "to a general on its path";
+    if (!std::ranges::contains(scenario_.generals, message.to)) return "to an unknown general";
     return relayed_.emplace(path, message.to).second ? "" : "again";
   }
 
@@ -132,7 +131,8 @@ class Rounds {
 
     message.path.push_back(message.to);
     for (const GeneralId to : scenario_.generals) {
-      if (contains(message.path, to) || relayed_.contains({message.path, to})) continue;
+      if (std::ranges::contains(message.path, to) || relayed_.contains({message.path, to}))
+        continue;
       message.to = to;
       if (!violation_.empty()) return;
       violation_ = fmt::format("expected the message \"{}\"; general {} does not send it",

@@ -7,7 +7,6 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 /// Tests of how nodes fill and maintain their routing tables.
@@ -71,7 +70,7 @@ class RoutingTableChecker {
 
       for (const NodeId contact : bucket) {
         const bool is_new = contacts.insert(contact).second;
-        if (is_new && contains(senders, contact)) continue;
+        if (is_new && std::ranges::contains(senders, contact)) continue;
         const char* const problem = !is_new         ? "twice"
                                     : contact == at ? "although it is this node itself"
                                                     : "although it has never heard from it";
@@ -80,7 +79,7 @@ class RoutingTableChecker {
       }
 
       std::vector<NodeId> in_order = senders;
-      std::erase_if(in_order, [&](NodeId id) { return !contains(bucket, id); });
+      std::erase_if(in_order, [&](NodeId id) { return !std::ranges::contains(bucket, id); });
       if (bucket != in_order) {
         fail(describe("node {} has heard from {}, in this order; its bucket has the order {}", at,
                       format_ids(in_order), format_ids(bucket)) +
@@ -196,7 +195,7 @@ GRADED_TEST(Kademlia, ALateReplyAddsAContact, 1,
       const std::uint64_t next = world.delivered();
       if (!world.run_until([&] { return world.delivered() > next; }, 10s)) break;
       const auto [from, at] = links.at(next);
-      const auto has_it = [id = from](const auto& ids) { return contains(ids, id); };
+      const auto has_it = [id = from](const auto& ids) { return std::ranges::contains(ids, id); };
       if (from == at || std::ranges::any_of(world.view<View>(at).buckets, has_it)) continue;
       fail(describe("node {} must have the contact {}, whose message has just arrived", at,
                     id_text(from)) +

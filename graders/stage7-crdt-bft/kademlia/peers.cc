@@ -6,7 +6,6 @@
 #include <array>
 
 #include "graders/harness/world/audit.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
 #include "runtime/text/untrusted_text.h"
@@ -39,7 +38,7 @@ std::vector<NodeId> random_ids(const sim::World& world, std::size_t count) {
   std::vector<NodeId> ids;
   while (ids.size() < count) {
     const NodeId id = static_cast<std::uint32_t>(random.next());
-    if (!contains(ids, id)) ids.push_back(id);
+    if (!std::ranges::contains(ids, id)) ids.push_back(id);
   }
   return ids;
 }

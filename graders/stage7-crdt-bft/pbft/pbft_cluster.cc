@@ -9,7 +9,6 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/describe.h"
 
 namespace octet::pbft::grader {
@@ -60,7 +59,7 @@ NodeId Cluster::primary() const {
   const auto correct =
       std::ranges::find_if(replicas(), [this](NodeId id) { return is_correct(id); });
   const NodeId primary = world_.view<ReplicaView>(*correct).primary;
-  if (!contains(replicas(), primary)) {
+  if (!std::ranges::contains(replicas(), primary)) {
     fail(describe("replica {} shows node {} as the primary, which is not a replica", *correct,
                   primary) +
          cite("7f.2"));

@@ -6,7 +6,6 @@
 #include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
-#include "runtime/contains.h"
 
 /// Tests in which one replica executes a request and the rest have to preserve it through a view
 /// change. With `fixed_latency`, a phase takes 10 ms, which puts the COMMITs in flight 5 ms before
@@ -124,7 +123,7 @@ void propose_to_some(World& world, Cluster& cluster, NodeId one) {
 
   for (const NodeId from : cluster.replicas()) {
     for (const NodeId to : cluster.replicas()) {
-      const bool is_isolated = contains(isolated, to);
+      const bool is_isolated = std::ranges::contains(isolated, to);
       if (to != one && (from != primary || is_isolated)) world.cut_one_way(from, to);
     }
   }

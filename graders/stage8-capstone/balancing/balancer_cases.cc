@@ -175,7 +175,7 @@ void expect_only_listed_hosts(Algorithm algorithm) {
   }
 }
 
-void Choice::fail(const Violation& violation, grading::CallSite site) const {
+void Choice::fail(const Violation& violation, std::source_location site) const {
   grading::log_step(fmt::format("a new balancer starts and finishes requests, with {} to the list",
                                 count_of(list_changes, "change")));
   for (const Host& host : hosts) {

@@ -63,7 +63,8 @@ struct Choice {
   std::set<NodeId> once_absent;  // hosts that were unlisted or drained with requests in progress
 
   /// Fails the test, and logs what has happened to the list.
-  [[noreturn]] void fail(const Violation& violation, grading::CallSite site = {}) const;
+  [[noreturn]] void fail(const Violation& violation,
+                         std::source_location site = std::source_location::current()) const;
 
   /// Returns the hosts that are less loaded than `chosen`, both with and without counting the new
   /// request.

@@ -8,7 +8,6 @@
 #include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
-#include "runtime/contains.h"
 
 namespace octet::service::grader {
 namespace {
@@ -19,7 +18,7 @@ void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
   std::vector<NodeId> rotation;
   while (rotation.size() < hosts.size()) {
     const NodeId host = pick_one(balancer, hosts);
-    require(!contains(rotation, host), cite("8a.2"),
+    require(!std::ranges::contains(rotation, host), cite("8a.2"),
             "{0} consecutive requests must reach {0} hosts, but host {1} got two", hosts.size(),
             host.value);
     rotation.push_back(host);

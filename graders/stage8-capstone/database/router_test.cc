@@ -12,7 +12,6 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
-#include "runtime/contains.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::grader {
@@ -132,8 +131,8 @@ void run_random_workload(bool has_writes, bool has_failovers) {
       const auto statement = static_cast<Statement>(action % 4);
       const auto server = router->route(id, statement);
       const bool reads = statement == Statement::read || statement == Statement::begin_read_only;
-      const bool can_read =
-          server && contains(current.replicas, *server) && reports[*server] >= session.written;
+      const bool can_read = server && std::ranges::contains(current.replicas, *server) &&
+                            reports[*server] >= session.written;
       require(server == current.primary || (reads && can_read), cite("8g.2", "8g.1", "8g.4"),
               "session {} needs the primary{}, but its statement goes to {}", id,
               reads ? " or a current replica that has the session's writes" : "",

@@ -2,11 +2,11 @@
 // every point of each such run.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 #include <optional>
 #include <system_error>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/storage/append_log.h"
 #include "runtime/storage/tests/faulty_folder.h"
@@ -117,9 +117,9 @@ class RetriedLog {
 
   /// A crash during `action` may leave any of the `states`, but afterward only the last.
   void step(const std::vector<Records>& states, const std::function<void()>& action) {
-    while (!succeeds(action)) EXPECT_TRUE(!log_ || contains(states, log_->read()));
+    while (!succeeds(action)) EXPECT_TRUE(!log_ || std::ranges::contains(states, log_->read()));
     for (const FolderImage& image : folder_.take_images())
-      EXPECT_TRUE(contains(states, recover(image)));
+      EXPECT_TRUE(std::ranges::contains(states, recover(image)));
 
     acknowledged_ = states.back();
     EXPECT_EQ(log_->read(), acknowledged_);

@@ -4,7 +4,6 @@
 #include <set>
 #include <type_traits>
 
-#include "runtime/contains.h"
 #include "runtime/tests/conformance/model_checker_driver.h"
 #include "runtime/tests/conformance/simulator_driver.h"
 #include "runtime/tests/conformance/tcp_driver.h"
@@ -169,7 +168,7 @@ TYPED_TEST(Conformance, AcknowledgedRecordsSurviveACrash) {
   TypeParam world;
   world.forbid("a crash lost an acknowledged record", [](const Observation& at) {
     const Strings later = since("told", at.outputs.at(1));
-    return count(at, "told") > 0 && contains(later, "started with");
+    return count(at, "told") > 0 && std::ranges::contains(later, "started with");
   });
   world.input(1, {persist("r"), emit("told")});
   EXPECT_TRUE(world.reaches(1, {"started with", "told"}));

@@ -2,11 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <chrono>
 #include <numeric>
 #include <set>
 
-#include "runtime/contains.h"
 #include "runtime/examples/ping.h"
 #include "runtime/examples/simulations.h"
 #include "runtime/minimize/ddmin.h"
@@ -38,7 +38,7 @@ TEST(Ddmin, FewRunsWhenOneIsToBlame) {
   int runs = 0;
   const auto fails = [&](const std::vector<int>& some) {
     ++runs;
-    return contains(some, 777);
+    return std::ranges::contains(some, 777);
   };
   EXPECT_EQ(ddmin<int>(all, fails), std::vector<int>{777});
   EXPECT_LE(runs, 22) << "each of the ten halvings should take at most two runs, plus two in all";
@@ -47,7 +47,7 @@ TEST(Ddmin, FewRunsWhenOneIsToBlame) {
 TEST(Ddmin, HandlesNonMonotonicFailures) {
   // Non-monotonic failure: 1 causes it, 2 masks it, and 3 undoes the masking.
   const auto fails = [](const std::vector<int>& some) {
-    const auto has = [&](int what) { return contains(some, what); };
+    const auto has = [&](int what) { return std::ranges::contains(some, what); };
     return has(1) && (!has(2) || has(3));
   };
   EXPECT_EQ(ddmin<int>({1, 2, 3}, fails), std::vector<int>{1});

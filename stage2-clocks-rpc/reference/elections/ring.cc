@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "runtime/contains.h"
-
 namespace octet::election::ring {
 namespace {
 
 bool has_passed_us(const Token& token, const Context& ctx) {
-  return contains(token.passed, ctx.id());
+  return std::ranges::contains(token.passed, ctx.id());
 }
 
 }  // namespace

@@ -1,8 +1,9 @@
 #include "jump_hash.h"
 
 #include "fraction.h"
-#include "runtime/contains.h"
 #include "runtime/random.h"
+
+#include <algorithm>
 
 namespace octet::placement {
 
@@ -22,7 +23,7 @@ std::uint32_t jump_bucket(std::uint64_t hash, std::uint32_t buckets) {
 JumpPlacement::JumpPlacement(Hash hash) : hash_(hash) {}
 
 void JumpPlacement::add(NodeId id) {
-  const bool is_new = !contains(nodes_, id);
+  const bool is_new = !std::ranges::contains(nodes_, id);
   if (is_new) nodes_.push_back(id);
 }
 

@@ -9,7 +9,6 @@
 #include <stdexcept>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::kafka {
@@ -50,7 +49,7 @@ GroupCommand command_of(const topics::Batch& batch) try {
 }
 
 bool requires_rejoin(const std::vector<topics::Event>& events, const std::string& member) {
-  return contains(events, topics::Event(topics::Rejoin{member}));
+  return std::ranges::contains(events, topics::Event(topics::Rejoin{member}));
 }
 
 }  // namespace

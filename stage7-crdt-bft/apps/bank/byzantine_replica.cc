@@ -3,7 +3,6 @@
 #include <functional>
 #include <map>
 
-#include "runtime/contains.h"
 #include "runtime/type_erasure/erased_node.h"
 #include "runtime/type_erasure/nested_node.h"
 #include "stage7-crdt-bft/api/solution.h"
@@ -72,8 +71,8 @@ class ByzantineReplica {
   }
 
  private:
-  bool is_replica(NodeId id) const { return contains(replicas_, id); }
-  bool is_colluder(NodeId id) const { return contains(behavior_.colluders, id); }
+  bool is_replica(NodeId id) const { return std::ranges::contains(replicas_, id); }
+  bool is_colluder(NodeId id) const { return std::ranges::contains(behavior_.colluders, id); }
 
   /// Assigns correct replicas and clients alternately to the two twins.
   std::uint32_t twin_for(NodeId receiver) const {

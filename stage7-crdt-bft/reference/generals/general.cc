@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "runtime/contains.h"
-
 namespace octet::generals {
 
 std::vector<Message> General::command(Order order) {
@@ -54,7 +52,7 @@ Order General::majority_for(const Path& path) const {
 /// Returns the generals who are not on `path`, excluding ourselves.
 std::vector<GeneralId> General::others(const Path& path) const {
   std::vector<GeneralId> others = config_.generals;
-  std::erase_if(others, [&](GeneralId id) { return id == id_ || contains(path, id); });
+  std::erase_if(others, [&](GeneralId id) { return id == id_ || std::ranges::contains(path, id); });
   return others;
 }
 

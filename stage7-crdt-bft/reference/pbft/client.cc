@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
-
 namespace octet::pbft {
 
 void Client::on(const Invoke& invoke, ClientContext& ctx) {
@@ -42,7 +40,7 @@ void Client::on(const Reply& reply, NodeId replica, ClientContext& ctx) {
 }
 
 bool Client::is_replica(NodeId id) const {
-  return contains(config_.replicas, id);
+  return std::ranges::contains(config_.replicas, id);
 }
 
 }  // namespace octet::pbft

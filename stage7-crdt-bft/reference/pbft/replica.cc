@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
-
 namespace octet::pbft {
 
 void Replica::start(std::span<const Protocol::Record>, ReplicaContext& ctx) {
@@ -115,7 +113,7 @@ void Replica::finish_requests(ReplicaContext& ctx) {
 }
 
 bool Replica::is_replica(NodeId id) const {
-  return contains(config_.replicas, id);
+  return std::ranges::contains(config_.replicas, id);
 }
 
 void Replica::multicast(const Message& message, ReplicaContext& ctx) const {

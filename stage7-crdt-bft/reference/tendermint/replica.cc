@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
-
 /// Implements Algorithm 1 of Buchman, Kwon and Milosevic 2018, to which the line numbers below
 /// refer.
 namespace octet::tendermint {
@@ -49,7 +47,7 @@ bool Replica::prevote(ReplicaContext& ctx) {
   for (const Vote& proposal : votes_with(Step::propose, 1)) {
     const auto& [height, round, step, block, valid_round] = proposal;
     const Vote proof{height, valid_round, Step::prevote, block};
-    const bool is_proven = valid_round == 0 || contains(proofs, proof);
+    const bool is_proven = valid_round == 0 || std::ranges::contains(proofs, proof);
     if (round != round_ || !is_proven) continue;
 
     const bool is_safe = locked_.round <= valid_round || locked_.block == block;

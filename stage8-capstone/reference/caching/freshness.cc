@@ -6,8 +6,6 @@
 #include <cstdint>
 #include <string_view>
 
-#include "runtime/contains.h"
-
 namespace octet::service {
 namespace {
 
@@ -54,7 +52,8 @@ Clock::duration age_of(const CacheResponse& response) {
 
 Clock::duration freshness_lifetime(const CacheRequest& request, const CacheResponse& response) {
   // The client can forbid storing, too (RFC 9111, §5.2.1.5).
-  if (contains(split_list(value_of(request.headers, "cache-control")), "no-store")) return {};
+  if (std::ranges::contains(split_list(value_of(request.headers, "cache-control")), "no-store"))
+    return {};
 
   const std::vector<std::string> control = split_list(value_of(response.headers, "cache-control"));
   const auto has_directive = [&](std::string_view name) {
@@ -63,7 +62,8 @@ Clock::duration freshness_lifetime(const CacheRequest& request, const CacheRespo
   };
   const bool is_private = response.headers.contains("set-cookie") ||
                           (request.headers.contains("authorization") && !has_directive("public"));
-  const bool varies_with_all = contains(split_list(value_of(response.headers, "vary")), "*");
+  const bool varies_with_all =
+      std::ranges::contains(split_list(value_of(response.headers, "vary")), "*");
 
   if (request.method != "GET" || response.status != 200 || is_private || has_directive("private") ||
       has_directive("no-store") || has_directive("no-cache") || varies_with_all) {

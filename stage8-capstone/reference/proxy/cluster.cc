@@ -8,7 +8,6 @@
 #include <asio/use_awaitable.hpp>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/http/client.h"
 
 namespace octet::service {
@@ -73,8 +72,9 @@ void Cluster::update_balancer() {
 
 std::vector<Host> Cluster::others(const std::vector<NodeId>& tried) const {
   std::vector<Host> hosts = health_->usable(Clock::now());
-  std::erase_if(hosts,
-                [&](const Host& host) { return host.weight == 0 || contains(tried, host.id); });
+  std::erase_if(hosts, [&](const Host& host) {
+    return host.weight == 0 || std::ranges::contains(tried, host.id);
+  });
   return hosts;
 }
 

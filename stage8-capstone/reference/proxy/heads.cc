@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "runtime/contains.h"
 #include "runtime/http/fields.h"
 
 namespace octet::service {
@@ -113,7 +112,7 @@ std::optional<std::uint64_t> max_forwards_of(const http::Head& request) {
 bool is_idempotent(std::string_view method) {
   constexpr std::array<std::string_view, 6> methods{"GET", "HEAD",   "OPTIONS",
                                                     "PUT", "DELETE", "TRACE"};
-  return contains(methods, method);
+  return std::ranges::contains(methods, method);
 }
 
 }  // namespace octet::service

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "graders/harness/random.h"
-#include "runtime/contains.h"
 #include "tools/shared/console/errors.h"
 
 namespace octet::exam {
@@ -38,7 +37,8 @@ struct Deck::Cost {
 };
 
 bool share_code(const lab::Part& one, const lab::Part& other) {
-  return contains(one.links, other.folder) || contains(other.links, one.folder);
+  return std::ranges::contains(one.links, other.folder) ||
+         std::ranges::contains(other.links, one.folder);
 }
 
 bool share_code(const std::vector<Question>& one, const std::vector<Question>& other) {

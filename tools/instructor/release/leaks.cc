@@ -8,7 +8,6 @@
 #include <set>
 #include <unordered_map>
 
-#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/release/git.h"
 #include "tools/instructor/release/history.h"
@@ -82,7 +81,7 @@ SolutionLines unreleased_lines(const lab::Project& project, const Git& git,
       if (file.extension() == ".md") continue;  // walkthroughs only quote the sources
       if (*file.lexically_relative(folder).begin() == "tests") continue;
 
-      SolutionLines& lines = contains(released, name) ? given : unless_released;
+      SolutionLines& lines = std::ranges::contains(released, name) ? given : unless_released;
       for (const std::string& text : lab::lines_of(contents)) {
         const std::string line = normalized(text, file);
         if (line.size() < min_distinctive_length || line.starts_with("#include")) continue;
@@ -107,7 +106,7 @@ std::vector<std::string> unnamed_solutions(const lab::Project& project, const Co
   std::vector<std::string> folders;
   for (const lab::StageFolder& stage : project.stages()) {
     for (const lab::Part& part : stage.parts) {
-      if (contains(given.solved_parts, part.id)) continue;
+      if (std::ranges::contains(given.solved_parts, part.id)) continue;
       const auto add = [&](const fs::path& ours) {
         folders.push_back(ours.lexically_relative(project.root()) / part.folder / "");
       };
@@ -223,7 +222,7 @@ class HistoryCheck {
     const std::vector<std::string> current =
         commits_in(git_, range_, {fmt::format("--grep=^{}$", version_line())});
     std::erase_if(commits, [&](const std::string& commit) {
-      return contains(releases_, commit) && !contains(current, commit);
+      return std::ranges::contains(releases_, commit) && !std::ranges::contains(current, commit);
     });
 
     check_released_starters();

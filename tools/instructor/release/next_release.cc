@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <map>
 
-#include "runtime/contains.h"
 #include "tools/instructor/release/hidden_tests.h"
 #include "tools/shared/console/errors.h"
 
@@ -17,13 +16,14 @@ using Words = std::vector<std::string>;
 
 Words with_words(Words words, const Words& more) {
   for (const std::string& word : more) {
-    if (!contains(words, word)) words.push_back(word);
+    if (!std::ranges::contains(words, word)) words.push_back(word);
   }
   return words;
 }
 
 Words without_words(Words words, const Words& unwanted) {
-  std::erase_if(words, [&](const std::string& word) { return contains(unwanted, word); });
+  std::erase_if(words,
+                [&](const std::string& word) { return std::ranges::contains(unwanted, word); });
   return words;
 }
 
@@ -40,7 +40,7 @@ Contents with_settings(const Stages& all, const Contents& last, const Request& r
     follow_course(*request.course, next);
   } else {
     next.left_out = with_words(last.left_out, request.leave_out);
-    next.has_hints = last.has_hints || contains(request.unhide, "hints");
+    next.has_hints = last.has_hints || std::ranges::contains(request.unhide, "hints");
     next.hidden_tests = without_words(with_words(last.hidden_tests, request.hide), request.unhide);
   }
   return next;
@@ -101,7 +101,7 @@ void check_still_hidden(const Stages& all, const Request& request, const Content
   const Words before = with_words(last.hidden_tests, last.hidden_later);
   const Words after = with_words(next.hidden_tests, next.hidden_later);
   for (const std::string& word : request.unhide) {
-    if (word == "hints" || !contains(after, word)) continue;
+    if (word == "hints" || !std::ranges::contains(after, word)) continue;
     throw lab::UsageError(fmt::format("the course file still hides {}; remove it there", word));
   }
 
@@ -113,10 +113,10 @@ void check_still_hidden(const Stages& all, const Request& request, const Content
     for (const auto& [test, part] : selected_tests(all, after)) revealed.erase(test);
     if (has_matches && revealed.empty()) continue;
 
-    if (!contains(request.unhide, word)) unnamed.push_back(word);
-    if (contains(next.parts, word)) parts.push_back(word);
+    if (!std::ranges::contains(request.unhide, word)) unnamed.push_back(word);
+    if (std::ranges::contains(next.parts, word)) parts.push_back(word);
     for (const auto& [test, part] : revealed) {
-      if (contains(next.parts, part)) parts.push_back(part);
+      if (std::ranges::contains(next.parts, part)) parts.push_back(part);
     }
   }
 
@@ -134,7 +134,7 @@ void check_still_hidden(const Stages& all, const Request& request, const Content
 
 void check_hints(const Request& request, const Contents& last, const Contents& next) {
   const bool were_off = last.through > 0 && !last.has_hints;
-  if (!were_off || !next.has_hints || contains(request.unhide, "hints")) return;
+  if (!were_off || !next.has_hints || std::ranges::contains(request.unhide, "hints")) return;
   throw lab::UsageError(
       "hints have been off so far; restore \"hints: false\" in the course file, or add --unhide "
       "hints");
@@ -164,7 +164,9 @@ Contents next_release(const Stages& all, const Contents& last, const Request& re
 }
 
 std::string why_open(const plan::Course& course, const Words& parts, plan::Timestamp now) {
-  const auto is_meant = [&](const lab::Part& part) { return contains(parts, part.id); };
+  const auto is_meant = [&](const lab::Part& part) {
+    return std::ranges::contains(parts, part.id);
+  };
   for (const plan::Assignment& assignment : course.assignments) {
     if (std::ranges::none_of(assignment.stage.parts, is_meant)) continue;
     if (std::string open = assignment.why_open(now); !open.empty()) return open;

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <map>
 
-#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "tools/instructor/class/roster/seating.h"
 #include "tools/instructor/exam/exam.h"
@@ -77,7 +76,9 @@ std::string write_tree(const Project& project, const Options& options,
 
   if (!options.measures) return warnings;
 
-  const auto is_solved = [&](const Part& part) { return contains(contents.solved_parts, part.id); };
+  const auto is_solved = [&](const Part& part) {
+    return std::ranges::contains(contents.solved_parts, part.id);
+  };
   for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
     if (!std::ranges::all_of(stage.parts, is_solved))
       compare::release_measurements(project, stage, tree, options.out);

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "tools/instructor/release/hand_in_page.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/process/subprocess.h"
@@ -32,7 +31,7 @@ enum class Reference { plain, full };
 /// Whether `part` is an elective that a plain reference replaces with a placeholder.
 bool has_placeholder(const lab::StageFolder& stage, const lab::Part& part) {
   const auto links_it = [&](const lab::Part& other) {
-    return contains(other.links, part.folder) && has_plain_reference(stage, other);
+    return std::ranges::contains(other.links, part.folder) && has_plain_reference(stage, other);
   };
   return !part.on_main_path && std::ranges::any_of(stage.compiled_parts(), links_it);
 }
@@ -43,9 +42,9 @@ void add_with_needs(const Stages& stages, const lab::Part& part, Reference refer
   if (!ids.insert(part.id).second) return;
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& other : stage.compiled_parts()) {
-      const bool is_linked = contains(part.links, other.folder) &&
+      const bool is_linked = std::ranges::contains(part.links, other.folder) &&
                              (reference == Reference::full || !has_placeholder(stage, other));
-      if (is_linked || contains(part.needs, other.id))
+      if (is_linked || std::ranges::contains(part.needs, other.id))
         add_with_needs(stages, other, reference, ids);
     }
   }
@@ -131,7 +130,7 @@ std::set<std::string> solved_parts(const Stages& stages, const Contents& content
   for (const lab::StageFolder& stage : stages) {
     for (const lab::Part& part : stage.compiled_parts()) {
       if (has_part(contents, part.id)) add_with_needs(stages, part, Reference::plain, needed);
-      if (contains(contents.solved_parts, part.id))
+      if (std::ranges::contains(contents.solved_parts, part.id))
         add_with_needs(stages, part, Reference::plain, solved);
     }
   }

@@ -14,6 +14,8 @@
 #include "tools/student/drill/working_folder.h"
 #include "tools/student/hints/hint.h"
 
+#include <algorithm>
+
 namespace octet::selftest {
 namespace {
 
@@ -69,7 +71,7 @@ Attempt with_mistake(const variants::Checkpoint& checkpoint, const lab::Step& st
 
     // We stop at the first failure, so it pays to begin with the likeliest tests.
     std::ranges::stable_partition(attempt.must_fail, [&](const std::string& test) {
-      return contains(versions.back().must_fail, test);
+      return std::ranges::contains(versions.back().must_fail, test);
     });
     return attempt;
   }

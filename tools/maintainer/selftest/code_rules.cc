@@ -4,7 +4,6 @@
 #include <regex>
 
 #include "graders/harness/source/tokens.h"
-#include "runtime/contains.h"
 
 namespace octet::selftest {
 namespace {
@@ -19,8 +18,8 @@ bool is_draw(const source::Token& token) {
 bool ends_expression(Tokens code, std::size_t at) {
   constexpr std::string_view terminators[] = {";", ",", "&&", "||", "?", ":", "=", "+=", "<<", "{"};
   const std::string_view before = at > 0 ? code[at - 1].text : "";
-  return at + 1 == code.size() || contains(terminators, code[at].text) || before == "if" ||
-         before == "for" || before == "while";
+  return at + 1 == code.size() || std::ranges::contains(terminators, code[at].text) ||
+         before == "if" || before == "for" || before == "while";
 }
 
 /// True if evaluating `operand` draws a random number. Lambdas and generators passed as arguments

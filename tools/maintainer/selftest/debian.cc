@@ -33,6 +33,7 @@ std::string grade(const lab::StageFolder& stage) {
 
 Checks check_debian(const Request& request) {
   if (!lab::is_installed("mmdebstrap")) return {skipped("mmdebstrap is missing")};
+  if (!lab::is_installed("micromamba")) return {skipped("micromamba is missing")};
   const TemporaryFolder folder;
   const std::string tree = folder.path() / "octet.tar";
   lab::must_run({"tar", "--exclude=./build", "--exclude=./.lab", "--exclude=./.git",
@@ -43,6 +44,8 @@ Checks check_debian(const Request& request) {
   const std::string hook = "--customize-hook=";
   lab::Command command = {"mmdebstrap", "--variant=apt", "--include=ca-certificates",
                           hook + "mkdir \"$1/octet\"", hook + "tar-in " + tree + " /octet"};
+  command.push_back(hook + "cp \"$(command -v micromamba)\" \"$1/usr/local/bin/\"");
+  command.push_back(hook + "chroot \"$1\" /octet/tools/install-toolchain");
   for (const lab::StageFolder& stage : request.stages) command.push_back(hook + grade(stage));
   command.insert(command.end(), {release, "/dev/null"});
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <fstream>
 
-#include "runtime/contains.h"
 #include "runtime/trace/json_lines.h"
 #include "tools/maintainer/selftest/browser.h"
 #include "tools/maintainer/selftest/suite.h"
@@ -26,9 +25,9 @@ std::string misformatted_line(const lab::Project& project, const variants::Sourc
     if (text == correct.at(name)) continue;
     lab::write_with_folders(folder.path() / name, text);
     const std::vector<std::string> inconspicuous = lab::lines_of(
-        correct.at(name) + lab::capture({"clang-format-19", folder.path() / name}).output);
+        correct.at(name) + lab::capture({"clang-format-22", folder.path() / name}).output);
     for (const std::string& line : lab::lines_of(text)) {
-      if (!contains(inconspicuous, line)) return line;
+      if (!std::ranges::contains(inconspicuous, line)) return line;
     }
   }
   return "";

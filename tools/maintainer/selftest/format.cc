@@ -7,7 +7,6 @@
 #include <string>
 
 #include "graders/harness/source/declarations.h"
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/code_rules.h"
 #include "tools/maintainer/selftest/imports.h"
@@ -25,7 +24,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Pinned because formatting differs between versions.
-constexpr const char* clang_format = "clang-format-19";
+constexpr const char* clang_format = "clang-format-22";
 
 /// Maps the relative path of each file to the source text.
 using CodeFiles = std::map<std::string, std::string>;
@@ -124,7 +123,7 @@ bool is_home_of(const std::string& test, const fs::path& file, const lab::StageF
   return file.string().ends_with("_test.cc") &&
          std::ranges::any_of(stage.parts, [&](const lab::Part& part) {
            return file.parent_path() == stage.grader() / part.folder &&
-                  contains(part.suites, test.substr(0, test.find('.')));
+                  std::ranges::contains(part.suites, test.substr(0, test.find('.')));
          });
 }
 

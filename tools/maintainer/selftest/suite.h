@@ -8,7 +8,6 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/contains.h"
 #include "tools/maintainer/selftest/check.h"
 #include "tools/shared/files/tree_files.h"
 #include "tools/shared/lessons/runs.h"
@@ -46,7 +45,9 @@ struct Request : Settings {
   std::vector<lab::StageFolder> stages;
   std::vector<std::string> parts = {};  // selected parts; empty means all
 
-  bool has_part(const std::string& id) const { return parts.empty() || contains(parts, id); }
+  bool has_part(const std::string& id) const {
+    return parts.empty() || std::ranges::contains(parts, id);
+  }
 
   /// The selected parts of a stage, each with the runs that its lesson shows.
   std::vector<std::pair<lab::Part, lab::Runs>> runs_of(const lab::StageFolder& stage) const;

@@ -5,7 +5,6 @@
 #include <map>
 #include <optional>
 
-#include "runtime/contains.h"
 #include "tools/maintainer/selftest/incremental/durations.h"
 #include "tools/maintainer/selftest/incremental/schedule.h"
 #include "tools/maintainer/selftest/incremental/shards.h"
@@ -31,7 +30,7 @@ struct Options {
 std::string select(const std::string& word, selftest::Request& request) {
   const std::string number = word.substr(0, word.find_first_not_of("0123456789"));
   const StageFolder stage = request.project.stage(number);
-  if (word != number && !contains(stage.parts, word, &Part::id)) {
+  if (word != number && !std::ranges::contains(stage.parts, word, &Part::id)) {
     throw UsageError(fmt::format("stage {} has no part {}", number, word));
   }
   for (const Part& part : stage.parts) {

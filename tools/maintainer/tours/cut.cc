@@ -10,7 +10,6 @@
 #include <string_view>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/excerpt.h"
 #include "runtime/trace/history.h"
@@ -164,7 +163,7 @@ Numbers omitted_changes(const Trace& run, std::uint64_t first, const Numbers& sh
       for (const auto& [node, change] : std::exchange(unreported, {})) changes.insert(change);
     }
 
-    if (event.state.empty() || !contains(run.nodes, event.node)) continue;
+    if (event.state.empty() || !std::ranges::contains(run.nodes, event.node)) continue;
     const bool is_change = std::exchange(states[event.node], event.state) != event.state;
     if (is_change && number >= first && !shown.contains(number)) unreported[event.node] = number;
   }
@@ -174,7 +173,7 @@ Numbers omitted_changes(const Trace& run, std::uint64_t first, const Numbers& sh
 /// Describes the states of `nodes`, and the faults among them, right after event `last`.
 std::set<std::string> facts_at(const Trace& run, std::uint64_t last,
                                const std::vector<NodeId>& nodes) {
-  const auto is_shown = [&](NodeId node) { return contains(nodes, node); };
+  const auto is_shown = [&](NodeId node) { return std::ranges::contains(nodes, node); };
   std::map<NodeId, std::string> states;
   for (const Event& event : std::span(run.events).first(last)) {
     if (!event.state.empty() && is_shown(event.node)) states[event.node] = event.state;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <sstream>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/trace/text.h"
@@ -42,7 +41,8 @@ std::vector<view::TimerSpan> timers_during(const trace::Trace& part, const trace
   std::vector<view::TimerSpan> spans = view::timer_spans(whole);
   std::erase_if(spans, [&](const view::TimerSpan& span) {
     const auto next = std::ranges::lower_bound(part.events, span.set, {}, &trace::Event::at);
-    return next == part.events.end() || next->at > span.end || !contains(part.nodes, span.node);
+    return next == part.events.end() || next->at > span.end ||
+           !std::ranges::contains(part.nodes, span.node);
   });
   return spans;
 }

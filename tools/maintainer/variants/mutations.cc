@@ -8,7 +8,6 @@
 
 #include "graders/catalog/catalog.h"
 #include "graders/harness/source/declarations.h"
-#include "runtime/contains.h"
 
 namespace octet::variants {
 namespace {
@@ -95,15 +94,15 @@ class Mutator {
       const std::string name(spelling(each.name));
       if (each.kind == Declaration::Kind::name_space) mutate_functions("", each.body);
       if (each.kind == Declaration::Kind::type) mutate_functions(name + "::", each.body);
-      const bool is_constant = contains(each.head, "constexpr", &Token::text);
+      const bool is_constant = std::ranges::contains(each.head, "constexpr", &Token::text);
       // Skip serialize(), which doesn't implement any protocol behavior.
       if (each.kind != Declaration::Kind::function || is_constant || name == "serialize") continue;
 
       name_ = name_of(each, scope);
       begin_ = each.all.front().text;
       const Tokens result(each.head.data(), each.name.data());
-      returns_bool_ = contains(result, "bool", &Token::text);
-      returns_auto_ = contains(result, "auto", &Token::text);
+      returns_bool_ = std::ranges::contains(result, "bool", &Token::text);
+      returns_auto_ = std::ranges::contains(result, "auto", &Token::text);
       mutate_block(each.body);
     }
   }
@@ -179,7 +178,7 @@ class Mutator {
     // Deleting the value would change the deduced return type, which all variants must share.
     if (is_return && returns_auto_) return;
     constexpr std::string_view declares[] = {"const", "constexpr", "auto", "static", "using"};
-    if (!contains(declares, code[0].text)) remove(value.empty() ? code : value);
+    if (!std::ranges::contains(declares, code[0].text)) remove(value.empty() ? code : value);
   }
 
   /// Drops operands of && and || at any depth, and mutates the bodies of lambdas.
@@ -189,7 +188,7 @@ class Mutator {
     bool is_lambda = false;
     for (std::size_t at = 0; at < code.size(); at = after(code, at)) {
       const std::string_view text = code[at].text;
-      if (contains(separators, text)) {
+      if (std::ranges::contains(separators, text)) {
         drop_operands(code.subspan(begin, at - begin));
         begin = at + 1;
       }

@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/project/parts.h"
@@ -16,7 +15,7 @@ namespace octet::lab {
 namespace {
 
 bool links_part(const Part& user, const Part& used) {
-  return contains(user.links, used.folder);
+  return std::ranges::contains(user.links, used.folder);
 }
 
 /// Groups the parts by the first one that links them. A part links a later one only if the latter
@@ -67,7 +66,7 @@ void print_once(const std::string& notice) {
 void suggest_borrowing(std::vector<Part> missing, const std::vector<Part>& users) {
   // The electives that a part links are optional.
   std::erase_if(missing, [&](const Part& part) {
-    return !part.on_main_path && !contains(users, part.id, &Part::id);
+    return !part.on_main_path && !std::ranges::contains(users, part.id, &Part::id);
   });
   if (missing.empty()) return;
   print_once(fmt::format("You haven't begun {}. To borrow ours, add --on-reference.",
@@ -86,14 +85,15 @@ std::vector<std::vector<Part>> available_groups(const StageFolder& stage,
         std::ranges::any_of(users, [&](const Part& user) { return links_part(user, first); });
     const bool is_released = exists(stage.folder / "reference" / first.folder) ||
                              exists(stage.folder / "reference/plain" / first.folder);
-    if (is_needed && is_released && !contains(group, graded, &Part::id)) available.push_back(group);
+    if (is_needed && is_released && !std::ranges::contains(group, graded, &Part::id))
+      available.push_back(group);
   }
   return available;
 }
 
 bool overlaps(const std::vector<Part>& group, const std::vector<Part>& others) {
   return std::ranges::any_of(
-      group, [&](const Part& part) { return contains(others, part.id, &Part::id); });
+      group, [&](const Part& part) { return std::ranges::contains(others, part.id, &Part::id); });
 }
 
 /// Returns what the programs of `users` can borrow, which excludes the group of the part `graded`.
@@ -121,7 +121,8 @@ std::vector<Part> borrowable_for_tests(const StageFolder& stage, const Part& par
   if (part.id == my_tests_id) return borrowable_parts(stage, started_parts(stage));
   std::vector<Part> borrowed = borrowable_parts(stage, {part}, part.id);
   // The files of a part that this one extends would contain our solution to this one as well.
-  std::erase_if(borrowed, [&](const Part& each) { return contains(part.extends, each.id); });
+  std::erase_if(borrowed,
+                [&](const Part& each) { return std::ranges::contains(part.extends, each.id); });
   return borrowed;
 }
 
@@ -129,7 +130,9 @@ std::vector<std::vector<Part>> groups_kept_by_edits(const StageFolder& stage, co
   const std::vector<Part> edited = edited_parts(stage);
   std::vector<std::vector<Part>> groups = available_groups(stage, {part}, part.id);
   std::erase_if(groups, [&](const std::vector<Part>& group) {
-    const auto is_extended = [&](const Part& each) { return contains(part.extends, each.id); };
+    const auto is_extended = [&](const Part& each) {
+      return std::ranges::contains(part.extends, each.id);
+    };
     return !overlaps(group, edited) || std::ranges::any_of(group, is_extended);
   });
   return groups;

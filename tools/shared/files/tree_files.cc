@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "tools/shared/process/subprocess.h"
 
 namespace octet::lab {
@@ -14,11 +13,12 @@ std::vector<fs::path> tree_files(const fs::path& root,
   constexpr std::string_view left_out[] = {".git", ".lab", ".cache", ".conda", "build", "drills"};
   std::vector<fs::path> files;
   for (fs::recursive_directory_iterator at(root), end; at != end; ++at) {
-    if (at->is_directory() && contains(left_out, at->path().filename().string())) {
+    if (at->is_directory() && std::ranges::contains(left_out, at->path().filename().string())) {
       at.disable_recursion_pending();
     }
     const std::string extension = at->path().extension();
-    if (at->is_regular_file() && (extensions.size() == 0 || contains(extensions, extension))) {
+    if (at->is_regular_file() &&
+        (extensions.size() == 0 || std::ranges::contains(extensions, extension))) {
       files.push_back(at->path());
     }
   }

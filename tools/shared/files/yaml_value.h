@@ -11,7 +11,6 @@
 #include <string>
 #include <vector>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/console/errors.h"
 
@@ -68,7 +67,7 @@ class YamlValue {
     for (const auto& entry : node_) {
       const std::string key = entry.first.Scalar();
       const YamlValue value(entry.second, file_, key, entry.first.Mark().line);
-      if (!known.empty() && !contains(known, key)) {
+      if (!known.empty() && !std::ranges::contains(known, key)) {
         value.fail(
             fmt::format("there is no key \"{}\" here, only {}", key, fmt::join(known, ", ")));
       }

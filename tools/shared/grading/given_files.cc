@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/project/release_list.h"
 
@@ -63,7 +62,7 @@ std::vector<std::string> given_files(const Project& project, const StageFolder& 
     if (other.number > stage.number) continue;
     paths.push_back(other.folder / "api");
     for (const Part& part : other.compiled_parts()) {
-      if (!contains(stage.uses, part.id)) continue;
+      if (!std::ranges::contains(stage.uses, part.id)) continue;
       if (has_reference(project, part.id)) {
         add_headers(other.folder / name_of(SolutionKind::reference) / part.folder, paths);
       } else {

@@ -7,7 +7,6 @@
 #include <csignal>
 #include <cstdlib>
 
-#include "runtime/contains.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/grading/sealed.h"
@@ -59,7 +58,7 @@ bool is_of_others(const std::string& file, const StageFolder& stage, const Part&
     const bool is_object =
         file.find(fmt::format("CMakeFiles/stage{}_", stage.number)) != file.npos &&
         file.find("." + other.folder + ".dir/") != file.npos;
-    if (is_object) return !contains(part.links, other.folder);
+    if (is_object) return !std::ranges::contains(part.links, other.folder);
     return other.id != part.id && file.ends_with("." + other.id);
   });
 }

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "graders/harness/results/work_json.h"
-#include "runtime/contains.h"
 #include "tools/shared/files/stored_json.h"
 #include "tools/shared/project/parts.h"
 
@@ -84,7 +83,7 @@ Points Grade::hidden_points(const std::string& id) const {
 }
 
 bool Grade::has_tests_of(const std::string& part) const {
-  return contains(tests, part, &TestResult::part);
+  return std::ranges::contains(tests, part, &TestResult::part);
 }
 
 const TestResult* Grade::find(const std::string& name) const {
@@ -177,7 +176,8 @@ Grade without_abandoned_parts(Grade grade, const StageFolder& stage) {
   const std::vector<Part> begun = started_parts(stage);
   std::set<std::string> abandoned;
   for (const TestResult& test : grade.tests) {
-    if (test.passed && !contains(begun, test.part, &Part::id)) abandoned.insert(test.part);
+    if (test.passed && !std::ranges::contains(begun, test.part, &Part::id))
+      abandoned.insert(test.part);
   }
 
   for (TestResult& test : grade.tests) {

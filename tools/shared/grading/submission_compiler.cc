@@ -9,7 +9,6 @@
 #include <csignal>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "runtime/read_file.h"
 #include "runtime/text/untrusted_text.h"
@@ -54,7 +53,7 @@ std::string word_after(const std::string& command, const std::string& option) {
 bool is_stopped_from_outside(int status) {
   constexpr int no_jail = 125;
   constexpr int statuses[] = {no_jail, 128 + SIGINT, 128 + SIGTERM, 128 + SIGKILL};
-  return contains(statuses, status);
+  return std::ranges::contains(statuses, status);
 }
 
 /// Returns the remaining size budget for a folder's object files, throwing if it is exhausted.

@@ -8,7 +8,8 @@ target_link_libraries(octet_jail
 if(SECCOMP_LIBRARY MATCHES "[.]a$")
   target_link_options(octet_jail PRIVATE -static)
 endif()
-target_compile_definitions(octet_jail PRIVATE OCTET_CONDA="${CMAKE_SOURCE_DIR}/.conda")
+target_compile_definitions(octet_jail PRIVATE OCTET_CONDA="${CMAKE_SOURCE_DIR}/.conda"
+  OCTET_GCC_PREFIX="${gcc_prefix}" OCTET_GCC_MACHINE="${gcc_machine}")
 compile_alone(octet_jail)
 
 # Library for running commands in a jail. Users must also depend on octet_jail.

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <initializer_list>
+#include <set>
 
 #include "tools/shared/jail/landlock.h"
 
@@ -57,8 +58,10 @@ void unshare_namespaces(Command& arguments, const Jail& jail) {
 std::vector<std::string> system_paths() {
   // Required to resolve the c++ symlink and to locate shared libraries, respectively.
   std::vector<std::string> paths = {"/etc/alternatives", "/etc/ld.so.cache"};
-  for (const std::string prefix : {"/", "/usr/", "/usr/local/"}) {
-    for (const char* const name : {"bin", "sbin", "lib", "lib64", "libexec", "include"}) {
+  const std::set<std::string> prefixes = {"/", "/usr/", "/usr/local/", OCTET_GCC_PREFIX "/"};
+  for (const std::string& prefix : prefixes) {
+    for (const char* const name :
+         {"bin", "sbin", "lib", "lib64", "libexec", "include", OCTET_GCC_MACHINE}) {
       paths.push_back(prefix + name);
     }
   }

@@ -15,8 +15,6 @@
 #include <system_error>
 #include <vector>
 
-#include "runtime/contains.h"
-
 namespace octet::jail {
 namespace {
 
@@ -71,7 +69,7 @@ std::string describe(int call) {
   const std::unique_ptr<char, void (*)(void*)> name(
       seccomp_syscall_resolve_num_arch(SCMP_ARCH_NATIVE, call), std::free);
   const auto found = std::ranges::find_if(
-      all, [&](const SyscallGroup& refused) { return contains(refused.calls, call); });
+      all, [&](const SyscallGroup& refused) { return std::ranges::contains(refused.calls, call); });
   return fmt::format("{}tried to {} ({})", incident_prefix, found->what, name ? name.get() : "?");
 }
 

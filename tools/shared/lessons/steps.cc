@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/lessons/lesson.h"
 
@@ -115,7 +114,8 @@ std::optional<Regression> find_regression(const std::vector<Step>& steps, const 
 
   const int current = current_step(steps, grade, test.part).value_or(0);
   for (int number = 1; number < current; ++number) {
-    if (contains(steps[number - 1].tests, test.name)) return Regression{number, current};
+    if (std::ranges::contains(steps[number - 1].tests, test.name))
+      return Regression{number, current};
   }
   return std::nullopt;
 }

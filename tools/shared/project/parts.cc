@@ -6,7 +6,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "runtime/read_file.h"
 #include "tools/shared/console/errors.h"
@@ -66,7 +65,8 @@ bool matches_digest(const StageFolder& stage, const Part& part, const SolutionFi
 std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::string>& ids,
                                const std::vector<std::string>& patterns) {
   const auto is_mine = [](const std::string& pattern) { return pattern.starts_with("My."); };
-  if (contains(ids, my_tests_id) || (!patterns.empty() && std::ranges::all_of(patterns, is_mine))) {
+  if (std::ranges::contains(ids, my_tests_id) ||
+      (!patterns.empty() && std::ranges::all_of(patterns, is_mine))) {
     return {{.id = my_tests_id, .folder = my_tests_folder, .title = {}}};
   }
 
@@ -75,7 +75,7 @@ std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::
   };
   std::vector<Part> parts;
   for (const Part& part : stage.parts) {
-    if (!ids.empty() && !contains(ids, part.id)) continue;
+    if (!ids.empty() && !std::ranges::contains(ids, part.id)) continue;
     if (patterns.empty() || std::ranges::any_of(part.suites, is_named)) parts.push_back(part);
   }
   return parts;
@@ -83,7 +83,7 @@ std::vector<Part> select_parts(const StageFolder& stage, const std::vector<std::
 
 void check_part_ids(const StageFolder& stage, const std::vector<std::string>& ids) {
   for (const std::string& id : ids) {
-    if (contains(stage.parts, id, &Part::id)) continue;
+    if (std::ranges::contains(stage.parts, id, &Part::id)) continue;
     throw UsageError(fmt::format("stage {} has no part {}; it has {}", stage.number, id,
                                  fmt::join(ids_of(stage.parts), ", ")));
   }
@@ -124,7 +124,7 @@ std::vector<Part> started_parts(const StageFolder& stage) {
   std::vector<Part> begun;
   for (const Part& part : stage.parts) {
     const auto holds_its_code = [&](const Part& other) {
-      return other.id == part.id || contains(part.extends, other.id);
+      return other.id == part.id || std::ranges::contains(part.extends, other.id);
     };
     if (std::ranges::any_of(edited, holds_its_code)) begun.push_back(part);
   }
@@ -135,7 +135,7 @@ StageFolder with_only(const StageFolder& whole, std::vector<Part> parts) {
   StageFolder stage = whole;
   stage.parts = std::move(parts);
   for (const Part& part : whole.parts) {
-    if (!contains(stage.parts, part.id, &Part::id)) stage.left_out.push_back(part);
+    if (!std::ranges::contains(stage.parts, part.id, &Part::id)) stage.left_out.push_back(part);
   }
   return stage;
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "runtime/contains.h"
 #include "tools/shared/project/project.h"
 
 /// Where extensions are woven into the code of the main path, as they are in Raft, a part also has
@@ -18,7 +17,7 @@ inline std::filesystem::path plain_reference(const StageFolder& stage) {
 /// Whether `part` is on the main path and the plain reference has a folder with its code.
 inline bool has_plain_reference(const StageFolder& stage, const Part& part) {
   const auto holds_its_code = [&](const Part& each) {
-    return (each.id == part.id || contains(part.extends, each.id)) &&
+    return (each.id == part.id || std::ranges::contains(part.extends, each.id)) &&
            exists(plain_reference(stage) / each.folder);
   };
   return part.on_main_path && std::ranges::any_of(stage.compiled_parts(), holds_its_code);

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "tools/shared/project/sources.h"
 #include "tools/shared/submission/classes.h"
@@ -14,9 +13,10 @@ namespace {
 
 std::optional<SolutionKind> solution_in(const std::string& command) {
   const std::vector<std::string> words = split_at_spaces(command);
-  if (!command.starts_with("./lab replay ") || contains(words, "--program")) return std::nullopt;
-  if (contains(words, "--reference")) return SolutionKind::reference;
-  return contains(words, "--drill") ? SolutionKind::drill : SolutionKind::starter;
+  if (!command.starts_with("./lab replay ") || std::ranges::contains(words, "--program"))
+    return std::nullopt;
+  if (std::ranges::contains(words, "--reference")) return SolutionKind::reference;
+  return std::ranges::contains(words, "--drill") ? SolutionKind::drill : SolutionKind::starter;
 }
 
 }  // namespace
@@ -45,7 +45,7 @@ std::map<std::string, std::string> handlers_of(const Project& project, const tra
   SolutionFiles files = read_sources(folder);
   std::erase_if(files, [&](const auto& file) {
     const std::string top = file.first.substr(0, file.first.find('/'));
-    return origin->part && !contains(origin->part->links, top);
+    return origin->part && !std::ranges::contains(origin->part->links, top);
   });
 
   const auto locations = handler_locations(files);

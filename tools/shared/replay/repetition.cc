@@ -5,8 +5,6 @@
 #include <string_view>
 #include <tuple>
 
-#include "runtime/contains.h"
-
 namespace octet::replay {
 namespace {
 
@@ -26,7 +24,7 @@ bool has_result(const explain::Run& run, Number step) {
   };
   const trace::Event& event = run.at(step);
   return event.kind == Kind::start || event.state.empty() || run.changes_state(step) ||
-         !event.printed.empty() || contains(run.trace().witnesses, step) ||
+         !event.printed.empty() || std::ranges::contains(run.trace().witnesses, step) ||
          std::ranges::any_of(run.effects_of(step), is_result);
 }
 

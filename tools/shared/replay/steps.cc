@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "runtime/codec/json.h"
-#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
@@ -160,7 +159,7 @@ class Listing {
     if (!fields.empty()) text += ": " + fields;
     if (is_effect && event.cause != handler_) text += fmt::format(" (by #{})", event.cause);
 
-    const bool is_witness = contains(run_.trace().witnesses, number);
+    const bool is_witness = std::ranges::contains(run_.trace().witnesses, number);
     write(fmt::format("{:>4}{} {:7.3f} s  {}", number, is_witness ? '*' : ' ',
                       std::chrono::duration<double>(event.at).count(), is_effect ? "  " : ""),
           text);
@@ -209,7 +208,7 @@ void check(const trace::Trace& trace, const Selection& selection) {
     throw lab::UsageError(fmt::format("there is no event {}: this run has events 1 to {}",
                                       *selection.until, trace.events.size()));
   }
-  if (selection.node && !contains(trace.nodes, NodeId(*selection.node))) {
+  if (selection.node && !std::ranges::contains(trace.nodes, NodeId(*selection.node))) {
     std::vector<std::string> ids;
     for (const NodeId node : trace.nodes) ids.push_back(codec::id_text(node));
     throw lab::UsageError(fmt::format("there is no node {}: this run has nodes {}",

@@ -7,7 +7,6 @@
 #include <set>
 
 #include "graders/harness/source/declarations.h"
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 
 namespace octet::lab {
@@ -21,7 +20,7 @@ using source::Tokens;
 constexpr std::size_t max_name_bytes = 100;
 
 bool has_token(Tokens code, std::string_view text) {
-  return contains(code, text, &Token::text);
+  return std::ranges::contains(code, text, &Token::text);
 }
 
 std::string name_in(const Declaration& declaration) {
@@ -237,7 +236,7 @@ std::vector<Member> uninitialized_members(const SolutionFiles& files, const Solu
   std::vector<Member> found;
   for (const Classes::Class& each : classes.all) {
     const std::vector<Declaration> members = source::declarations_of(each.self.body);
-    const bool has_constructor = contains(members, name_in(each.self), name_in);
+    const bool has_constructor = std::ranges::contains(members, name_in(each.self), name_in);
     for (const Declaration& member : members) {
       if (!is_bare_scalar(member) || classes.is_set_at_start(each, member)) continue;
       found.push_back(each.describe(member));

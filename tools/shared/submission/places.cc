@@ -7,7 +7,6 @@
 #include <optional>
 
 #include "graders/harness/source/tokens.h"
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/project/sources.h"
@@ -23,7 +22,7 @@ bool is_within(const fs::path& path, const fs::path& folder) {
 }
 
 bool is_in_a_starter(const fs::path& path) {
-  return contains(path, fs::path("starter"));
+  return std::ranges::contains(path, fs::path("starter"));
 }
 
 /// We compare places pairwise, so a hostile submission mustn't have thousands.
@@ -67,7 +66,8 @@ class Places {
   fs::path place_of(const fs::path& file) const {
     for (fs::path at = file.parent_path(); !at.empty(); at = at.parent_path()) {
       if (at.filename() == "starter") return at;
-      if (contains(parts_, at.filename().string(), &Part::folder)) return at.parent_path();
+      if (std::ranges::contains(parts_, at.filename().string(), &Part::folder))
+        return at.parent_path();
     }
     return file.parent_path();
   }
@@ -81,7 +81,8 @@ class Places {
       const auto competes = [&](const fs::path& winner) {
         return place.filename() == "starter" || overlap(place, winner);
       };
-      if (!contains(choice.chosen, place) && std::ranges::any_of(choice.chosen, competes))
+      if (!std::ranges::contains(choice.chosen, place) &&
+          std::ranges::any_of(choice.chosen, competes))
         choice.ignored.push_back(place);
     }
     choice.is_ambiguous = disagree(choice.chosen);
@@ -140,8 +141,9 @@ class Places {
   bool has_work(const fs::path& place) const {
     for (const auto& [destination, file] : places_.at(place)) {
       const std::optional<std::string> text = try_read_source(file);
-      const std::string given =
-          contains(known_, destination) ? read_file(stage_.folder / "starter" / destination) : "";
+      const std::string given = std::ranges::contains(known_, destination)
+                                    ? read_file(stage_.folder / "starter" / destination)
+                                    : "";
       if (text && !has_same_code(*text, given)) return true;
     }
     return false;
@@ -190,8 +192,8 @@ PlaceChoice choose_place(const fs::path& folder, std::vector<fs::path> files,
   const bool has_starter = std::ranges::any_of(files, is_in_a_starter);
   std::erase_if(files, [&](const fs::path& file) {
     const fs::path place = places.place_of(file);
-    if (contains(choice.chosen, place)) return false;
-    return contains(choice.ignored, place) || (has_starter && !is_in_a_starter(file));
+    if (std::ranges::contains(choice.chosen, place)) return false;
+    return std::ranges::contains(choice.ignored, place) || (has_starter && !is_in_a_starter(file));
   });
   choice.files = std::move(files);
   return choice;

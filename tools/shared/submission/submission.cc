@@ -13,7 +13,6 @@
 #include <system_error>
 
 #include "graders/harness/source/tokens.h"
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/open_without_links.h"
 #include "runtime/text/untrusted_text.h"
@@ -111,7 +110,7 @@ bool may_be_compiled(const fs::path& file, const StageFolder& stage) {
   if (file.extension() != ".cc") return false;
   const auto starter = std::ranges::find(file, fs::path("starter"));
   return starter == file.end() ||
-         contains(stage.compiled_parts(), std::next(starter)->string(), &Part::folder);
+         std::ranges::contains(stage.compiled_parts(), std::next(starter)->string(), &Part::folder);
 }
 
 /// Returns the files that a part might use: translation units, files named like `known` ones and,
@@ -145,7 +144,7 @@ void drop_unrelated_files(const fs::path& folder, std::vector<fs::path>& files,
                           const std::vector<fs::path>& known, const StageFolder& stage) {
   const std::vector<Part> parts = stage.compiled_parts();
   const auto holds_code = [&](const fs::path& name) {
-    return name == "starter" || contains(parts, name.string(), &Part::folder);
+    return name == "starter" || std::ranges::contains(parts, name.string(), &Part::folder);
   };
   const auto may_be_unrelated = [&](const fs::path& file) {
     return file.extension() != ".cc" && file.extension() != ".h" &&
@@ -154,8 +153,9 @@ void drop_unrelated_files(const fs::path& folder, std::vector<fs::path>& files,
   if (std::ranges::none_of(files, may_be_unrelated)) return;
 
   const std::vector<fs::path> used = used_files(folder, files, known, stage);
-  std::erase_if(
-      files, [&](const fs::path& file) { return may_be_unrelated(file) && !contains(used, file); });
+  std::erase_if(files, [&](const fs::path& file) {
+    return may_be_unrelated(file) && !std::ranges::contains(used, file);
+  });
 }
 
 void explain_choice(const PlaceChoice& choice, Submission& submission) {
@@ -211,7 +211,7 @@ class Destinations {
 
  private:
   bool is_part(const fs::path& folder) const {
-    return contains(stage_.compiled_parts(), folder.string(), &Part::folder);
+    return std::ranges::contains(stage_.compiled_parts(), folder.string(), &Part::folder);
   }
 
   /// Excludes a student's scratch programs, which define main().
@@ -290,7 +290,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
   std::ranges::copy_if(known, std::back_inserter(submission.missing), [&](const fs::path& file) {
     const std::string part = *file.begin();
     if (part == "python") return false;  // used only with --program
-    return !taken.contains(file) && !contains(stage.left_out, part, &Part::folder);
+    return !taken.contains(file) && !std::ranges::contains(stage.left_out, part, &Part::folder);
   });
   std::ranges::sort(submission.missing);
   return submission;

@@ -8,7 +8,6 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 
 namespace octet::lab {
@@ -87,13 +86,14 @@ std::vector<Finding> find_suspicious_code(std::string_view source) {
   std::string line;
   for (int number = 1; std::getline(lines, line); ++number) {
     constexpr const char* too_long = "has a line that is too long to search";
-    if (line.size() > max_line_bytes && !contains(findings, too_long, &Finding::what)) {
+    if (line.size() > max_line_bytes &&
+        !std::ranges::contains(findings, too_long, &Finding::what)) {
       findings.push_back({number, too_long});
     }
 
     const std::string code = without_comment(line).substr(0, max_line_bytes);
     for (const Rule& rule : rules()) {
-      if (contains(findings, rule.what, &Finding::what)) continue;
+      if (std::ranges::contains(findings, rule.what, &Finding::what)) continue;
       if (rule.matches(code)) findings.push_back({number, rule.what});
     }
   }

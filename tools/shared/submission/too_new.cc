@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "graders/harness/source/tokens.h"
-#include "runtime/contains.h"
 
 namespace octet::lab {
 namespace {
@@ -14,22 +13,14 @@ namespace {
 /// Shell patterns for library names that Debian 12 lacks, each with advice on what to use instead.
 /// docs/maintain/packages.md explains how to find such names.
 constexpr std::pair<const char*, const char*> newer_names[] = {
-    {"std::?(v|w|basic_|make_|make_w|visit_)format*|<format>|<print>|std::print?(ln)|<fmt/base.h>|"
-     "fmt::?(v)println",
-     "use fmt::format or fmt::print from <fmt/format.h>"},
-    {"std::@(?(a)@(sin|cos|tan)|sinh|cosh|tanh|atan2|ceil|floor|?(fr|ld)exp|log?(10)|pow|sqrt|fabs|"
-     "fmod|modf)[fl]",
-     "drop the last letter"},
-    {"std::atomic_flag_@(notify*|wait*|test?(_explicit))|std::atomic_*signed_lock_free",
-     "use std::atomic"},
-    {"chrono::@(*zone*|*tzdb*|*leap_second*|clock_cast|parse|from_stream)", "use plain durations"},
+    {"<fmt/base.h>|fmt::?(v)println", "use fmt::print from <fmt/format.h>, or std::println"},
     {"@(asio::|<asio/)@(as_tuple|deferred|append|prepend|consign|cancel_a[ft]|?(co_)composed|"
      "any_completion_|*immediate|buffer_literals|no_error|disposition)*",
      "see docs/learn/asio.md"},
-    {"<@(flat_map|flat_set|generator|inplace_vector|mdspan|stdfloat)>", "it is not part of C++20"},
 };
 
-/// Returns the qualified name ("std::format") or header ("<format>") at the start of `code`, or "".
+/// Returns the qualified name ("fmt::print") or header ("<asio.hpp>") at the start of `code`, or
+/// "".
 std::string leading_name(source::Tokens code) {
   const std::string_view text = code[0].text;
   if (code.size() > 2 && code[1].text == "::") return fmt::format("{}::{}", text, code[2].text);
@@ -43,7 +34,7 @@ std::string leading_name(source::Tokens code) {
 std::string find_too_new(const SolutionFiles& files, const std::vector<std::string>& folders) {
   for (const auto& [file, text] : files) {
     const bool is_code = file.ends_with(".cc") || file.ends_with(".h") || file.ends_with(".hpp");
-    if (!is_code || !contains(folders, file.substr(0, file.find('/')))) continue;
+    if (!is_code || !std::ranges::contains(folders, file.substr(0, file.find('/')))) continue;
 
     const std::vector<source::Token> tokens = source::tokens_of(text);
     for (source::Tokens rest = tokens; !rest.empty(); rest = rest.subspan(1)) {

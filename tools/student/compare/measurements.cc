@@ -1,8 +1,9 @@
 #include "tools/student/compare/measurements.h"
 
-#include "runtime/contains.h"
 #include "tools/shared/grading/grader_run.h"
 #include "tools/student/compare/measures.h"
+
+#include <algorithm>
 
 namespace octet::compare {
 
@@ -17,7 +18,7 @@ Solution::Solution(const lab::Project& project, lab::StageFolder stage,
     const std::size_t before = selection_.size();
     for (const Measure& each : measures) {
       const std::string suite = each.test.substr(0, each.test.find('.'));
-      if (contains(part.suites, suite)) selection_.push_back("--test=" + each.test);
+      if (std::ranges::contains(part.suites, suite)) selection_.push_back("--test=" + each.test);
     }
     if (selection_.size() > before) request.parts.push_back(part.id);
   }

@@ -3,10 +3,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "tools/shared/files/tree_files.h"
 #include "tools/shared/project/plain.h"
+
+#include <algorithm>
 
 namespace octet::compare {
 namespace {
@@ -41,7 +42,7 @@ std::string paired_files(const fs::path& root, const fs::path& yours, const fs::
 std::string reading_list(const lab::StageFolder& stage, const lab::Part& part) {
   std::string text = fmt::format("To read side by side for {}:\n", part.id);
   for (const lab::Part& each : stage.compiled_parts()) {
-    if (each.id != part.id && !contains(part.extends, each.id)) continue;
+    if (each.id != part.id && !std::ranges::contains(part.extends, each.id)) continue;
     text += paired_files(stage.folder.parent_path(), stage.folder / "starter" / each.folder,
                          reference_for(stage, part) / each.folder);
   }

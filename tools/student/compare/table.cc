@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 
 namespace octet::compare {
@@ -38,7 +37,7 @@ std::vector<Row> rows_of(const std::vector<Measure>& measures, const Measurement
 std::string table(const std::vector<lab::Part>& parts, const std::vector<Row>& rows) {
   std::string text = line("", "yours", "ours");
   for (const lab::Part& part : parts) {
-    if (!contains(rows, part.id, &Row::part)) continue;
+    if (!std::ranges::contains(rows, part.id, &Row::part)) continue;
 
     text += fmt::format("{} {}\n", part.id, part.title);
     for (const Row& row : rows) {

@@ -2,13 +2,14 @@
 
 #include "graders/catalog/checkpoints.h"
 #include "graders/catalog/mutant_schemata.h"
-#include "runtime/contains.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/yaml_value.h"
 #include "tools/shared/lessons/page.h"
 #include "tools/shared/project/graded_tests.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/project/sources.h"
+
+#include <algorithm>
 
 namespace octet::drill {
 namespace {
@@ -111,7 +112,8 @@ Pool read_pool_file(const fs::path& file) {
     if (const auto source = entry.find("source")) drill.explanation += "\n" + source->text();
     if (const auto difficulty = entry.find("difficulty")) {
       drill.difficulty = difficulty->text();
-      if (!contains(difficulties, drill.difficulty)) difficulty->must_be("easy, medium or hard");
+      if (!std::ranges::contains(difficulties, drill.difficulty))
+        difficulty->must_be("easy, medium or hard");
     }
     pool.drills.push_back(drill);
   }
@@ -143,7 +145,7 @@ void release_pool(const lab::StageFolder& stage, const lab::Part& part, const fs
 variants::Sources finished_sources(const lab::StageFolder& stage, const lab::Part& part) {
   variants::Sources ours = lab::read_sources(reference_for(stage, part));
   std::erase_if(ours, [&](const auto& file) {
-    return !contains(part.links, file.first.substr(0, file.first.find('/')));
+    return !std::ranges::contains(part.links, file.first.substr(0, file.first.find('/')));
   });
   for (auto& [name, text] : ours) text = without_assertion_lines(text);
   return ours;

@@ -7,7 +7,6 @@
 #include <functional>
 
 #include "graders/harness/results/frames.h"
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
 #include "tools/shared/files/files.h"
@@ -121,7 +120,8 @@ std::string crash_hint(const TestResult& test) {
 std::string rules_hint(const Evidence& evidence, const std::string& first, const fs::path& root) {
   std::vector<std::string> numbers = likely_rules(evidence, max_rules);
   const std::vector<std::string>& shown = evidence.failed.at(first);
-  if (!shown.empty() && !contains(numbers, shown.front())) numbers.back() = shown.front();
+  if (!shown.empty() && !std::ranges::contains(numbers, shown.front()))
+    numbers.back() = shown.front();
 
   std::map<fs::path, std::string> pages;
   for (const std::string& number : numbers) {
@@ -153,7 +153,7 @@ std::string same_failure_hint(const TestResult& failure, const Evidence& evidenc
                               std::vector<Mistake> known) {
   std::erase_if(known, [&](const Mistake& mistake) {
     return !mistake.must_fail.contains(failure.name) ||
-           !contains(mistake.rules, failure.violation.rule);
+           !std::ranges::contains(mistake.rules, failure.violation.rule);
   });
   if (known.empty()) return "";
 
@@ -258,7 +258,7 @@ std::optional<Graded> latest_grade(const lab::Project& project,
 
   const fs::path program_file = project.state() / program_grade_file;
   const std::optional<lab::Grade> of_program = lab::read_stored_grade(program_file);
-  if (of_program && contains(stages, of_program->stage, &lab::StageFolder::number)) {
+  if (of_program && std::ranges::contains(stages, of_program->stage, &lab::StageFolder::number)) {
     by_time[fs::last_write_time(program_file)] = {.grade = *of_program};
   }
 
@@ -291,7 +291,7 @@ std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stag
   const LessonHints lesson = lesson_hints(*shown, stage, regression);
   const Tests mistakes = failures_to_explain(grade, part, &TestResult::shows_mistake);
 
-  std::vector<std::string> hints = contains(mistakes, shown->name, &TestResult::name)
+  std::vector<std::string> hints = std::ranges::contains(mistakes, shown->name, &TestResult::name)
                                        ? hints_about_mistake(grade, *shown, mistakes, lesson, stage)
                                        : lesson.best;
   if (regression) hints.insert(hints.begin(), regression_hint(*shown, *regression));

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <span>
 
-#include "runtime/contains.h"
 #include "tools/student/hints/pages.h"
 
 namespace octet::hints {
@@ -27,7 +26,7 @@ struct Candidate {
 /// `is_its_step` says whether the hint is in the step that lists the failed test, or that has
 /// broken it.
 Fit fit_of(const lab::HintKeys& keys, bool is_its_step, const TestResult& failure) {
-  const bool has_test = contains(keys.tests, failure.name);
+  const bool has_test = std::ranges::contains(keys.tests, failure.name);
   const bool is_in_scope = has_test || (keys.whole_step && is_its_step);
   if (keys.unwritten) {
     const bool applies = has_test || (keys.tests.empty() && is_its_step);
@@ -39,13 +38,13 @@ Fit fit_of(const lab::HintKeys& keys, bool is_its_step, const TestResult& failur
     return has_test ? Fit::test : Fit::whole_step;
   }
 
-  if (!contains(keys.rules, failure.violation.rule)) return Fit::none;
+  if (!std::ranges::contains(keys.rules, failure.violation.rule)) return Fit::none;
   if (is_in_scope) return Fit::test_and_rule;
   if (!keys.tests.empty() || keys.whole_step) return Fit::none;
 
   // A test's own hint is about the rules that it was written for, so it can't explain any other.
-  const bool is_expected =
-      !is_general(failure.name) && contains(failure.claimed_rules, failure.violation.rule);
+  const bool is_expected = !is_general(failure.name) &&
+                           std::ranges::contains(failure.claimed_rules, failure.violation.rule);
   return is_expected ? Fit::rule : Fit::surprising_rule;
 }
 
@@ -57,7 +56,7 @@ void add_candidates(std::span<const lab::Step> steps, const std::string& lesson,
   for (std::size_t number = steps.size(); number > 0; --number) {
     const lab::Step& step = steps[number - 1];
     const bool has_broken_it = has_regressed && number == steps.size();
-    const bool is_its_step = has_broken_it || contains(step.tests, failure.name);
+    const bool is_its_step = has_broken_it || std::ranges::contains(step.tests, failure.name);
 
     for (const lab::StepHint& hint : step.hints) {
       if (!hint.keys) continue;
@@ -121,7 +120,9 @@ std::string earlier_topics(std::span<const lab::Step> earlier) {
 LessonHints lesson_hints(const TestResult& failure, const fs::path& stage,
                          std::optional<lab::Regression> regression) {
   const std::vector<lab::Step> steps = find_steps(stage, failure.part);
-  const auto has_test = [&](const lab::Step& each) { return contains(each.tests, failure.name); };
+  const auto has_test = [&](const lab::Step& each) {
+    return std::ranges::contains(each.tests, failure.name);
+  };
   const auto step = regression ? steps.begin() + regression->current_step - 1
                                : std::ranges::find_if(steps, has_test);
   if (step == steps.end()) return {};

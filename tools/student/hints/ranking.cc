@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <functional>
 
-#include "runtime/contains.h"
-
 namespace octet::hints {
 namespace {
 
@@ -51,7 +49,9 @@ double same_tests(const Evidence& evidence, const Mistake& mistake) {
 
 /// Returns the fraction of the solution's failures that cite a rule which the mistake violates.
 double same_rules(const Evidence& evidence, const Mistake& mistake) {
-  const auto is_violated = [&](const std::string& rule) { return contains(mistake.rules, rule); };
+  const auto is_violated = [&](const std::string& rule) {
+    return std::ranges::contains(mistake.rules, rule);
+  };
   double same = 0;
   for (const auto& [test, rules] : evidence.failed) {
     if (std::ranges::any_of(rules, is_violated)) ++same;

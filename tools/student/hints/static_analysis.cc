@@ -7,7 +7,6 @@
 #include <set>
 #include <vector>
 
-#include "runtime/contains.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/tree_files.h"
 #include "tools/shared/process/parallel.h"
@@ -20,7 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// The first one matches our compiler, and is therefore sure to understand the library's headers.
-constexpr const char* analyzers[] = {"clang-tidy-19", "clang-tidy-22", "clang-tidy"};
+constexpr const char* analyzers[] = {"clang-tidy-22", "clang-tidy"};
 
 constexpr const char* seconds_for_a_file = "60";
 
@@ -43,7 +42,7 @@ std::vector<fs::path> files_to_analyze(const lab::StageFolder& stage, const lab:
   std::vector<fs::path> files;
   for (const lab::Part& edited : lab::edited_parts(stage)) {
     const fs::path folder = stage.folder / "starter" / edited.folder;
-    if (!contains(part.links, edited.folder) || !exists(folder)) continue;
+    if (!std::ranges::contains(part.links, edited.folder) || !exists(folder)) continue;
     std::ranges::copy(lab::tree_files(folder, {".cc"}), std::back_inserter(files));
   }
   return files;

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <regex>
 
-#include "runtime/contains.h"
 #include "tools/shared/files/yaml_value.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/plan/course.h"
@@ -80,11 +79,11 @@ lab::StageFolder read_parts(const YamlValue& list, const Stages& stages,
     const lab::Part& part = task.part;
     if (task.stage != number)
       list.fail("these parts belong to different stages; make an assignment for each");
-    if (contains(taken, part.id)) list.fail(part.id + " is assigned already");
+    if (std::ranges::contains(taken, part.id)) list.fail(part.id + " is assigned already");
     for (const std::string& id : part.needs) {
       // A prerequisite from an earlier stage need not be assigned, because our solution can stand
       // in for it. We leave it to ./lab release to verify that.
-      if (std::stoi(id) < number || contains(taken, id)) continue;
+      if (std::stoi(id) < number || std::ranges::contains(taken, id)) continue;
       list.fail(fmt::format("{} needs {}; add it here, or to an earlier assignment", part.id, id));
     }
     taken.push_back(part.id);
@@ -166,7 +165,7 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
   if (!std::regex_match(name.text(), std::regex(R"([A-Za-z][\w-]*)"))) {
     name.must_be("one word that begins with a letter, such as raft-1");
   }
-  if (contains(course.assignments, name.text(), &Assignment::name)) {
+  if (std::ranges::contains(course.assignments, name.text(), &Assignment::name)) {
     name.fail("an earlier assignment has this name");
   }
 

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <sstream>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/files/files.h"
@@ -51,7 +50,8 @@ Source source_of(const Project& project, const StageFolder& stage, const std::st
   if (!assigned.empty() && is_done(project, assigned.front())) return Source::student;
 
   // Within a stage, --on-reference never replaces a draft, however incomplete it is.
-  const bool is_draft = home.number == stage.number && contains(edited_parts(home), id, &Part::id);
+  const bool is_draft =
+      home.number == stage.number && std::ranges::contains(edited_parts(home), id, &Part::id);
   return !is_draft && has_reference(project, id) ? Source::reference : Source::nowhere;
 }
 

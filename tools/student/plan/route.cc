@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/plan/pace.h"
 
@@ -17,7 +16,7 @@ using lab::Part;
 using lab::StageFolder;
 
 bool is_begun(const StageFolder& stage, const std::string& id) {
-  return contains(started_parts(stage), id, &Part::id);
+  return std::ranges::contains(started_parts(stage), id, &Part::id);
 }
 
 lab::Grade last_grade(const lab::Project& project, const StageFolder& stage) {
@@ -63,7 +62,7 @@ std::vector<std::string> parts_in_progress(const StageFolder& stage, const lab::
 /// Whether the part builds on one that the student has skipped and whose reference she has.
 bool should_borrow(const lab::Project& project, const StageFolder& stage, const Part& part) {
   return std::ranges::any_of(part.needs, [&](const std::string& id) {
-    return contains(stage.uses, id) && !is_begun(project.stage(id.substr(0, 1)), id) &&
+    return std::ranges::contains(stage.uses, id) && !is_begun(project.stage(id.substr(0, 1)), id) &&
            has_reference(project, id);
   });
 }
@@ -134,7 +133,7 @@ std::vector<std::string> route_of(const lab::Project& project) {
   std::vector<std::string> route = planned_parts(project);
   if (!route.empty() && !exists(project.root() / "deadlines.txt")) return route;
   for (const std::string& id : default_route(project)) {
-    if (!contains(route, id)) route.push_back(id);
+    if (!std::ranges::contains(route, id)) route.push_back(id);
   }
   return route;
 }

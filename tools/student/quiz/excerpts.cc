@@ -7,7 +7,6 @@
 #include <span>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/trace/changes.h"
 
 namespace octet::quiz {
@@ -232,7 +231,8 @@ class Finder {
           needs_peer && (event.peer == peer || std::ranges::any_of(step->effects, is_with_peer));
       if (has_peer) needs_peer = false;
       const bool matters = has_peer || event.kind == Kind::crash || step->before != event.state;
-      if (matters && !contains(earlier, step->number, &Step::number)) earlier.push_back(*step);
+      if (matters && !std::ranges::contains(earlier, step->number, &Step::number))
+        earlier.push_back(*step);
     }
 
     std::ranges::sort(earlier, {}, &Step::number);
@@ -245,7 +245,7 @@ class Finder {
     if (earlier.empty()) return;
     const std::uint64_t first = earlier.front().number;
     const auto is_shown = [&](const Step& step) {
-      return contains(earlier, step.number, &Step::number);
+      return std::ranges::contains(earlier, step.number, &Step::number);
     };
 
     bool is_latest = true;

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "runtime/contains.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/project/parts.h"
@@ -53,7 +52,7 @@ SolutionKind solution_for_service(const Project& project, const std::vector<std:
 
 bool has_begun(const Project& project, const std::vector<std::string>& parts) {
   return std::ranges::all_of(parts, [&](const std::string& part) {
-    return contains(edited_parts(project.stage(part.substr(0, 1))), part, &Part::id);
+    return std::ranges::contains(edited_parts(project.stage(part.substr(0, 1))), part, &Part::id);
   });
 }
 
@@ -64,7 +63,7 @@ std::vector<int> provide_pieces(const Project& project, bool wants_ours,
 
   for (const ServicePiece& piece : service_pieces()) {
     unsetenv(piece.variable);
-    if (!contains(stages, piece.stage, &StageFolder::number)) continue;
+    if (!std::ranges::contains(stages, piece.stage, &StageFolder::number)) continue;
 
     const SolutionKind kind = solution_for_service(project, piece.parts, wants_ours);
     if (kind == SolutionKind::starter && !has_begun(project, piece.parts)) continue;

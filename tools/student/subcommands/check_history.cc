@@ -17,7 +17,6 @@
 #include "checker/transactions/isolation.h"
 #include "checker/transactions/jepsen_history.h"
 #include "checker/transactions/trace_history.h"
-#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/text/utf8.h"
@@ -169,7 +168,7 @@ void explain(const Options& options, const checker::Transactions& history,
 int check_transactions(const Options& options, const checker::Transactions& history) {
   using enum checker::Isolation::Verdict;
   using checker::Transaction;
-  if (!contains(history, Transaction::Outcome::committed, &Transaction::outcome)) {
+  if (!std::ranges::contains(history, Transaction::Outcome::committed, &Transaction::outcome)) {
     return decline_empty_history("no transaction has committed");
   }
 

@@ -12,7 +12,6 @@
 
 #include "runtime/cluster/cluster.h"
 #include "runtime/cluster/cluster_file.h"
-#include "runtime/contains.h"
 #include "runtime/net/options.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/terminal/capabilities.h"
@@ -75,15 +74,15 @@ std::string node_of(const StageFolder& stage, const Options& options) {
 
   if (options.node.empty() && nodes.size() == 1) return nodes.front();
   for (const char* const usual : {"swim", "pbft"}) {
-    if (options.node.empty() && contains(nodes, usual)) return usual;
+    if (options.node.empty() && std::ranges::contains(nodes, usual)) return usual;
   }
-  if (contains(nodes, options.node)) return options.node;
+  if (std::ranges::contains(nodes, options.node)) return options.node;
   throw UsageError(
       fmt::format("choose one of the nodes of stage {}: {}", stage.number, fmt::join(nodes, ", ")));
 }
 
 Nodes find_nodes(const Project& project, const Options& options) {
-  if (contains(examples, options.target)) {
+  if (std::ranges::contains(examples, options.target)) {
     if (!options.node.empty())
       throw UsageError(options.target + " is an example with a single node");
     return {options.target};
@@ -94,9 +93,9 @@ Nodes find_nodes(const Project& project, const Options& options) {
   const std::vector<std::string> demos = demos_of(stage);
   return {.name = name,
           .stage = stage,
-          .has_gateway = contains(demos, name + "_gateway"),
-          .has_operator = contains(demos, name + "_operator"),
-          .has_controller = contains(demos, name + "_controller"),
+          .has_gateway = std::ranges::contains(demos, name + "_gateway"),
+          .has_operator = std::ranges::contains(demos, name + "_operator"),
+          .has_controller = std::ranges::contains(demos, name + "_controller"),
           .is_standalone = name == "snapshots"};
 }
 

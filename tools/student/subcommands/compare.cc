@@ -1,13 +1,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <map>
 #include <optional>
 #include <set>
 
 #include "graders/catalog/checkpoints.h"
-#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/lessons/lesson.h"
@@ -112,8 +112,8 @@ void print_gaps(const std::vector<Part>& parts, const std::vector<Row>& rows,
   }
 
   for (const Part& part : parts) {
-    if (contains(rows, part.id, &Row::part) ||
-        !contains(yours.tests, part.id, &compare::PassedTest::part)) {
+    if (std::ranges::contains(rows, part.id, &Row::part) ||
+        !std::ranges::contains(yours.tests, part.id, &compare::PassedTest::part)) {
       continue;
     }
     print_wrapped(fmt::format("This tree has no measurements of our solution to {}.\n", part.id));
@@ -153,7 +153,7 @@ std::vector<Part> parts_worked_on(const Project& project, const StageFolder& sta
   const std::vector<Part> edited = edited_parts(stage);
   std::vector<Part> parts = started_parts(stage);
   std::erase_if(parts, [&](const Part& part) {
-    return !part.on_main_path && !contains(edited, part.id, &Part::id) &&
+    return !part.on_main_path && !std::ranges::contains(edited, part.id, &Part::id) &&
            !plan::is_done(project, part);
   });
   return parts;

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <optional>
 
-#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/borrowing.h"
@@ -44,7 +43,7 @@ std::optional<Untouched> find_untouched(const StageFolder& stage, const std::vec
   StageFolder then = stage;
   then.folder = folder.path();
   for (const Part& edited : edited_parts(then)) {
-    if (contains(parts, edited.id, &Part::id)) return std::nullopt;
+    if (std::ranges::contains(parts, edited.id, &Part::id)) return std::nullopt;
   }
   return Untouched{commit, read_sources(then.folder / "starter")};
 }
@@ -96,8 +95,9 @@ std::string how_to_give_up(const Project& project, const StageFolder& stage, con
     };
 
     std::vector<Part> edited = group;
-    std::erase_if(edited,
-                  [&](const Part& each) { return !contains(all_edited, each.id, &Part::id); });
+    std::erase_if(edited, [&](const Part& each) {
+      return !std::ranges::contains(all_edited, each.id, &Part::id);
+    });
     text += std::ranges::any_of(group, is_unfinished)
                 ? advice_about(stage, edited)
                 : fmt::format("Not borrowing {}, which you have written.\n",

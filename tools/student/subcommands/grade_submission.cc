@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/build.h"
@@ -24,7 +23,7 @@ std::string remarks_on(Submission submission, const GradingJob& job) {
   std::erase_if(submission.missing, [&](const fs::path& file) {
     const auto part = std::ranges::find(job.stage.parts, file.begin()->string(), &Part::folder);
     return !job.selection.parts.empty() && part != job.stage.parts.end() &&
-           !contains(job.selection.parts, part->id);
+           !std::ranges::contains(job.selection.parts, part->id);
   });
   const std::string problem = why_no_work(submission, job.stage);
   return (problem.empty() ? "" : problem + '\n') + remarks(submission);

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/borrowing.h"
@@ -139,7 +138,7 @@ void offer_our_parts(const GradingJob& job, const Grade& grade) {
 
 /// Returns the screen that the grader has fitted a failure report to, if it has done so.
 std::optional<Screen> screen_of_failure(const GradingJob& job, const Grade& grade) {
-  if (grade.first_failure.empty() || contains(job.settings.forwarded, "--full"))
+  if (grade.first_failure.empty() || std::ranges::contains(job.settings.forwarded, "--full"))
     return std::nullopt;
   return stdout_screen();
 }
@@ -271,7 +270,8 @@ Advice advice_after(const GradingJob& job, const Grade& grade, const Grade& know
                     const Grade& previous) {
   const bool has_mistake = std::ranges::any_of(grade.tests, &TestResult::shows_mistake);
   const bool has_begun = has_mistake || std::ranges::any_of(grade.tests, &TestResult::passed);
-  const bool compiles = !contains(grade.tests, PartState::broken, &TestResult::part_state);
+  const bool compiles =
+      !std::ranges::contains(grade.tests, PartState::broken, &TestResult::part_state);
 
   Advice advice;
   advice.regression = shown_regression(job, known);
@@ -431,7 +431,7 @@ int build_and_grade(const GradingJob& job) {
 
   Command grader = program.command();
   for (const Part& part : job.parts()) {
-    if (!contains(request.parts, part.id)) grader.push_back("--not-begun=" + part.id);
+    if (!std::ranges::contains(request.parts, part.id)) grader.push_back("--not-begun=" + part.id);
   }
   return grade_with(job, grader);
 }

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "runtime/contains.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/lessons/page.h"
@@ -41,7 +40,7 @@ hints::Graded read_results(const Project& project, const std::string& file,
   const std::optional<Grade> grade = read_stored_grade(file);
   if (!grade) throw Failure(file + " does not contain results from ./lab grade --json");
   const StageFolder stage = project.stage(std::to_string(grade->stage));
-  if (contains(named, stage.number, &StageFolder::number)) {
+  if (std::ranges::contains(named, stage.number, &StageFolder::number)) {
     return {.grade = without_unfinished_tests(*grade)};
   }
   throw UsageError(fmt::format("{} has results of stage {}", file, stage.number));
@@ -87,7 +86,7 @@ int hint(const Project& project, const Options& options) {
   }
 
   const std::string mistaken = hints::part_with_mistake(grade, part);
-  if (graded->is_of_starter && contains(stage.parts, mistaken, &Part::id)) {
+  if (graded->is_of_starter && std::ranges::contains(stage.parts, mistaken, &Part::id)) {
     steps.emplace_back(last_resort);
   }
 

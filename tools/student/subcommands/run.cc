@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
@@ -48,7 +47,7 @@ int run_demo(const Project& project, const Options& options) {
   if (names.empty()) throw Failure(fmt::format("stage {} has no demos", stage.number));
   if (options.demo.empty()) return list(project, stage, names);
 
-  if (!contains(names, options.demo)) {
+  if (!std::ranges::contains(names, options.demo)) {
     throw UsageError(fmt::format("stage {} has no demo \"{}\"; it has {}", stage.number,
                                  options.demo, fmt::join(names, ", ")));
   }

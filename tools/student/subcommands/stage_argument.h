@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/project/parts.h"
 
@@ -21,7 +20,7 @@ inline StageArgument resolve_stage(const Project& project, const std::string& wo
                                    std::vector<std::string> parts = {}) {
   const bool is_part = word.size() == 2 && word[0] >= '0' && word[0] <= '9' && word[1] > '9';
   const StageFolder stage = project.stage(is_part ? word.substr(0, 1) : printable_line(word));
-  if (is_part && !contains(parts, word)) parts.insert(parts.begin(), word);
+  if (is_part && !std::ranges::contains(parts, word)) parts.insert(parts.begin(), word);
   for (const std::string& id : parts) {
     check_has_parts(stage);
     if (id != my_tests_id) check_part_ids(stage, {id});

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <regex>
 
-#include "runtime/contains.h"
 #include "tools/shared/console/terminal.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/grading/grades.h"
@@ -32,7 +31,8 @@ void show(const StageFolder& stage, const std::optional<Grade>& grade,
              full);
 
   for (const Part& part : stage.parts) {
-    const bool matters = contains(route, part.id) || contains(begun, part.id);
+    const bool matters =
+        std::ranges::contains(route, part.id) || std::ranges::contains(begun, part.id);
     if (!matters || !grade->has_tests_of(part.id)) continue;
     const double earned = grade->score_of(part.id).value();
     const Points hidden = grade->hidden_points(part.id);

@@ -1,9 +1,9 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
-#include "runtime/contains.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
 #include "tools/student/service/pieces.h"
@@ -89,7 +89,8 @@ Command stage_options(const Project& project, const Options& options) {
   };
 
   for (const int stage : provide_pieces(project, wants_ours(options))) label("--borrowed", stage);
-  if (contains(project.stages(), 2, &StageFolder::number) && is_ours("2a")) label("--borrowed", 2);
+  if (std::ranges::contains(project.stages(), 2, &StageFolder::number) && is_ours("2a"))
+    label("--borrowed", 2);
   if (is_ours("3a")) label("--borrowed", 3);
 
   if (is_ours("4d")) {

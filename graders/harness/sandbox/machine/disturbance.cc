@@ -2,12 +2,12 @@
 
 #include <sys/wait.h>
 
+#include <algorithm>
 #include <csignal>
 #include <system_error>
 
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/report.h"
-#include "runtime/contains.h"
 #include "runtime/crash/throw_hook.h"
 
 namespace octet::grading {
@@ -30,7 +30,7 @@ void note_cause_of_throw(void* object, const std::type_info& type) {
 bool suggests_disturbance(int status) {
   // A process gets SIGBUS if it touches shared memory for which the file system has no room.
   constexpr std::array signals{SIGKILL, SIGTERM, SIGINT, SIGHUP, SIGBUS};
-  if (WIFSIGNALED(status)) return contains(signals, WTERMSIG(status));
+  if (WIFSIGNALED(status)) return std::ranges::contains(signals, WTERMSIG(status));
 
   constexpr int jail_has_failed = 125;
   constexpr int program_did_not_start = 127;
@@ -42,7 +42,7 @@ void note_disturbance() {
 }
 
 void note_system_error(int error) {
-  if (contains(shortage_errors, error)) note_disturbance();
+  if (std::ranges::contains(shortage_errors, error)) note_disturbance();
 }
 
 void note_unexpected_exit(int status) {

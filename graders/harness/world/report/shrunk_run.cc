@@ -6,7 +6,6 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/test_process.h"
-#include "runtime/contains.h"
 #include "runtime/minimize/schedule.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
@@ -29,7 +28,8 @@ std::uint64_t step_budget() {
 
 bool can_shrink(const Minimized& failed, const std::vector<std::string>& rules) {
   if (rules.empty() || !failed.is_repeatable) return false;
-  return failed.failure.property == handler_property || contains(rules, failed.failure.rule());
+  return failed.failure.property == handler_property ||
+         std::ranges::contains(rules, failed.failure.rule());
 }
 
 std::optional<trace::Trace> shrunk_run(const Experiment& experiment, const Minimized& smallest,

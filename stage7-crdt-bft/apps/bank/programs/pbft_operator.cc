@@ -9,7 +9,6 @@
 #include <memory>
 #include <sstream>
 
-#include "runtime/contains.h"
 #include "runtime/tcp/control_connection.h"
 #include "runtime/tcp/operator.h"
 #include "runtime/tcp/spawn.h"
@@ -51,7 +50,8 @@ class Operator {
       connections_.at(gateway).ask("input " + std::string(line));
     } else if (command == "accounts") {
       asio::co_spawn(io_, [this] { return show_accounts(); }, tcp::rethrow);
-    } else if (command == "lie" && contains(replicas_, NodeId(id)) && parse_behavior(how)) {
+    } else if (command == "lie" && std::ranges::contains(replicas_, NodeId(id)) &&
+               parse_behavior(how)) {
       behaviors_[id] = *parse_behavior(how);
       find_colluders();
     } else if (!command.empty()) {

@@ -2,11 +2,14 @@
 ARG SERVICE=starter
 
 FROM debian:12 AS starter
-# The same layer as in tools/docker/Dockerfile, so a machine stores it once.
+# The same layers as in tools/docker/Dockerfile, so a machine stores them once.
 COPY tools/packages/build.txt /packages/
 RUN apt-get update \
- && xargs -a /packages/build.txt apt-get install -y --no-install-recommends \
+ && xargs -a /packages/build.txt apt-get install -y --no-install-recommends ca-certificates \
  && rm -rf /var/lib/apt/lists/*
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY tools/install-toolchain /packages/
+RUN /packages/install-toolchain && micromamba clean --all --yes
 COPY stage8-capstone/apps/service/packages.txt /packages/
 RUN apt-get update \
  && xargs -a /packages/packages.txt apt-get install -y --no-install-recommends \

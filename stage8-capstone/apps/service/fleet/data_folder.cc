@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "runtime/contains.h"
 #include "runtime/storage/file_format.h"
 #include "runtime/storage/replace_file.h"
 
@@ -78,7 +77,7 @@ void open_data_folder(const FleetConfig& config) {
 }
 
 void open_volume(const FleetConfig& config, const Server& server) {
-  if (contains(server.command, "--ledger")) claim_data(config.data);
+  if (std::ranges::contains(server.command, "--ledger")) claim_data(config.data);
 
   const auto option = std::ranges::find(server.command, "--data");
   if (option == server.command.end()) return;

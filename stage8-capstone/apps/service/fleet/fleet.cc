@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "runtime/codec/bytes.h"
-#include "runtime/contains.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/sidecar/packets.h"
 
@@ -91,7 +90,8 @@ Fleet::Servers Fleet::balancers_of(const std::string& tier) const {
 std::vector<net::Address> Fleet::entrances() const {
   std::vector<net::Address> addresses;
   for (const auto& balancer : balancers_of("frontends")) {
-    if (!contains(addresses, balancer->address())) addresses.push_back(balancer->address());
+    if (!std::ranges::contains(addresses, balancer->address()))
+      addresses.push_back(balancer->address());
   }
   return addresses;
 }

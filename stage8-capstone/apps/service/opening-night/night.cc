@@ -9,7 +9,6 @@
 #include <random>
 #include <ranges>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/storage/replace_file.h"
 #include "runtime/tcp/spawn.h"
@@ -79,7 +78,8 @@ std::string Night::why_impossible() const {
   }
 
   for (const StageJob& job : stage_jobs(venue_.fleet.config())) {
-    if (job.origin != Origin::missing || !contains(required_stages, job.stage)) continue;
+    if (job.origin != Origin::missing || !std::ranges::contains(required_stages, job.stage))
+      continue;
     return fmt::format("Opening night needs stage {} ({}). You can borrow it with --on-reference.",
                        job.stage, job.parts);
   }

@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 #include "stage8-capstone/apps/service/web/fields.h"
@@ -53,7 +53,8 @@ UnfinishedOrders::UnfinishedOrders(const http::Request& request) {
     if (seats_.size() == max_unfinished_orders) break;
 
     const auto seat = to_integer<std::uint32_t>(entry);
-    if (seat && *seat < seat_count && !contains(seats_, *seat)) seats_.push_back(*seat);
+    if (seat && *seat < seat_count && !std::ranges::contains(seats_, *seat))
+      seats_.push_back(*seat);
   }
 }
 

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <string_view>
 
-#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "stage8-capstone/api/box_office.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
@@ -59,7 +59,7 @@ SeatState state_of(const SeatPage& page, std::uint32_t seat) {
 
   if (page.paid.own.contains(hall_seat)) return SeatState::own;
   if (page.paid.all.contains(hall_seat) || was_refused) return SeatState::taken;
-  if (contains(page.unfinished, hall_seat)) return SeatState::unfinished;
+  if (std::ranges::contains(page.unfinished, hall_seat)) return SeatState::unfinished;
   if (!page.taken->contains(seat)) return SeatState::free;
 
   // The seat might be held for her, since she gets no cookie if our response doesn't reach her.

@@ -1,12 +1,13 @@
 #include "stage8-capstone/apps/service/servers/stand_in_proxy.h"
 
-#include "runtime/contains.h"
 #include "runtime/http/fields.h"
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/web/fields.h"
 #include "stage8-capstone/apps/service/web/shared_port.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
+
+#include <algorithm>
 
 namespace octet::service::app {
 namespace {
@@ -44,7 +45,7 @@ std::vector<UpstreamState> StandInProxy::upstreams() const {
   std::vector<UpstreamState> states;
   for (const auto& [host, endpoint] : config_.upstreams) {
     states.push_back({.host = host.id,
-                      .is_usable = contains(usable, host.id, &Host::id),
+                      .is_usable = std::ranges::contains(usable, host.id, &Host::id),
                       .in_progress = peers_.at(host.id).in_progress});
   }
   return states;

@@ -6,7 +6,6 @@
 #include <array>
 #include <map>
 
-#include "runtime/contains.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 
 namespace octet::service::app {
@@ -56,7 +55,7 @@ std::vector<StageJob> stage_jobs(const FleetConfig& config) {
       job.origin = Origin::missing;
     } else if (config.borrowed_stages.contains(job.stage)) {
       job.origin = Origin::borrowed;
-    } else if (!config.starts_servers && !contains(probed_stages, job.stage)) {
+    } else if (!config.starts_servers && !std::ranges::contains(probed_stages, job.stage)) {
       job.origin = Origin::unknown;
     }
   }

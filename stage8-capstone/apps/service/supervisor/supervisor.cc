@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <asio/posix/stream_descriptor.hpp>
 #include <chrono>
 #include <csignal>
@@ -10,7 +11,6 @@
 #include <system_error>
 
 #include "runtime/codec/bytes.h"
-#include "runtime/contains.h"
 #include "runtime/crash/channel.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/fleet/server.h"
@@ -158,7 +158,7 @@ void Supervisor::apply_isolation(const std::string& server) {
 
 /// Echoes a server's stderr, but only once if a whole tier reports the same error.
 void Supervisor::on_output(const std::string& server, const std::string& line) {
-  if (!contains(std::views::values(last_lines_), line))
+  if (!std::ranges::contains(std::views::values(last_lines_), line))
     fmt::print(stderr, "{}: {}\n", server, line);
   last_lines_[server] = line;
 }

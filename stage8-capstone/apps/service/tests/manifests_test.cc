@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 #include <yaml-cpp/yaml.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
 #include <regex>
@@ -10,7 +11,6 @@
 #include <string>
 #include <vector>
 
-#include "runtime/contains.h"
 #include "runtime/process/child_process.h"
 
 namespace octet::service::app {
@@ -79,7 +79,7 @@ TEST(Manifests, UseOnlyOptionsThatOurProgramsHave) {
 TEST(Manifests, GiveTheStoreAWatchdog) {
   for (const Words& command : all_commands()) {
     if (!command.at(0).starts_with("kv_")) continue;
-    EXPECT_TRUE(contains(command, "--watchdog")) << command.at(0);
+    EXPECT_TRUE(std::ranges::contains(command, "--watchdog")) << command.at(0);
   }
 }
 

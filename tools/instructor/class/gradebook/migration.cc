@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
 #include "tools/instructor/class/gradebook/record_format.h"
 #include "tools/instructor/class/gradebook/scores_of_5_2.h"
 #include "tools/instructor/class/gradebook/versions.h"
@@ -53,7 +52,7 @@ void merge_into(StudentRecord& record, const StudentRecord& other) {
   record.collected = std::max(record.collected, other.collected);
   if (record.problem.empty()) record.problem = other.problem;
   for (const Upload& upload : other.uploads) {
-    if (!contains(record.uploads, upload)) record.uploads.push_back(upload);
+    if (!std::ranges::contains(record.uploads, upload)) record.uploads.push_back(upload);
   }
 }
 

@@ -6,7 +6,6 @@
 #include <mutex>
 #include <tuple>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/storage/replace_file.h"
 #include "tools/instructor/class/gradebook/migration.h"
@@ -42,7 +41,8 @@ bool is_copy_of(const Attempt& attempt, const fs::path& copy) {
     return try_read_file(copy / "starter" / file) == attempt.files.at(file);
   };
   return saved.own == attempt.own && std::ranges::all_of(attempt.own, is_unchanged) &&
-         (saved.ungraded == attempt.ungraded || contains(saved.ungraded, unlisted_files));
+         (saved.ungraded == attempt.ungraded ||
+          std::ranges::contains(saved.ungraded, unlisted_files));
 }
 
 }  // namespace
@@ -204,7 +204,9 @@ void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
   }
 
   // If anything is new, all of this run's uploads move to the end, which keeps their order.
-  const auto is_known = [&](const Upload& each) { return contains(record.uploads, each); };
+  const auto is_known = [&](const Upload& each) {
+    return std::ranges::contains(record.uploads, each);
+  };
   if (std::ranges::all_of(uploads, is_known)) return;
   for (const Upload& upload : uploads) std::erase(record.uploads, upload);
   std::ranges::move(uploads, std::back_inserter(record.uploads));
@@ -255,7 +257,7 @@ void claim_for_term(const fs::path& folder, const plan::Course& course) {
   fs::create_directories(folder);
   for (const auto& entry : fs::directory_iterator(folder)) {
     const std::string name = entry.path().filename();
-    if (contains(course.assignments, name, &plan::Assignment::name)) continue;
+    if (std::ranges::contains(course.assignments, name, &plan::Assignment::name)) continue;
     if (fs::exists(folder / "reasons.csv")) break;
     throw lab::Failure(
         fmt::format("{} contains unrelated files; choose a new folder", folder.string()));

@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/instructor/class/grading/results_folder.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
@@ -30,7 +29,7 @@ std::set<fs::path> grading_folders(const lab::Project& project, const lab::Stage
     if (earlier.number < stage.number)
       folders.insert(graders / earlier.folder.filename());  // for shared test helpers
     for (const lab::Part& part : earlier.compiled_parts()) {
-      if (!contains(stage.uses, part.id)) continue;
+      if (!std::ranges::contains(stage.uses, part.id)) continue;
       folders.insert(earlier.folder / "api");
       for (const lab::Part& each : earlier.compiled_parts()) {
         const fs::path solution = reference_for(earlier, part) / each.folder;
@@ -57,11 +56,11 @@ using Code = std::map<fs::path, std::string>;
 /// Returns the folder name of the part that a file of a stage or of its grader belongs to, or "".
 std::string owner_of(const fs::path& file, const std::vector<lab::StageFolder>& stages) {
   for (const lab::StageFolder& stage : stages) {
-    if (!contains(file, stage.folder.filename())) continue;
+    if (!std::ranges::contains(file, stage.folder.filename())) continue;
     for (const lab::Part& part : stage.compiled_parts()) {
       const bool is_adapter =
           file.parent_path().filename() == "adapters" && file.stem() == part.folder;
-      if (is_adapter || contains(file, fs::path(part.folder))) return part.folder;
+      if (is_adapter || std::ranges::contains(file, fs::path(part.folder))) return part.folder;
     }
   }
   return {};

@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <fstream>
 #include <sstream>
 
-#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
@@ -124,9 +124,9 @@ AttemptResults compile_and_test(const lab::SubmissionCompiler& compiler,
 
 AttemptResults upper_bound_of(lab::Grade partial, const lab::StageFolder& stage) {
   for (const lab::PartWeights& part : partial.parts) {
-    if (!contains(stage.parts, part.id, &lab::Part::id)) continue;
+    if (!std::ranges::contains(stage.parts, part.id, &lab::Part::id)) continue;
     for (const auto& [test, weight] : part.weights) {
-      if (!contains(partial.tests, test, &lab::TestResult::name))
+      if (!std::ranges::contains(partial.tests, test, &lab::TestResult::name))
         partial.tests.push_back({.name = test, .part = part.id, .passed = true});
     }
   }

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <set>
 
-#include "runtime/contains.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/tree_files.h"
 #include "tools/shared/process/subprocess.h"
@@ -63,7 +62,7 @@ void check_starter(const lab::StageFolder& stage) {
 
   const std::vector<std::string> edited = lab::edited_folders(stage);
   for (const lab::Part& part : stage.compiled_parts()) {
-    if (!contains(edited, part.folder)) continue;
+    if (!std::ranges::contains(edited, part.folder)) continue;
     throw lab::Failure(
         fmt::format("{0}/ has changed, and would be graded in place of missing files\n"
                     "  to find the commit to undo:  git log -- {0}\n"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "runtime/contains.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/plain.h"
@@ -18,8 +17,8 @@ std::vector<lab::Part> with_prerequisites(std::vector<lab::Part> parts,
   for (std::size_t i = 0; i < parts.size(); ++i) {
     for (const lab::StageFolder& stage : stages) {
       for (const lab::Part& other : stage.compiled_parts()) {
-        const bool is_new = !contains(parts, other.id, &lab::Part::id);
-        if (is_new && contains(parts[i].needs, other.id)) parts.push_back(other);
+        const bool is_new = !std::ranges::contains(parts, other.id, &lab::Part::id);
+        if (is_new && std::ranges::contains(parts[i].needs, other.id)) parts.push_back(other);
       }
     }
   }
@@ -31,7 +30,7 @@ std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
   const std::vector<lab::Part> required = with_prerequisites(stage.parts, {stage});
   std::vector<std::string> folders;
   for (const lab::Part& part : stage.left_out) {
-    if (!contains(required, part.id, &lab::Part::id)) folders.push_back(part.folder);
+    if (!std::ranges::contains(required, part.id, &lab::Part::id)) folders.push_back(part.folder);
   }
   return folders;
 }
@@ -52,7 +51,7 @@ std::string cpp_examples_in(const std::string& page) {
 }  // namespace
 
 bool is_unassigned(const std::string& folder, const lab::StageFolder& stage) {
-  return contains(unassigned_folders(stage), folder);
+  return std::ranges::contains(unassigned_folders(stage), folder);
 }
 
 std::string suspected_draft(const std::string& broken_folder, const lab::SolutionFiles& files,
@@ -131,7 +130,7 @@ std::vector<std::string> released_code(const lab::Project& project, const lab::S
   for (const lab::Part& part : stage.parts) {
     folders.erase(part.folder);
     for (const lab::Part& other : stage.compiled_parts()) {
-      if (contains(other.links, part.folder)) folders.erase(other.folder);
+      if (std::ranges::contains(other.links, part.folder)) folders.erase(other.folder);
     }
   }
   for (const lab::StageFolder& each : stages) {

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <mutex>
 
-#include "runtime/contains.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
@@ -94,7 +94,7 @@ class ExamRun {
     Enrollment& enrollment = intake.enrollment();
     for (const fs::path& entry : fs::directory_iterator(folder_)) {
       const std::string name = entry.filename();
-      if (!contains(key, name, &exam::Hand::student) && !lab::is_tool_artifact(name))
+      if (!std::ranges::contains(key, name, &exam::Hand::student) && !lab::is_tool_artifact(name))
         enrollment.reject(printable_line(entry.string()), "the exam's key has no such student");
     }
 
@@ -324,8 +324,8 @@ class ExamRun {
       }
 
       // With an older key, a folder that is still being graded may yet show that she was there.
-      const bool is_waiting =
-          contains(ungraded_, &graded) && graded.verdict.kind == Verdict::Kind::no_result;
+      const bool is_waiting = std::ranges::contains(ungraded_, &graded) &&
+                              graded.verdict.kind == Verdict::Kind::no_result;
       if (is_waiting) waiting.insert(repair.student);
       mark.is_absent = is_absent && !waiting.contains(repair.student);
       if (mark.is_absent) mark.problem = repair.verdict.reason;

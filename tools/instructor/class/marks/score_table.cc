@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cmath>
 #include <cstdio>
 
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/roster/people.h"
 #include "tools/shared/console/errors.h"
@@ -124,7 +124,7 @@ void warn_of_ignored_columns(const Table& table) {
   constexpr std::string_view known[] = {"student",   "points",  "late_days",
                                         "late days", "comment", ""};
   for (const std::string& title : table.titles) {
-    if (!contains(known, title))
+    if (!std::ranges::contains(known, title))
       fmt::print(stderr, "{}: ignoring the column {}\n", table.file.string(),
                  printable_line(title));
   }

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "runtime/contains.h"
 #include "tools/instructor/class/gradebook/publication.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/grading/grader_version.h"
@@ -12,6 +11,8 @@
 #include "tools/instructor/class/reports/platform_tables.h"
 #include "tools/instructor/class/reports/tables.h"
 #include "tools/shared/project/file_lock.h"
+
+#include <algorithm>
 
 namespace octet::classroom {
 namespace {
@@ -29,7 +30,7 @@ void write_tables(const Job& job, Books& books) {
   for (const auto& [platform, table] : tables_for_platforms()) {
     const std::string name = platform + ".csv";
     const bool is_stale = fs::exists(job.root / name);  // refresh any old export
-    if (!is_stale && !contains(job.formats, platform)) continue;
+    if (!is_stale && !std::ranges::contains(job.formats, platform)) continue;
 
     const auto export_of = [&, table = table](const std::vector<const plan::Assignment*>& columns) {
       return table(sheet_of(books.gradebook, columns, books.records.roster));
@@ -48,7 +49,7 @@ void write_tables(const Job& job, Books& books) {
 void warn_of_old_scores(const lab::Project& project, const Job& job, const Books& books) {
   const plan::Course& course = job.course;
   const auto counts = [&](const std::string& name) {
-    return contains(books.gradebook.assignments, name, &plan::Assignment::name);
+    return std::ranges::contains(books.gradebook.assignments, name, &plan::Assignment::name);
   };
   const auto warn_of_removal = [](const std::string& name) {
     fmt::print(stderr, "{} is no longer in the course file, so its grades don't count\n", name);

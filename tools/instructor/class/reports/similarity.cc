@@ -48,7 +48,7 @@ std::string preprocessed(const lab::SolutionFiles& files, const std::string& fol
   // The first pass lists the headers, so that empty files can stand in for the missing ones.
   const char* const script = R"sh(
       exec 2>@errors
-      preprocess() { "$0" -std=c++20 -w -nostdinc -I. ./@unit.cc "$@"; }
+      preprocess() { "$0" -std=c++23 -w -nostdinc -I. ./@unit.cc "$@"; }
 
       headers=$(preprocess -M -MG)
       mkdir -p $(dirname $headers)

@@ -3,9 +3,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "runtime/contains.h"
 #include "tools/instructor/class/roster/people.h"
 #include "tools/shared/console/errors.h"
+
+#include <algorithm>
 
 namespace octet::classroom {
 
@@ -125,7 +126,7 @@ plan::ByStudent<Decision> Enrollment::resolved_keys(const plan::ByStudent<Decisi
 
 void Enrollment::reject(const std::string& where, const std::string& problem) {
   std::string line = where + ": " + problem;
-  if (!contains(problems_, line)) problems_.push_back(std::move(line));
+  if (!std::ranges::contains(problems_, line)) problems_.push_back(std::move(line));
 }
 
 void Enrollment::check() const {

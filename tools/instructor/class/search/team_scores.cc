@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <ranges>
 
-#include "runtime/contains.h"
 #include "tools/instructor/class/gradebook/migration.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
 #include "tools/instructor/class/submissions/repositories.h"
@@ -28,7 +27,7 @@ bool has_work_on(const lab::StageFolder& stage, const Attempt& attempt) {
   const std::set<std::string> edited = lab::folders_with_own_code(attempt.files, stage);
   return std::ranges::any_of(stage.compiled_parts(), [&](const lab::Part& part) {
     const auto has_code_in_it = [&](const lab::Part& assigned) {
-      return assigned.id == part.id || contains(assigned.extends, part.id);
+      return assigned.id == part.id || std::ranges::contains(assigned.extends, part.id);
     };
     return edited.contains(part.folder) && std::ranges::any_of(stage.parts, has_code_in_it);
   });
@@ -125,7 +124,8 @@ void TeamScores::recall_scores() {
     const RawScore& score = found->second;
     const bool has_results =
         score.file.empty() || std::filesystem::exists(context_.job.root / score.file);
-    if (has_results && !contains(score.ungraded, unlisted_files)) scores_.versions.insert(*found);
+    if (has_results && !std::ranges::contains(score.ungraded, unlisted_files))
+      scores_.versions.insert(*found);
   }
 }
 

@@ -10,7 +10,6 @@
 #include <cstdlib>
 #include <memory>
 
-#include "runtime/contains.h"
 #include "runtime/parse.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/text_file.h"
@@ -85,7 +84,8 @@ std::optional<double> number_in(std::string cell) {
 }
 
 bool Table::has(const Titles& column) const {
-  return std::ranges::any_of(column, [&](const auto& title) { return contains(titles, title); });
+  return std::ranges::any_of(
+      column, [&](const auto& title) { return std::ranges::contains(titles, title); });
 }
 
 std::string Table::cell(const Row& row, const Titles& column) const {

@@ -13,7 +13,6 @@
 #include <memory>
 #include <system_error>
 
-#include "runtime/contains.h"
 #include "runtime/text/untrusted_text.h"
 #include "runtime/text/utf8.h"
 #include "tools/shared/console/errors.h"
@@ -43,7 +42,7 @@ void check_archive(int result, archive* reader) {
 bool is_generated(const fs::path& file) {
   constexpr std::string_view objects[] = {".a", ".gch", ".o", ".obj", ".so"};
   const std::string ending = file.extension();
-  return std::ranges::any_of(file, lab::is_tool_artifact) || contains(objects, ending);
+  return std::ranges::any_of(file, lab::is_tool_artifact) || std::ranges::contains(objects, ending);
 }
 
 /// Truncates `name` to fit in a file name without splitting a UTF-8 character.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <system_error>
 
-#include "runtime/contains.h"
 #include "runtime/support/open_without_links.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
@@ -62,7 +61,9 @@ Unpacked unpack_nested(const fs::path& source, const fs::path& scratch) {
                      inner / archive.parent_path() / name_of_archive(archive), quota);
     }
 
-    std::erase_if(files, [&](const SubmittedFile& file) { return contains(archives, file.path); });
+    std::erase_if(files, [&](const SubmittedFile& file) {
+      return std::ranges::contains(archives, file.path);
+    });
     std::ranges::move(files_in_folder(inner), std::back_inserter(files));
     folder = inner;
     archives = archives_in(folder);

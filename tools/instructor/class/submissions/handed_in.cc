@@ -7,7 +7,6 @@
 #include <optional>
 #include <tuple>
 
-#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/grading/results_folder.h"
@@ -83,7 +82,7 @@ plan::Timestamp download_time(const fs::path& source) {
 void check_is_class(const std::vector<Entry>& entries, const fs::path& of,
                     const lab::StageFolder& stage) {
   const auto has_name_of_part = [&](const Entry& entry) {
-    return contains(stage.parts, entry.name, &lab::Part::folder);
+    return std::ranges::contains(stage.parts, entry.name, &lab::Part::folder);
   };
   const bool are_minority =
       2 * std::ranges::count_if(entries, has_name_of_part) < std::ssize(entries);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "runtime/contains.h"
 #include "tools/instructor/class/submissions/archive.h"
 #include "tools/shared/submission/submission.h"
 
@@ -70,7 +69,7 @@ bool has_several_solutions(const fs::path& parent, const lab::StageFolder& stage
 
 bool is_inside_submission(const std::string& name, const lab::StageFolder& stage) {
   return name == "starter" || name == stage.folder.filename() ||
-         contains(stage.parts, name, &lab::Part::folder);
+         std::ranges::contains(stage.parts, name, &lab::Part::folder);
 }
 
 fs::path folder_of_students(const fs::path& folder, const lab::StageFolder& stage) try {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/given_files.h"
@@ -41,7 +40,7 @@ std::set<fs::path> compiled_files(const lab::Submission& submission,
   std::set<fs::path> paths;
   for (const auto& file : submission.taken) {
     const fs::path folder = *file.to.begin();
-    const bool is_in_part = contains(parts, folder.string(), &lab::Part::folder);
+    const bool is_in_part = std::ranges::contains(parts, folder.string(), &lab::Part::folder);
     const bool is_given =
         starter.contains(file.to) && (is_in_part || starter.at(file.to) == file.text);
     const bool is_source = file.to.extension() == ".cc" && is_in_part && begun.contains(folder);

@@ -1,12 +1,13 @@
 #include <gtest/gtest.h>
 
-#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "tools/instructor/class/gradebook/gradebook.h"
 #include "tools/instructor/class/gradebook/publication.h"
 #include "tools/instructor/class/gradebook/records_folder.h"
 #include "tools/instructor/class/tests/term.h"
 #include "tools/instructor/class/tests/term_model.h"
+
+#include <algorithm>
 
 namespace octet::classroom {
 namespace {
@@ -47,7 +48,7 @@ class StubbedTerm {
       if (unreachable.contains(student)) continue;
       std::vector<Snapshot>& all = records_.repositories[student].snapshots;
       const int old = std::stoi(all.empty() ? tips_[student] : all.back().branches[0].commit);
-      const bool is_kept = contains(histories_[tips_[student]], old, &ModelCommit::id);
+      const bool is_kept = std::ranges::contains(histories_[tips_[student]], old, &ModelCommit::id);
       all.push_back({now, {{"main", tips_[student]}}, !is_kept});
     }
 

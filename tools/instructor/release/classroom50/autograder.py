@@ -22,6 +22,9 @@ if not line:
     sys.exit(f"deadlines.txt has no assignment {assignment}; use the same name as in the course file")
 parts = line[1].split(", ")
 
+if subprocess.run(["tools/install-toolchain", "--check"], check=False).returncode != 0:
+    subprocess.run(["sudo", "tools/install-toolchain"], check=True)
+
 with tempfile.TemporaryDirectory() as folder:
     results = Path(folder, "results.json")
     options = [word for part in parts for word in ("--part", part)]

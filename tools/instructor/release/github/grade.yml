@@ -28,6 +28,9 @@ jobs:
       - run: apt-get update && apt-get install -y ccache git
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - run: tools/install-toolchain
       - uses: actions/cache/restore@v4
         with:
           path: ${{ env.CCACHE_DIR }}

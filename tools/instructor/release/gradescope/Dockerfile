@@ -8,6 +8,7 @@ RUN apt-get update \
     python3-dateutil python3-gevent python3-psutil python3-requests python3-tz python3-yaml
 COPY --from=gradescope /autograder /autograder
 COPY --from=gradescope /usr/local/lib/python3*/dist-packages/grequests.py /usr/lib/python3/dist-packages/
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 ENV LANG=C.UTF-8
 ENTRYPOINT ["dumb-init", "--"]
 CMD ["/autograder/update_and_run_harness.sh"]

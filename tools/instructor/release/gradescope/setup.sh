@@ -2,6 +2,7 @@
 # The Dockerfile runs this once. It installs the packages and compiles the grader.
 set -e
 cd /autograder/source/octet
+tools/install-toolchain
 
 # Submissions are compiled and run as other users, who need to traverse these folders but must not read the tests.
 hide() {

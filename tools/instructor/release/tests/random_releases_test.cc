@@ -3,12 +3,13 @@
 
 #include <nlohmann/json.hpp>
 
-#include "runtime/contains.h"
 #include "runtime/random.h"
 #include "tools/instructor/release/leaks.h"
 #include "tools/instructor/release/next_release.h"
 #include "tools/instructor/release/tests/fixture.h"
 #include "tools/shared/console/errors.h"
+
+#include <algorithm>
 
 namespace octet::release {
 namespace {
@@ -71,7 +72,7 @@ struct Model {
 
     Ids next_hidden;
     for (const auto& [id, part] : parts) {
-      const bool is_named = contains(unhide, id);
+      const bool is_named = std::ranges::contains(unhide, id);
       if (part.is_assigned && part.is_hidden) {
         if (is_named) return false;
         next_hidden.insert(id);

@@ -7,8 +7,6 @@
 #include <map>
 #include <set>
 
-#include "runtime/contains.h"
-
 namespace octet::selftest {
 namespace {
 
@@ -40,7 +38,7 @@ std::vector<std::string> failing_tests(const GradedSolution::Run& run) {
 
 bool has_failed(const GradedSolution& graded, const std::string& test) {
   return std::ranges::any_of(graded.runs, [&](const GradedSolution::Run& run) {
-    return contains(failing_tests(run), test);
+    return std::ranges::contains(failing_tests(run), test);
   });
 }
 

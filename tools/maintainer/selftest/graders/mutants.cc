@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 
 #include "graders/catalog/catalog.h"
-#include "runtime/contains.h"
 #include "tools/maintainer/selftest/graders/general_tests.h"
 #include "tools/maintainer/selftest/graders/grader.h"
 #include "tools/maintainer/selftest/graders/schedules.h"
@@ -36,7 +35,7 @@ std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& s
 void choose_tests(const Request& request, const GradedSolution& reference,
                   std::vector<Trial>& trials) {
   const auto is_unknown = [&](const std::string& name) {
-    return !contains(reference.runs.front().tests, name, &TestResult::name);
+    return !std::ranges::contains(reference.runs.front().tests, name, &TestResult::name);
   };
   for (Trial& trial : trials) {
     if (!trial.variant.is_alternative) trial.tests = trial.graded.must_fail;
@@ -223,7 +222,7 @@ std::vector<std::string> general_tests_for(const GradedSolution& mutant,
   std::vector<std::string> tests;
   for (const lab::Part& part : stage.parts) {
     const auto is_in_part = [&](const std::string& test) {
-      return contains(part.suites, test.substr(0, test.find('.')));
+      return std::ranges::contains(part.suites, test.substr(0, test.find('.')));
     };
     if (part.id != mutant.part && std::ranges::none_of(mutant.must_fail, is_in_part)) continue;
     for (const std::string& test : all) {

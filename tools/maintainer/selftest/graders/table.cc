@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <string_view>
 
-#include "runtime/contains.h"
-
 namespace octet::selftest {
 namespace {
 
@@ -55,7 +53,7 @@ std::string table(const std::vector<GradedSolution>& all) {
 
   std::string text;
   const auto section = [&](Kind kind, const char* title, const char* column, auto&& cell) {
-    if (!contains(all, kind, &GradedSolution::kind)) return;
+    if (!std::ranges::contains(all, kind, &GradedSolution::kind)) return;
     text += '\n' + row(title, "seconds", column);
     for (const GradedSolution& graded : all) {
       if (graded.kind != kind) continue;

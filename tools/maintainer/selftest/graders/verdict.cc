@@ -5,8 +5,6 @@
 
 #include <algorithm>
 
-#include "runtime/contains.h"
-
 namespace octet::selftest {
 namespace {
 
@@ -45,7 +43,7 @@ std::string problem_with_cap(const GradedSolution& mutant) {
   if (run.seed != 1) return {};
 
   const auto harmful = std::ranges::find_if(run.tests, [&](const TestResult& test) {
-    return test.triggers_cap && contains(mutant.must_fail, test.name);
+    return test.triggers_cap && std::ranges::contains(mutant.must_fail, test.name);
   });
   const bool is_capped = harmful != run.tests.end();
   if (mutant.is_capped == is_capped) return {};
@@ -63,7 +61,7 @@ std::string problem_of_mutant(const GradedSolution& mutant) {
   if (failing.empty()) return "survives: none of the tests that ran fails on every seed";
 
   for (const std::string& name : mutant.must_fail) {
-    if (!contains(mutant.runs.front().tests, name, &TestResult::name)) {
+    if (!std::ranges::contains(mutant.runs.front().tests, name, &TestResult::name)) {
       return fmt::format("must fail {}, which does not exist or never calls what it changes", name);
     }
     if (!failing.contains(name)) {
@@ -88,10 +86,10 @@ std::vector<std::string> violated_rules(const TestResult& test) {
 }
 
 bool fails_because_of(const GradedSolution& mutant, const std::string& rule) {
-  if (mutant.runs.empty() || !contains(mutant.rules, rule)) return false;
+  if (mutant.runs.empty() || !std::ranges::contains(mutant.rules, rule)) return false;
   return std::ranges::any_of(mutant.runs.front().tests, [&](const TestResult& test) {
-    return !test.passed && contains(mutant.must_fail, test.name) &&
-           contains(violated_rules(test), rule);
+    return !test.passed && std::ranges::contains(mutant.must_fail, test.name) &&
+           std::ranges::contains(violated_rules(test), rule);
   });
 }
 

@@ -9,7 +9,6 @@
 #include <nlohmann/json.hpp>
 #include <regex>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/texts/shown_commands.h"
 #include "tools/shared/building/build.h"
@@ -67,14 +66,14 @@ Task registered_task(const nlohmann::json& test) {
   for (const auto& each : test.at("properties")) {
     properties[each.at("name").get<std::string>()] = each.at("value");
   }
-  Task task{
-      .name = test.at("name"),
-      .command = {"env", "-C", properties.at("WORKING_DIRECTORY"), "timeout", "--verbose", "-k10",
-                  fmt::to_string(properties.value("TIMEOUT", 0))},
-      .labels = properties.at("LABELS"),
-      .builds = properties.value("FIXTURES_REQUIRED", lab::Command()),
-      .is_serial = properties.value("RUN_SERIAL", false),
-      .has_fixed_ports = contains(properties.value("RESOURCE_LOCK", lab::Command()), "ports")};
+  Task task{.name = test.at("name"),
+            .command = {"env", "-C", properties.at("WORKING_DIRECTORY"), "timeout", "--verbose",
+                        "-k10", fmt::to_string(properties.value("TIMEOUT", 0))},
+            .labels = properties.at("LABELS"),
+            .builds = properties.value("FIXTURES_REQUIRED", lab::Command()),
+            .is_serial = properties.value("RUN_SERIAL", false),
+            .has_fixed_ports =
+                std::ranges::contains(properties.value("RESOURCE_LOCK", lab::Command()), "ports")};
 
   task.cost = properties.value("COST", task.cost);
   for (const auto& word : test.at("command")) task.command.push_back(word);

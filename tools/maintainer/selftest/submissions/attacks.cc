@@ -4,7 +4,6 @@
 #include <map>
 #include <vector>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/maintainer/selftest/submissions/attack.h"
@@ -34,7 +33,7 @@ void write_solution(const fs::path& folder, const lab::StageFolder& stage,
                     const std::vector<std::string>& links, const variants::Variant& variant) {
   variants::Sources solution = lab::read_sources(stage.folder / "reference");
   std::erase_if(solution, [&](const auto& file) {
-    return !contains(links, file.first.substr(0, file.first.find('/')));
+    return !std::ranges::contains(links, file.first.substr(0, file.first.find('/')));
   });
 
   variants::Sources files = variants::apply_variant(variant, solution);

@@ -6,7 +6,6 @@
 #include <regex>
 #include <unordered_map>
 
-#include "runtime/contains.h"
 #include "tools/maintainer/selftest/incremental/input_graph.h"
 
 namespace octet::selftest {
@@ -16,7 +15,7 @@ bool depends_on(const std::vector<std::string>& names, const std::string& file) 
   static InputGraph graph(OCTET_ROOT);
   static std::map<std::vector<std::string>, InputGraph::Inputs> closures;
   if (!closures.contains(names)) closures[names] = graph.closure(names);
-  return contains(closures[names], file, &InputGraph::Input::file);
+  return std::ranges::contains(closures[names], file, &InputGraph::Input::file);
 }
 
 /// Checks that editing `file` invalidates every task whose name matches `stale`. Of the remaining

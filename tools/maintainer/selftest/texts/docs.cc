@@ -5,7 +5,6 @@
 #include <regex>
 #include <sstream>
 
-#include "runtime/contains.h"
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/graders/trial.h"
 #include "tools/maintainer/selftest/suite.h"
@@ -34,7 +33,7 @@ Requoted quote_again(const Request& request, const lab::StageFolder& stage,
 
   Requoted best = requote(failure.text, "");
   for (const Trial& trial : catalog_trials(stage)) {
-    if (!contains(trial.variant.must_fail, failure.test)) continue;
+    if (!std::ranges::contains(trial.variant.must_fail, failure.test)) continue;
     const lab::Captured ran = lab::capture(
         {"env", "-C", request.project.root(),
          fmt::format("OCTET_VARIANT={}", trial.variant.number()), grader, "--test", failure.test,
@@ -182,7 +181,7 @@ void check_lessons(const fs::path& root, const lab::StageFolder& stage, Checks& 
   for (const lab::Part& part : stage.parts) {
     std::set<std::string> tests = all;
     std::erase_if(tests, [&](const std::string& test) {
-      return !contains(part.suites, test.substr(0, test.find('.')));
+      return !std::ranges::contains(part.suites, test.substr(0, test.find('.')));
     });
     const fs::path lesson = stage.folder / part.lesson();
     add(lesson, "has the required sections, and its steps cover all tests",

@@ -6,7 +6,6 @@
 #include <regex>
 #include <span>
 
-#include "runtime/contains.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/lessons/page.h"
 
@@ -44,7 +43,9 @@ void check_keys(const lab::StepHint& hint, std::span<const lab::Step> steps, con
   }
 
   for (const std::string& test : hint.keys->tests) {
-    const auto lists_it = [&](const lab::Step& step) { return contains(step.tests, test); };
+    const auto lists_it = [&](const lab::Step& step) {
+      return std::ranges::contains(step.tests, test);
+    };
     if (std::ranges::none_of(steps, lists_it)) {
       complain(fmt::format("is for {}, which is no test of its step or a later one", test));
     }
@@ -122,7 +123,7 @@ void check_headings(const lab::Page& page, std::vector<std::string>& problems) {
 
   static const std::regex step(R"(Step \d+: .*)");
   for (const std::string& heading : page.headings()) {
-    if (!std::regex_match(heading, step) || contains(expected, heading)) continue;
+    if (!std::regex_match(heading, step) || std::ranges::contains(expected, heading)) continue;
     problems.push_back(fmt::format("\"{}\" is not the number and title of a step", heading));
   }
 }

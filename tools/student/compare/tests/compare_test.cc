@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <fstream>
 
-#include "runtime/contains.h"
 #include "runtime/temporary_folder.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/files.h"
@@ -52,7 +51,7 @@ TEST(Measures, OfTheCourseNameRealTestsAndHeadings) {
       const lab::Part part = select_parts(each, {}, {measure.test}).at(0);
       const auto lesson = lab::load_lesson(each.folder / part.lesson());
       const auto has_test = [&](const lab::Step& step) {
-        return contains(step.tests, measure.test);
+        return std::ranges::contains(step.tests, measure.test);
       };
       EXPECT_TRUE(std::ranges::any_of(lesson.steps(), has_test)) << measure.test;
       EXPECT_NE(lesson.section(measure.heading).text(), "") << measure.test;

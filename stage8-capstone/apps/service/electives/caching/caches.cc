@@ -9,7 +9,6 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
@@ -69,7 +68,7 @@ asio::awaitable<std::optional<DnsAnswer>> Caches::query_name_server() {
 void Caches::set_current(const std::vector<std::string>& addresses) {
   current_.clear();
   for (auto& [address, cache] : known_) {
-    if (contains(addresses, address)) current_.push_back(&cache);
+    if (std::ranges::contains(addresses, address)) current_.push_back(&cache);
   }
 }
 

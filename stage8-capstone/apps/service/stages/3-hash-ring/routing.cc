@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 
 namespace octet::service::app {
@@ -30,7 +29,7 @@ std::vector<Host> Routing::usable(Clock::time_point now) const {
 std::optional<Routing::Route> Routing::pick(const Client& client, const std::vector<NodeId>& tried,
                                             Clock::time_point now) {
   std::vector<Host> hosts = usable(now);
-  std::erase_if(hosts, [&](const Host& host) { return contains(tried, host.id); });
+  std::erase_if(hosts, [&](const Host& host) { return std::ranges::contains(tried, host.id); });
   if (hosts.empty()) return std::nullopt;
 
   // A retry bypasses the balancer, whose rotation a shortened list would disturb.

@@ -1,10 +1,10 @@
 #include "stage8-capstone/apps/service/stages/5-swim/membership.h"
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
 #include "runtime/codec/bytes.h"
-#include "runtime/contains.h"
 #include "runtime/storage/crc32c.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
 
@@ -97,7 +97,8 @@ void Membership::set_members(MemberList list) {
 
   if (contacts_.size() > max_contacts) {
     std::erase_if(contacts_, [this](const auto& contact) {
-      return !list_.members.contains(contact.first) && !contains(seeds_, contact.first);
+      return !list_.members.contains(contact.first) &&
+             !std::ranges::contains(seeds_, contact.first);
     });
   }
   on_change();

@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <random>
 #include <stdexcept>
 #include <utility>
 
-#include "runtime/contains.h"
 #include "runtime/storage/null_disk.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tls/transport.h"
@@ -45,7 +45,8 @@ tcp::Runner make_runner(asio::io_context& io, const NodeOptions& options, OrderL
     runner.transport = tls::mutual_tls(options.certificates, options.id);
   }
 
-  auto node = contains(config.gateways, runner.id) ? make_gateway(config) : make_server(config);
+  auto node = std::ranges::contains(config.gateways, runner.id) ? make_gateway(config)
+                                                                : make_server(config);
   node = with_order_traces(std::move(node), traces);
   return {io, runner, with_timestamps(std::move(node), log), std::make_unique<NullDisk>()};
 }
