@@ -10,6 +10,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 # Classroom 50 kills a job after 15 minutes, which include its own steps before and after ours.
@@ -22,13 +23,15 @@ if not line:
     sys.exit(f"deadlines.txt has no assignment {assignment}; use the same name as in the course file")
 parts = line[1].split(", ")
 
+started = time.monotonic()
 if subprocess.run(["tools/install-toolchain", "--check"], check=False).returncode != 0:
     subprocess.run(["sudo", "tools/install-toolchain"], check=True)
 
 with tempfile.TemporaryDirectory() as folder:
     results = Path(folder, "results.json")
     options = [word for part in parts for word in ("--part", part)]
-    timeout = ["timeout", "--signal=INT", "--kill-after=15", f"{MAX_MINUTES}m"]
+    seconds_left = max(1, MAX_MINUTES * 60 - (time.monotonic() - started))
+    timeout = ["timeout", "--signal=INT", "--kill-after=15", f"{seconds_left:.0f}s"]
     command = [*timeout, "./lab", "grade", parts[0][0], *options, "--json", str(results)]
     status = subprocess.run(command, check=False).returncode
     if status == TIMED_OUT:
