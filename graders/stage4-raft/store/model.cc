@@ -108,7 +108,7 @@ model_checker::Model store_servers(std::size_t size, raft::Config config) {
   config.servers = raft::grader::servers_of_size(size);
   model_checker::Model model{.nodes = config.servers, .max_crashes = 1, .max_duplicates = 1};
   model.make = [config](NodeId id) -> std::unique_ptr<AnyNode> {
-    if (!raft::grader::contains(config.servers, id)) return make_kv_client({config.servers});
+    if (!std::ranges::contains(config.servers, id)) return make_kv_client({config.servers});
     return make_kv_server(config, consensus::Algorithm::raft);
   };
   return model;

@@ -79,7 +79,7 @@ asio::awaitable<void> relay_responses(std::shared_ptr<Tunnel> tunnel, Clock::dur
 
 struct Terminator {
   asio::awaitable<void> serve(std::shared_ptr<Tunnel> tunnel) {
-    const bool is_secure = co_await handshake(tunnel);  // GCC 12 miscompiles co_await in an if
+    const bool is_secure = co_await handshake(tunnel);
     if (!is_secure) co_return;
 
     co_await tunnel->server.async_connect(config.server, asio::use_awaitable);
