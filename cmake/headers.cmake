@@ -53,6 +53,11 @@ function(add_common_code)
   add_dependencies(common_code header_common)
   set_target_properties(common_code PROPERTIES LINKER_LANGUAGE CXX HEADER none)
   target_link_libraries(common_code PRIVATE octet_asio fmt::fmt GTest::gtest)
+
+  # The linker keeps the first copy of a function, so common_code has to follow every optimized library. CMake lists
+  # a program's direct dependencies before all indirect ones, which is why nothing depends on it directly.
+  add_library(common_code_last INTERFACE)
+  target_link_libraries(common_code_last INTERFACE common_code)
 endfunction()
 
 # share_headers(FOLDER): recursively assigns precompiled headers to targets. Call once, after declaring all targets.
@@ -69,9 +74,8 @@ function(share_headers folder)
     endif()
 
     target_precompile_headers(${target} REUSE_FROM header_${header})
-    # The linker keeps the first copy of a function, so common_code has to follow the optimized libraries, too.
     get_target_property(libraries header_${header} LINK_LIBRARIES)
-    target_link_libraries(${target} PRIVATE ${libraries} $<TARGET_NAME_IF_EXISTS:common_code>)
+    target_link_libraries(${target} PRIVATE ${libraries} $<TARGET_NAME_IF_EXISTS:common_code_last>)
   endforeach()
 
   get_directory_property(folders DIRECTORY ${folder} SUBDIRECTORIES)
