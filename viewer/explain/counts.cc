@@ -21,6 +21,7 @@ struct Tally {
   std::string name;
   std::size_t count = 0;
   Number last = 0;
+  Number largest = 0;
   std::map<NodeId, std::size_t> by_node = {};  // the end that the check has left open
 };
 
@@ -38,6 +39,8 @@ std::vector<Tally> tally_types(const Run& run, const Mentions::Traffic& counted)
     ++type->count;
     ++type->by_node[counted.from ? send.peer : send.node];
     type->last = number;
+    if (type->largest == 0 || send.json.size() > run.at(type->largest).json.size())
+      type->largest = number;
   }
   std::ranges::stable_sort(types, std::greater(), &Tally::count);
   return types;
@@ -58,6 +61,14 @@ std::string describe_type(const Tally& type, const Mentions::Traffic& counted) {
   return fmt::format("{} {} {} {}", type.count, type.name, direction, fmt::join(ends, ", "));
 }
 
+/// Returns the last message of a type, unless an earlier one dwarfs it.
+Finding example_of(const Run& run, const Tally& type) {
+  constexpr std::size_t factor = 10;
+  if (run.at(type.largest).json.size() > factor * run.at(type.last).json.size())
+    return {.event = type.largest, .remark = "the largest " + type.name};
+  return {.event = type.last, .remark = "its last " + type.name};
+}
+
 void add_traffic(const Run& run, const Mentions::Traffic& counted, int distance, Search& search) {
   const std::vector<Tally> types = tally_types(run, counted);
   std::string text = fmt::format(
@@ -70,34 +81,33 @@ void add_traffic(const Run& run, const Mentions::Traffic& counted, int distance,
   const int to_example = run.trace().is_timeout ? 8 : 2;
   for (std::size_t row = 0; row < std::min(types.size(), max_rows); ++row) {
     text += (row == 0 ? " " : "\n  and ") + describe_type(types[row], counted);
-    search.add(distance + to_example + 3 * static_cast<int>(row),
-               {.event = types[row].last, .remark = "its last " + types[row].name});
+    search.add(distance + to_example + 3 * static_cast<int>(row), example_of(run, types[row]));
   }
   if (types.size() > max_rows) text += ", and " + count_of(types.size() - max_rows, "other type");
   search.add_fact(distance, text);
 }
 
-/// Descends from a container to the innermost one that still makes up most of its text.
+std::size_t text_size(const trace::Change& variable) {
+  return variable.after.size();
+}
+
+/// Descends through the largest parts of a container, and returns the one with the most items.
 trace::Change bulk_of(trace::Change outer, trace::Layer layer) {
   if (!outer.after.starts_with('{')) return outer;
+  const std::vector<trace::Change> parts = trace::changes("", outer.after, layer);
+  if (parts.empty()) return outer;
 
-  for (trace::Change& inner : trace::changes("", outer.after, layer)) {
-    if (2 * inner.after.size() <= outer.after.size() || trace::items_of(inner.after).empty())
-      continue;
-    inner.field.insert(0, inner.field.starts_with('[') ? outer.field : outer.field + '.');
-
-    const trace::Change bulk = bulk_of(std::move(inner), layer);
-    return trace::items_of(bulk.after).size() > trace::items_of(outer.after).size() ? bulk : outer;
-  }
-  return outer;
+  trace::Change inner = std::ranges::max(parts, {}, text_size);
+  inner.field.insert(0, inner.field.starts_with('[') ? outer.field : outer.field + '.');
+  const trace::Change bulk = bulk_of(std::move(inner), layer);
+  return trace::items_of(bulk.after).size() > trace::items_of(outer.after).size() ? bulk : outer;
 }
 
 /// We compare members by the length of their text, and report only how many items they have.
 void add_size(const Run& run, NodeId node, Search& search) {
   const States& states = run.states_of(node, run.size());
   std::vector<trace::Change> members = variables_in(states.after(node, run.size()), states.layer());
-  std::ranges::stable_sort(members, std::greater(),
-                           [](const trace::Change& member) { return member.after.size(); });
+  std::ranges::stable_sort(members, std::greater(), text_size);
 
   std::vector<std::string> largest;
   for (trace::Change& member : members) {

@@ -115,20 +115,22 @@ void Search::follow(Number step, int distance) {
   follow_faults(step, distance);
 }
 
-/// A step has usually read the variables that it overwrites. If there are none, we can only say
-/// where its node's state as a whole has come from.
+/// A step has usually read the variables that it overwrites, and an entry that it adds may replace
+/// one that an earlier step has removed. If there are none, we can only say where its node's state
+/// as a whole has come from.
 void Search::follow_overwritten(Number step, int distance) {
   constexpr std::size_t max_variables = 8;
   const NodeId node = run_.at(step).node;
   const States& states = run_.states_of(node, step - 1);
 
   std::vector<trace::Change> changes = states.changes_in(node, step);
-  std::erase_if(changes, [](const trace::Change& change) { return change.before.empty(); });
+  std::ranges::stable_partition(changes, [](const auto& change) { return !change.before.empty(); });
   changes.resize(std::min(changes.size(), max_variables));
 
   std::map<Number, std::string, std::greater<>> writers;
   for (const trace::Change& change : changes) {
-    writers.emplace(states.last_change(node, change.field, step), change.field);
+    const Number writer = states.last_change(node, change.field, step);
+    if (writer > 0) writers.emplace(writer, change.field);
   }
   if (writers.empty()) writers.emplace(states.last_change(node, "", step), "");
 

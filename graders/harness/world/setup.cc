@@ -104,8 +104,10 @@ std::string describe_setup(const std::vector<NodeId>& nodes) {
     settings.compare(parse(actual), parse(usual));
   }
 
+  constexpr std::size_t max_listed_values = 3;
   std::string text = count_of(nodes.size(), "node");
   for (const Setting& setting : settings.all()) {
+    if (setting.values.size() > max_listed_values) continue;  // such as each node's own seed
     text += fmt::format(", {} = {}", setting.name, fmt::join(setting.values, " or "));
     if (!setting.usual.empty()) text += fmt::format(" (usually {})", setting.usual);
   }

@@ -126,6 +126,38 @@ TEST(Explain, ACountShowsWhatWasCounted) {
   EXPECT_PRED_FORMAT2(IsSubstring, "node 1 sends 4 Beat to 2 (4x)", script.text());
 }
 
+TEST(Explain, ACountShowsAMessageThatDwarfsTheLastOne) {
+  Script script;
+  for (const std::string& text : {std::string(200, 'x'), std::string()}) {
+    const Number tick = script.step({.kind = Kind::fire, .node = 1, .name = "Tick"});
+    script.deliver(tick, "Beat");
+    script.trace.events[tick].json = R"({"text":")" + text + R"("})";
+  }
+  script.trace.violation.mentions.traffic = {{.from = 1}};
+  EXPECT_PRED_FORMAT2(IsSubstring, "(the largest Beat)", script.text());
+}
+
+TEST(Explain, AnAddedEntryLeadsToItsEarlierRemoval) {
+  Script script;
+  const auto set = [&](const std::string& members) {
+    return script.step({.kind = Kind::input, .node = 1, .name = "Set"}, members);
+  };
+  set(R"({"log_":["a"],"n_":0})");
+  const Number removal = set(R"({"log_":[],"n_":0})");
+  set(R"({"log_":[],"n_":1})");
+  script.trace.witnesses = {set(R"({"log_":["b"],"n_":2})")};
+  EXPECT_TRUE(std::ranges::contains(script.nearest(3), removal));
+}
+
+TEST(Explain, ASizeLooksInsideSeveralLargeEntries) {
+  Script script;
+  script.step(
+      {.kind = Kind::fire, .node = 1},
+      R"({"table_":{"[7]":{"seen":[1,2,3,4]},"[8]":{"seen":[1,2,3,4,5]},"[9]":{"seen":[1,2,3]}}})");
+  script.trace.violation.mentions.sizes = {1};
+  EXPECT_PRED_FORMAT2(IsSubstring, "table_[8].seen (5 items)", script.text());
+}
+
 TEST(Explain, ASizeNamesTheLargestMember) {
   Script script;
   script.step({.kind = Kind::fire, .node = 1},
