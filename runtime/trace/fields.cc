@@ -107,7 +107,7 @@ std::string items_text(const Json& value, std::size_t limit, const Focus& focus)
     const std::string text =
         (value.is_object() ? key_text(key) + " " : "") + value_text(item, limit, focus);
     length += text.size() + 2;
-    if (is_kept) kept.push_back(text);
+    if (is_kept) kept.push_back(value.is_array() ? fmt::format("[{}] {}", name, text) : text);
     if (length <= limit || value.size() == 1) all.push_back(text);
   }
 

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "viewer/explain/links.h"
@@ -12,26 +13,39 @@
 
 namespace octet::explain {
 
-std::string describe_timers_of(const Run& run, NodeId node) {
-  const auto last_of = [&](Kind kind, const std::string& name) {
-    return run.find_last(run.size() + 1, [&](const trace::Event& event) {
-      return event.kind == kind && event.node == node && event.name == name;
-    });
-  };
-  const Number start = last_of(Kind::start, "");
+namespace {
 
-  std::set<std::string> names;
-  for (const Number set : run.pending_timers(node)) names.insert(run.at(set).name);
-  if (names.empty()) return start > 0 ? node_name(node) + " has no timer running" : "";
+/// Counts how often the timer that event `set` sets has been set since it last fired or was
+/// canceled by a restart. Timers of one type differ if their contents do.
+std::size_t count_settings(const Run& run, Number set) {
+  const trace::Event& timer = run.at(set);
+  std::size_t settings = 0;
+  for (Number number = set; number > 0; --number) {
+    const trace::Event& event = run.at(number);
+    if (event.node != timer.node) continue;
+    if (event.kind == Kind::start) break;
+    if (event.name != timer.name || event.json != timer.json) continue;
+    if (event.kind == Kind::fire) break;
+    if (event.kind == Kind::set_timer) ++settings;
+  }
+  return settings;
+}
+
+}  // namespace
+
+std::string describe_timers_of(const Run& run, NodeId node) {
+  std::map<std::string, Number> last_set;  // by the timer's name
+  for (const Number set : run.pending_timers(node)) last_set[run.at(set).name] = set;
+  if (last_set.empty()) {
+    const Number start = run.find_last(run.size() + 1, [&](const trace::Event& event) {
+      return event.kind == Kind::start && event.node == node;
+    });
+    return start > 0 ? node_name(node) + " has no timer running" : "";
+  }
 
   std::vector<std::string> timers;
-  for (const std::string& name : names) {
-    std::size_t settings = 0;
-    for (Number number = std::max(start, last_of(Kind::fire, name)) + 1; number <= run.size();
-         ++number) {
-      const trace::Event& event = run.at(number);
-      if (event.kind == Kind::set_timer && event.node == node && event.name == name) ++settings;
-    }
+  for (const auto& [name, set] : last_set) {
+    const std::size_t settings = count_settings(run, set);
     timers.push_back(settings > 1 ? fmt::format("{} (set {} times without firing)", name, settings)
                                   : name);
   }

@@ -80,9 +80,10 @@ class Run {
   /// Returns the last event before `end` for which `matches` holds, or 0.
   template <class Predicate>
   Number find_last(Number end, const Predicate& matches) const {
-    while (--end > 0 && !matches(at(end))) {
+    for (Number next = end; next > 1; --next) {
+      if (matches(at(next - 1))) return next - 1;
     }
-    return end;
+    return 0;
   }
 
  private:

@@ -201,7 +201,8 @@ class Stall {
 
     Number earlier = step;
     for (int hop = 1; hop <= max_hops && run_.at(earlier).kind == Kind::deliver; ++hop) {
-      if (!is_new(earlier = run_.step_of(run_.trigger_of(earlier)))) break;
+      earlier = run_.step_of(run_.trigger_of(earlier));
+      if (!is_new(earlier)) break;
       search_.add(distance + (run_.at(earlier).kind == Kind::fire ? 2 : 0) + hop - 1,
                   {.event = earlier});
       round.push_back(earlier);

@@ -90,11 +90,14 @@ void RpcRun::await_calls(Duration within) {
   if (world_.run_until([this] { return calls_.open().empty(); }, within)) return;
   if (!world_.failure().empty()) return;
   const CallRecord& call = calls_[calls_.open().front()];
+
+  // A test with few faults expects a result long before the timeout.
+  const bool is_overdue = world_.now() - call.at > options_.call_timeout + options_.retry_interval;
   world_.fail("every call ends",
               about_call(call) +
                   describe("{} must have ended, but it has no output after {} ms", name_of(call),
                            in_ms(world_.now() - call.at)) +
-                  cite("2c.8"));
+                  cite(is_overdue ? "2c.8" : "2c.1"));
 }
 
 std::size_t RpcRun::returned() const {

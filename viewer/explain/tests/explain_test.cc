@@ -137,6 +137,22 @@ TEST(Explain, ACountShowsAMessageThatDwarfsTheLastOne) {
   EXPECT_PRED_FORMAT2(IsSubstring, "(the largest Beat)", script.text());
 }
 
+TEST(Explain, TimersWithDifferentContentsAreNotOneThatIsPostponed) {
+  Script script;
+  script.trace.is_timeout = true;
+  script.trace.violation.mentions.nodes = {1};
+  const auto set_timer = [&](const std::string& json) {
+    const Number step = script.step({.kind = Kind::input, .node = 1, .name = "Call"});
+    script.add({.kind = Kind::set_timer, .node = 1, .cause = step, .name = "Limit", .json = json});
+  };
+
+  set_timer(R"({"call":1})");
+  set_timer(R"({"call":2})");
+  EXPECT_PRED_FORMAT2(IsNotSubstring, "without firing", script.text());
+  set_timer(R"({"call":2})");
+  EXPECT_PRED_FORMAT2(IsSubstring, "Limit (set 2 times without firing)", script.text());
+}
+
 TEST(Explain, AnAddedEntryLeadsToItsEarlierRemoval) {
   Script script;
   const auto set = [&](const std::string& members) {

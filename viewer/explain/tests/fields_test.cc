@@ -15,7 +15,7 @@ TEST(Fields, AShortFieldSurvivesALongList) {
 TEST(Fields, ALongListKeepsTheItemInFocus) {
   const std::string json = R"({"updates":[{"member":3,"status":"alive"},)"
                            R"({"member":400,"status":"alive"},{"member":40,"status":"left"}]})";
-  EXPECT_EQ(fields_of(json, 60, {"40"}), R"(updates [{member 40, status "left"}, 2 more])");
+  EXPECT_EQ(fields_of(json, 60, {"40"}), R"(updates [[2] {member 40, status "left"}, 2 more])");
 }
 
 TEST(Fields, AConstantFieldGivesWayUnlessItIsInFocus) {

@@ -154,11 +154,12 @@ function messageFacts(run, event) {
   if (!message) return [];
 
   const { send, arrivals, losses, duplication } = message;
+  const arrives = arrivals.includes(event) ? 'also arrives' : 'arrives';
   const isInFlight = arrivals.length + losses.length < copyCount(message);
   /** @type {Fact[]} */
   const facts = present([
     { name: 'sent', link: send, text: `${elapsed(send, event)} before` },
-    ...arrivals.map((link) => ({ name: 'arrives', link, text: `after ${elapsed(send, link)}` })),
+    ...arrivals.map((link) => ({ name: arrives, link, text: `after ${elapsed(send, link)}` })),
     ...losses.map((link) => ({ name: 'lost', link, text: link.text })),
     duplication && { name: 'duplicate', link: duplication, text: 'the other copy' },
     isInFlight && event === send && { name: 'in flight', text: 'at the end of the run' },

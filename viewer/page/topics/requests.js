@@ -76,7 +76,7 @@ export function recentRequests(at, requests, count) {
  */
 export function unsuccessfulChip({ end }) {
   if (!end) return chip('waiting', 'busy');
-  return chip(end.kind === 'crash' ? 'lost in a crash' : spaced(end.name), 'bad');
+  return chip(end.kind === 'crash' ? 'crashed before responding' : spaced(end.name), 'bad');
 }
 
 /**

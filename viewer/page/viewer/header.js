@@ -81,7 +81,8 @@ function factsAbout({ head, events }, { isCompared }) {
     world !== '' && world,
     needsSeed && `${seedNoun} ${seed}`,
     nodes.length > 0 && countOf(nodes.length, 'node'),
-    clients.length > 0 && countOf(clients.length, 'client'),
+    // In a simulated run, one client has a lane for each of its concurrent calls.
+    nodes.length === 0 && clients.length > 0 && countOf(clients.length, 'client'),
     countOf(events.length, 'event'),
     world === 'history' ? 'time counts calls and returns' : durationText(end),
   ]);

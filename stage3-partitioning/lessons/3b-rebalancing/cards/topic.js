@@ -64,7 +64,7 @@ function slotRows(at) {
 
   const misplaced = held.filter(({ slot }) => slot in owners && Number(owners[slot]) !== at.id);
   const outgoing = misplaced.map(({ slot }) =>
-    chip(`slot ${slot} to ${at.tag(owners[slot])}`, 'bad'),
+    chip(`slot ${slot}, assigned to ${at.tag(owners[slot])}`, 'bad'),
   );
 
   const assigned = [...owners.keys()].filter((slot) => Number(owners[slot]) === at.id);
@@ -73,7 +73,7 @@ function slotRows(at) {
 
   return [
     ...present(holdingRows(held)).map((each) => aboutField('held', each)),
-    outgoing.length > 0 && row('has yet to hand over', ...outgoing),
+    outgoing.length > 0 && row('still holds', ...outgoing),
     incoming.length > 0 && row('has yet to receive', ...incoming),
   ];
 }

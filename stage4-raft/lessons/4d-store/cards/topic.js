@@ -149,7 +149,7 @@ function serverRows(at) {
   return [
     valueRow(at, currentKey(at)),
     aboutField('applied', row('applied', chip(`${applied} of ${entries}`))),
-    uncommittedCount > 0 && row('', chip(`${uncommittedCount} not committed`, 'busy')),
+    uncommittedCount > 0 && row('', chip(`${uncommittedCount} not committed here`, 'busy')),
     log.is_recovering && row('', chip('recovering', 'busy')),
   ];
 }

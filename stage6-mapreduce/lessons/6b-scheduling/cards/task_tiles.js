@@ -29,7 +29,7 @@ export function tileRow(at) {
 
   const shown = latest(candidates, maxTiles, (tile) => cited.includes(tile));
   const chips = shown.map(({ text, tone }) => chip(text, `tile ${tone}`));
-  return row('', ...chips, moreChip(tiles.length - shown.length, 'tile vacant'));
+  return row('on the workers', ...chips, moreChip(tiles.length - shown.length, 'tile vacant'));
 }
 
 /**
@@ -76,7 +76,8 @@ function statusOf(at, attempts, job) {
   if (lost) return { text: `lost on ${at.tag(lost.worker)}`, tone: 'bad' };
 
   const hasFailed = withState(attempts, 'failed').length > 0;
-  return { text: 'waiting', tone: hasFailed ? 'bad' : 'vacant' };
+  const text = attempts.length > 0 ? 'not running' : 'not started';
+  return { text, tone: hasFailed ? 'bad' : 'vacant' };
 }
 
 /**

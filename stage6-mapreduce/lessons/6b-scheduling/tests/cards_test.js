@@ -46,7 +46,7 @@ function coordinatorAfter(...ending) {
 
 check('the coordinator shows that a crash has undone a finished map task', () => {
   const card = coordinatorAfter(job.mapperCrashes);
-  assertIncludes(card, 'map 0 lost on W2 | reduce 0 waiting');
+  assertIncludes(card, 'map 0 lost on W2 | reduce 0 not started');
 });
 
 check('a lost map output stops mattering once the job is complete', () => {
@@ -75,7 +75,7 @@ check('the task that a verdict names has a tile, however many tasks there are', 
   const cited = new Citations({ values: ['{"phase":"map","number":7}'] });
   const display = displayWith({ topic }, { 1: 'coordinator' }, { cited });
   const start = { ...job.start, content: { splits: Array(200).fill([2]), reduce_tasks: 1 } };
-  assertIncludes(cardText(display, endOf(display, [1], [start])), 'map 7 waiting');
+  assertIncludes(cardText(display, endOf(display, [1], [start])), 'map 7 not started');
 });
 
 finishReport();
