@@ -23,10 +23,6 @@
 namespace octet::grading {
 namespace {
 
-/// Number of events that shrinking can simulate in total, which amounts to a second or two.
-/// Counting events instead of time gives the same counterexample on every machine.
-constexpr std::uint64_t shrink_event_budget = 300'000;
-
 /// Records the failure in case the process crashes during shrinking, or fails immediately if no
 /// explanation is wanted.
 void record_before_shrinking(const Violation& violation) {
@@ -43,7 +39,7 @@ std::string note_difference() {
 }
 
 std::size_t max_runs(std::uint64_t events) {
-  constexpr std::uint64_t fewest = 10;
+  constexpr std::uint64_t fewest = 1;  // to see whether the failure repeats
   constexpr std::uint64_t most = 2'000;
   return static_cast<std::size_t>(std::clamp(shrink_event_budget / (events + 1), fewest, most));
 }

@@ -9,6 +9,10 @@ namespace octet::grading {
 /// Traces of longer failing runs are truncated to this many final events.
 inline constexpr std::uint64_t max_trace_events = 100'000;
 
+/// Number of events that shrinking can simulate in total, which amounts to a second or two.
+/// Counting events instead of time gives the same counterexample on every machine.
+inline constexpr std::uint64_t shrink_event_budget = 300'000;
+
 /// Shrinks a failed run, whose final state is `failed`, and fails the test after writing the trace.
 [[noreturn]] void report_failure(const Experiment& first, const sim::World& failed);
 
