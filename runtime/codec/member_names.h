@@ -32,11 +32,13 @@ class MemberNames {
                   const Member& member) {
     if constexpr (std::is_pointer_v<Member> && std::is_convertible_v<Member, const void*>) {
       if (std::string_view(format).find("*%p") != std::string_view::npos) {
-        add(indent, name, member);
+        add(indent, name, static_cast<const void*>(member));
         return;
       }
     }
-    add(indent, name, const_cast<const std::remove_cv_t<Member>*>(__builtin_addressof(member)));
+    const auto* const address =
+        const_cast<const std::remove_cv_t<Member>*>(__builtin_addressof(member));
+    add(indent, name, static_cast<const void*>(address));
   }
 
   /// A bit field comes with its width, and has no address.

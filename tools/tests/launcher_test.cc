@@ -249,7 +249,8 @@ TEST(Launcher, AFailedBuildIsNoResult) {
                                       {"LLVM ERROR: out of memory", "needs 1 GB"},
                                       {"no idea", "no idea\nlab: configuring failed"}}) {
     const FreshTree tree;
-    tree.fake_program("cmake", fmt::format("echo {}; exit 1", error));
+    tree.fake_program("cmake",
+                      fmt::format("[ $1 = --version ] && exec echo 4.4; echo {}; exit 1", error));
     const Captured answer = tree.lab({"grade", "1"});
     EXPECT_EQ(answer.status, 3);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, advice, answer.output);

@@ -104,7 +104,7 @@ std::optional<Cluster::Obstacle> Cluster::obstacle_of_waiting(const Task& task) 
       world_.faults().empty() ? cite("6b.3") : cite("6b.9", "6b.3"),
       history + missing_input(task, *idle) +
           grading::about_messages(
-              {.from = coordinator, .to = *idle, .since = world_.now() - idle_time(*idle)})};
+              {.from = coordinator, .to = idle, .since = world_.now() - idle_time(*idle)})};
 }
 
 /// If the task may have been waiting for a worker that has its input, says which workers those are.

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -54,7 +55,8 @@ FaultyFolder::Names FaultyFolder::look() {
   for (const auto& entry : std::filesystem::directory_iterator(path())) {
     Descriptor pin(open(entry.path().c_str(), O_RDONLY | O_CLOEXEC));
     struct stat status = {};
-    fstat(pin.number(), &status);
+    if (pin.number() < 0 || fstat(pin.number(), &status) != 0)
+      throw std::system_error(errno, std::generic_category(), entry.path());
 
     files_[status.st_ino].pin = std::move(pin);
     files_[status.st_ino].contents = read_file(entry.path());
