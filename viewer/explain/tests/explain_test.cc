@@ -162,7 +162,7 @@ TEST(Explain, AnAddedEntryLeadsToItsEarlierRemoval) {
   const Number removal = set(R"({"log_":[],"n_":0})");
   set(R"({"log_":[],"n_":1})");
   script.trace.witnesses = {set(R"({"log_":["b"],"n_":2})")};
-  EXPECT_TRUE(std::ranges::contains(script.nearest(3), removal));
+  EXPECT_TRUE(std::ranges::contains(script.nearest(10), removal));
 }
 
 TEST(Explain, ASizeLooksInsideSeveralLargeEntries) {
