@@ -120,7 +120,7 @@ check('an isolated leader piles up entries', () => {
 });
 
 await clickAndSettle('propose', cards[successor]);
-await runUntil(() => commandsOf(successor).length > 0);
+await runUntil(() => textsOf('#task .done', inner.document).length === 2);
 await clickAndSettle('Heal', controls);
 await runUntil(
   () => commandsOf(oldLeader).length === 1 && inner.document.querySelector('.conclusion') !== null,
