@@ -126,14 +126,12 @@ void write_member(std::string& out, const T& value) {
     write_json(out, value);
   } else if constexpr (std::is_same_v<T, std::string>) {
     write_short_text(out, value);
-  } else if constexpr (is_a<T, FlatMap>) {
+  } else if constexpr (is_a<T, FlatMap> || (Map<T> && !SerializesItself<T, MemberWriter>)) {
     write_entries(out, value);
   } else if constexpr (SerializesItself<T, MemberWriter>) {
     write_class(out, value);
   } else if constexpr (EncodedByFields<T> && !SerializesItself<T, Writer>) {
     write_struct(out, value);
-  } else if constexpr (Map<T>) {
-    write_entries(out, value);
   } else if constexpr (Container<T> || (PlainStruct<T> && Range<T>)) {
     write(out, "[");
     for (const auto& item : value) write_item<typename T::value_type>(out, item);

@@ -36,8 +36,11 @@ constexpr std::array addr2line = {"addr2line", "-Cfip", "-e", "/proc/self/fd/3"}
   }
 
   dup2(output, STDOUT_FILENO);
-  dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDERR_FILENO);
-  if (dup2(open(program, O_RDONLY), program_descriptor) >= 0) {
+  if (const int null = open("/dev/null", O_WRONLY | O_CLOEXEC); null >= 0)
+    dup2(null, STDERR_FILENO);
+
+  const int file = open(program, O_RDONLY);
+  if (file >= 0 && dup2(file, program_descriptor) >= 0) {
     execvp(command[0], const_cast<char* const*>(command.data()));
   }
   _exit(1);

@@ -18,10 +18,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void check_written(bool succeeded, const fs::path& file) {
-  if (succeeded) return;
+[[noreturn]] void fail_to_write(const fs::path& file) {
   const int error = errno;
   throw std::system_error(error, std::generic_category(), "cannot write " + file.string());
+}
+
+void check_written(bool succeeded, const fs::path& file) {
+  if (!succeeded) fail_to_write(file);
 }
 
 fs::path folder_of(const fs::path& file) {
@@ -38,11 +41,13 @@ class Draft {
  public:
   Draft(const fs::path& file, mode_t mode) : file_(file) {
     std::random_device random;
+    int number = -1;
     do {
       path_ = folder_of(file) / (draft_prefix(file) + std::to_string(random()));
-      draft_ = Descriptor(open(path_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode));
-    } while (!draft_.is_open() && errno == EEXIST);
-    check_written(draft_.is_open(), file_);
+      number = open(path_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+    } while (number < 0 && errno == EEXIST);
+    check_written(number >= 0, file_);
+    draft_ = Descriptor(number);
   }
   ~Draft() { unlink(path_.c_str()); }
 
@@ -117,7 +122,7 @@ void flush_folder_of(const fs::path& file, Survives survives) {
   if (survives == Survives::process_crash) return;
 
   const Descriptor folder(open(folder_of(file).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  check_written(folder.is_open(), file);
+  if (!folder.is_open()) fail_to_write(file);
 
   // EINVAL means that this file system, such as a network share, has no way to flush a folder.
   check_written(fsync(folder.number()) == 0 || errno == EINVAL, file);

@@ -170,7 +170,7 @@ Json without_dull_fields(const Json& value, const std::set<std::string>& constan
   Json rest(value.type());
   for (const auto& [name, item] : value.items()) {
     const bool is_dull = constants.contains(name) || (item.is_object() && item.contains("#")) ||
-                         (item.is_string() && is_time(item.dump())) || item == "" ||
+                         (item.is_string() && (is_time(item.dump()) || item.dump() == R"("")")) ||
                          (item.is_object() && item.empty());
     if (value.is_array()) {
       rest.push_back(is_in_focus("", item, focus) && item.is_object()

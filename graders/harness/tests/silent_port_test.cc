@@ -27,6 +27,7 @@ TEST(SilentPort, IsOneThatNeitherRefusesNorAccepts) {
   const std::uint16_t port = bind_to_any_port(server);
   EXPECT_FALSE(is_silent(port, 1min));
 
+  if (server.number() < 0) FAIL() << "cannot open a socket";
   ASSERT_EQ(listen(server.number(), 8), 0);
   EXPECT_FALSE(is_silent(port, 1min));
 

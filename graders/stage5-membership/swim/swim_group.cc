@@ -49,7 +49,7 @@ NodeId Group::add(std::vector<NodeId> seeds) {
 
 Duration Group::dissemination_time() const {
   // 5b.5 allows 4 × (2 + log₂ n) periods. We round the logarithm down.
-  const auto log_n = std::bit_width(ids_.size()) - 1;
+  const std::size_t log_n = static_cast<std::size_t>(std::bit_width(ids_.size())) - 1;
   return periods(4 * (2 + log_n));
 }
 

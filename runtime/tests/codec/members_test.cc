@@ -56,11 +56,11 @@ class Server : Base {
 };
 
 TEST(Members, HaveTheirNamesFromTheCodeOrElseTheirPositions) {
-  const char* const named =
+  constexpr std::string_view named =
       R"({"role_":"leader","term_":3,"own_":{"next":2,"match":0},"other_.next":2,)"
       R"("log_":{"entries_":["a"]},"followers_":{"[4]":{"next":2,"match":0}},"votes_":[4,9],)"
       R"("leader_":null,"#9":4})";
-  const char* const numbered =
+  constexpr std::string_view numbered =
       R"({"#1":"leader","#2":3,"#3":{"next":2,"match":0},"#4":2,"#5":{"#1":["a"]},)"
       R"("#6":{"[4]":{"next":2,"match":0}},"#7":[4,9],"#8":null,"#9":4})";
   EXPECT_EQ(members_json(Server()), has_names ? named : numbered);

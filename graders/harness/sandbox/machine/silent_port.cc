@@ -27,12 +27,16 @@ sockaddr_in loopback(std::uint16_t port) {
   return address;
 }
 
+Descriptor open_socket(int flags) {
+  const int number = socket(AF_INET, SOCK_STREAM | flags, 0);
+  if (number < 0) throw std::system_error(errno, std::generic_category(), "socket");
+  return Descriptor(number);
+}
+
 }  // namespace
 
 bool is_silent(std::uint16_t port, std::chrono::milliseconds timeout) {
-  const Descriptor client(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0));
-  check_call(client.is_open(), "socket");
-
+  const Descriptor client = open_socket(SOCK_NONBLOCK);
   const sockaddr_in address = loopback(port);
   const int result =
       connect(client.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address);
@@ -47,8 +51,7 @@ bool is_silent(std::uint16_t port, std::chrono::milliseconds timeout) {
 
 bool is_closed_port_silent() {
   // Like the tests, we keep the port bound so that no other program can listen on it.
-  const Descriptor reserved(socket(AF_INET, SOCK_STREAM, 0));
-  check_call(reserved.is_open(), "socket");
+  const Descriptor reserved = open_socket(0);
   sockaddr_in address = loopback(0);
   socklen_t size = sizeof address;
   auto* const name = reinterpret_cast<sockaddr*>(&address);

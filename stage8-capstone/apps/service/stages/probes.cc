@@ -98,7 +98,7 @@ std::optional<Crash> run_probe(const std::function<void()>& probe) {
   const pid_t child = fork();
   if (child < 0) throw std::system_error(errno, std::generic_category(), "cannot fork");
   if (child == 0) {
-    dup2(open("/dev/null", O_WRONLY), STDERR_FILENO);
+    if (const int null = open("/dev/null", O_WRONLY); null >= 0) dup2(null, STDERR_FILENO);
     crashes.attach();
     report_crashes();
     limit_processor_time(max_probe_time);

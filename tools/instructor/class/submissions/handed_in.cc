@@ -1,5 +1,6 @@
 #include "tools/instructor/class/submissions/handed_in.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 
 #include <algorithm>
