@@ -123,14 +123,13 @@ void end_scenario(const Run& failed, std::uint64_t failed_events,
 }
 
 void report_smallest_run(const Run& run) {
-  const bool is_too_long = run.world->events() > shrink_event_budget;
-  if (is_too_long || current_invocation().fatal_handler != 0) {
-    // The end of a livelock only repeats itself.
-    constexpr std::uint64_t livelock_events = 2'000;
-    const bool is_livelock = run.world->violation().property == rest_property;
-    report_without_shrinking(run.experiment, *run.world, run.earlier_handlers,
-                             is_livelock ? livelock_events : max_trace_events);
-  }
+  // A livelock runs up to the limit on events, and its last few rounds show what repeats.
+  constexpr std::uint64_t livelock_events = 2'000;
+  if (run.world->violation().property == rest_property)
+    report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, livelock_events);
+
+  if (run.world->events() > shrink_event_budget || current_invocation().fatal_handler != 0)
+    report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, max_trace_events);
   report_failure(run.experiment, *run.world);
 }
 
