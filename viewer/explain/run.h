@@ -14,9 +14,9 @@ namespace octet::explain {
 using Kind = trace::Event::Kind;
 
 /// Steps are alike if one node handles the same type, from the same sender.
-using Likeness = std::tuple<NodeId, Kind, std::string_view, NodeId>;
+using StepType = std::tuple<NodeId, Kind, std::string_view, NodeId>;
 
-inline Likeness likeness_of(const trace::Event& step) {
+inline StepType step_type_of(const trace::Event& step) {
   return {step.node, step.kind, step.name, step.peer};
 }
 

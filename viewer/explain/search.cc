@@ -59,7 +59,7 @@ Number Search::add_last_change(int distance, const States& states, NodeId node,
 std::vector<Finding> Search::nearest(std::size_t count) {
   std::vector<Finding> found;
   std::set<Number> followed;
-  std::map<Likeness, int> like_steps;
+  std::map<StepType, int> like_steps;
   while (!queue_.empty() && found.size() < count) {
     auto next = queue_.extract(queue_.begin());
     const int distance = next.key();
@@ -75,7 +75,7 @@ std::vector<Finding> Search::nearest(std::size_t count) {
     const bool is_step = finding.event > 0 && run_.is_step(finding.event);
     if (is_step && followed.insert(finding.event).second) {
       // A long chain of like steps, such as a periodic timer's, must not crowd out the others.
-      const int earlier = like_steps[likeness_of(run_.at(finding.event))]++;
+      const int earlier = like_steps[step_type_of(run_.at(finding.event))]++;
       const int repeats = finding.remark.empty() ? std::max(0, earlier - 1) : 0;
       if (repeats > max_repeats && !run_.is_minimal()) continue;
 

@@ -73,7 +73,7 @@ class Stall {
   void add_exchanges() {
     int distance = 1;
     for (const Numbers& steps : groups_of_steps()) {
-      if (shown_.contains(likeness_of(run_.at(steps.back())))) continue;
+      if (shown_.contains(step_type_of(run_.at(steps.back())))) continue;
       const Numbers round = add_round(example_of(steps), distance, repetitions_of(steps));
       if (first_round_.empty()) first_round_ = round;
       distance += 4;
@@ -118,16 +118,16 @@ class Stall {
 
   /// Groups the steps of the awaited node, or of all nodes if the check has named none.
   std::vector<Numbers> groups_of_steps() const {
-    std::map<Likeness, Numbers> alike;
+    std::map<StepType, Numbers> alike;
     for (Number step = 1; step <= run_.size(); ++step) {
       const trace::Event& event = run_.at(step);
       const bool is_candidate = run_.is_step(step) && event.kind != Kind::start;
       if (is_candidate && event.node == awaited_.value_or(event.node))
-        alike[likeness_of(event)].push_back(step);
+        alike[step_type_of(event)].push_back(step);
     }
 
     std::multimap<Relevance, Numbers, std::greater<>> ranked;
-    for (const auto& [likeness, steps] : alike) ranked.emplace(relevance_of(steps), steps);
+    for (const auto& [type, steps] : alike) ranked.emplace(relevance_of(steps), steps);
 
     std::vector<Numbers> groups;
     for (auto& [rank, steps] : ranked) groups.push_back(std::move(steps));
@@ -186,11 +186,11 @@ class Stall {
   /// Adds `step` with the messages that lead to it and away from it, as far as they are new.
   Numbers add_round(Number step, int distance, std::string remark) {
     constexpr int max_hops = 2;
-    shown_.insert(likeness_of(run_.at(step)));
+    shown_.insert(step_type_of(run_.at(step)));
     search_.add(distance, {.event = step, .remark = std::move(remark), .effect = loss_in(step)});
 
     const auto is_new = [&](Number each) {
-      return each > 0 && run_.is_step(each) && shown_.insert(likeness_of(run_.at(each))).second;
+      return each > 0 && run_.is_step(each) && shown_.insert(step_type_of(run_.at(each))).second;
     };
     Numbers round = {step};
     Number later = step;
@@ -237,7 +237,7 @@ class Stall {
   std::vector<NodeId> named_;
   std::optional<NodeId> awaited_;
   Number calm_ = 0;  // the last fault or unanswered call
-  std::set<Likeness> shown_;
+  std::set<StepType> shown_;
   Numbers first_round_;
 };
 
