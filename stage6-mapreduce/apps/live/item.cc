@@ -1,9 +1,9 @@
 #include "stage6-mapreduce/apps/live/item.h"
 
-#include <fmt/chrono.h>
+#include <fmt/format.h>
 
 #include <chrono>
-#include <ctime>
+#include <format>
 #include <stdexcept>
 #include <string_view>
 
@@ -17,7 +17,7 @@ constexpr std::string_view barrier_prefix = "barrier ";
 
 std::string to_string(Instant time) {
   const auto since_1970 = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch();
-  return fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(std::time_t{since_1970.count()}));
+  return std::format("{:%Y-%m-%d %H:%M:%S}", std::chrono::sys_seconds(since_1970));
 }
 
 std::string to_string(const Line& line) {

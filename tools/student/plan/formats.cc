@@ -1,10 +1,11 @@
 #include "tools/student/plan/formats.h"
 
-#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <chrono>
+#include <format>
 #include <regex>
 
 #include "runtime/random.h"
@@ -122,7 +123,8 @@ std::string as_calendar(const std::vector<Week>& weeks, const std::filesystem::p
     const std::string lines[] = {
         "BEGIN:VEVENT",
         fmt::format("UID:octet-{:x}-week-{}", course, week.number),
-        fmt::format("DTSTAMP:{:%Y%m%dT%H%M%SZ}", fmt::gmtime(now)),
+        std::format("DTSTAMP:{:%Y%m%dT%H%M%SZ}",
+                    std::chrono::sys_seconds(std::chrono::seconds(now))),
         fmt::format("SEQUENCE:{}", now / 60),  // calendars keep the highest SEQUENCE
         "DTSTART;VALUE=DATE:" + first,
         "DTEND;VALUE=DATE:" + calendar_date(*week.first_day + std::chrono::weeks(1)),

@@ -1,11 +1,12 @@
 #include "stage8-capstone/apps/service/opening-night/receipt.h"
 
-#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
 #include <ctime>
+#include <iomanip>
+#include <sstream>
 
 #include "runtime/plot/chart.h"
 #include "runtime/text/count_of.h"
@@ -23,11 +24,11 @@ double in_seconds(Millis time) {
   return std::chrono::duration<double>(time).count();
 }
 
-std::tm local_opening_time(const Record& record) {
+std::string local_opening_time(const Record& record, const char* format) {
   const std::time_t seconds = record.opened_us / 1'000'000;
   std::tm time{};
   localtime_r(&seconds, &time);
-  return time;
+  return (std::ostringstream() << std::put_time(&time, format)).str();
 }
 
 std::string chart_of(const Record& record) {
@@ -103,7 +104,7 @@ std::string receipt_page(const Record& record) {
   const auto own_count = std::ranges::count(record.stages, Origin::yours, &StageJob::origin);
 
   return templates.render("receipt.html",
-                          {{"date", fmt::format("{:%Y-%m-%d %H:%M}", local_opening_time(record))},
+                          {{"date", local_opening_time(record, "%Y-%m-%d %H:%M")},
                            {"seed", record.seed},
                            {"seconds", std::round(in_seconds(record.length))},
                            {"headline", verdict.headline},
@@ -137,7 +138,7 @@ std::string receipt_text(const Record& record) {
 }
 
 std::string receipt_file_name(const Record& record) {
-  return fmt::format("{:%Y-%m-%d-%H%M%S}-seed-{}.html", local_opening_time(record), record.seed);
+  return fmt::format("{}-seed-{}.html", local_opening_time(record, "%Y-%m-%d-%H%M%S"), record.seed);
 }
 
 }  // namespace octet::service::app::night
