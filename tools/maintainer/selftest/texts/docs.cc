@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cctype>
 #include <regex>
 #include <sstream>
 
@@ -150,12 +151,31 @@ class PageChecker {
   lab::Page page_;
 };
 
-/// Rejects absolute paths into this checkout, which wouldn't work for other readers.
+/// Returns an absolute path into a checkout, such as one that was pasted along with a program's
+/// output, or "" if the text has none. The result doesn't depend on where our own tree is.
+std::string_view find_absolute_path(std::string_view text) {
+  constexpr std::string_view separators = " \t\n\"'`()<>=";
+  for (const std::string_view folder : {"/stage", "/graders/", "/runtime/", "/build/", "/.lab/"}) {
+    for (std::size_t at = text.find(folder); at != text.npos; at = text.find(folder, at + 1)) {
+      const std::size_t begin = text.find_last_of(separators, at) + 1;
+      const std::string_view path = text.substr(begin, text.find_first_of(separators, at) - begin);
+      if (begin < at && path[0] == '/' && std::isalpha(static_cast<unsigned char>(path[1])) != 0)
+        return path;
+    }
+  }
+  return {};
+}
+
+/// Such paths wouldn't work for other readers. Only tests may contain them, as made-up input.
 Check check_leaks(const fs::path& root) {
-  Check check{"no file contains the absolute path of this checkout", ""};
+  Check check{"no file contains an absolute path into a checkout", ""};
   for (const fs::path& file : lab::tree_files(root, {})) {
-    if (read_file(file).find(root.string() + "/") == std::string::npos) continue;
-    check.problem += fmt::format("{} names {}\n", fs::relative(file, root).string(), root.string());
+    const std::string name = file.lexically_relative(root);
+    if (name.contains("/tests/")) continue;
+
+    const std::string text = read_file(file);
+    if (const std::string_view path = find_absolute_path(text); !path.empty())
+      check.problem += fmt::format("{} names {}\n", name, path);
   }
   return check;
 }
