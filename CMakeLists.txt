@@ -1,48 +1,49 @@
 cmake_minimum_required(VERSION 4.4)
-project(octet LANGUAGES CXX)
+file(STRINGS runtime/version.h version REGEX "octet_version = ")
+string(REGEX MATCH "[0-9]+[.][0-9]+[.][0-9]+" version "${version}")
+project(octet VERSION ${version} LANGUAGES CXX)
+
 # Don't search near PATH, where Miniconda and pip install libraries that are incompatible with the system's.
 set(CMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH OFF)
-if(EXISTS ${CMAKE_SOURCE_DIR}/.conda)  # made from environment.yml
+if(EXISTS ${PROJECT_SOURCE_DIR}/.conda)  # made from environment.yml
   file(REAL_PATH .conda CMAKE_PREFIX_PATH)
   set(CMAKE_FIND_USE_CMAKE_SYSTEM_PATH OFF)
 endif()
 
-list(APPEND CMAKE_MODULE_PATH ${CMAKE_SOURCE_DIR}/cmake)
+list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
 include(files)
-include(on_demand)
 include(toolchain)
 
+if(NOT PROJECT_IS_TOP_LEVEL)  # FetchContent gets the library, without the course
+  include(dependencies)
+  include(tests)
+  include(headers)
+  add_folders(runtime checker viewer graders library)
+  share_headers(${PROJECT_SOURCE_DIR})
+  return()
+endif()
+
+include(on_demand)
 if(EMSCRIPTEN)  # the preset `browser` builds nothing but the book's sandboxes
   add_subdirectory(tools/maintainer/sandboxes)
   return()
 endif()
 
-include(libraries)
 include(packages)
 include(page)
 include(app)
 include(stage)
 
-find_package(Threads REQUIRED)
-find_package(Asio REQUIRED)
-find_package(cereal REQUIRED)
-find_package(GTest REQUIRED)
-find_package(CLI11 REQUIRED)
+include(dependencies)
 find_package(EXPAT REQUIRED)
-find_package(fmt REQUIRED)
 find_package(HttpParser)
-find_package(nlohmann_json REQUIRED)
-find_package(OpenSSL 3 REQUIRED)
 import_library(Hiredis::hiredis hiredis/read.h hiredis)
-import_library(Isal::isal isa-l/crc.h isal)
-import_library(Sodium::Sodium sodium.h sodium)
-import_library(Utf8proc::Utf8proc utf8proc.h utf8proc)
 include(grpc)
 
 enable_testing()
 include(tests)
 include(headers)
-add_folders(runtime checker viewer graders)
+add_folders(runtime checker viewer graders library)
 # Stages are discovered automatically so that an instructor can release one by copying the folder.
 find_files(stages RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/CMakeLists.txt)
 foreach(stage ${stages})
@@ -53,3 +54,7 @@ describe_stages()
 add_subdirectory(bench)
 add_subdirectory(tools)
 share_headers(${CMAKE_SOURCE_DIR})
+
+if(TARGET Octet::node)  # it arrives with stage 2
+  include(install)
+endif()

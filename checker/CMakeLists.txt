@@ -59,4 +59,6 @@ if(TARGET history_test)
   optimize(history_test)  # brute-forces thousands of histories
 endif()
 
-add_folders(fuzz)
+if(PROJECT_IS_TOP_LEVEL)
+  add_folders(fuzz)
+endif()

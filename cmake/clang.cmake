@@ -11,4 +11,8 @@ endif()
 if("${CMAKE_CXX_COMPILER};$ENV{CXX}" MATCHES "clang[^/]*(;|$)")
   include(${CMAKE_CURRENT_LIST_DIR}/gcc.cmake)
   set(CMAKE_CXX_FLAGS_INIT --gcc-install-dir=${gcc_folder})
+
+  # These are for a project outside the course that uses this file (docs/learn/library.md).
+  set(CMAKE_BUILD_RPATH ${gcc_runtime})
+  set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 endif()

@@ -5,7 +5,7 @@
 #   gcc_prefix    PREFIX
 #   gcc_machine   MACHINE, such as x86_64-linux-gnu
 #   gcc_runtime   the folder of libstdc++.so.6
-find_program(OCTET_GCC g++ REQUIRED)
+find_program(OCTET_GCC g++ HINTS ENV PATH REQUIRED)
 
 # ask_gcc(VARIABLE OPTION)
 function(ask_gcc variable option)

@@ -8,11 +8,15 @@
 function(add_header name)
   cmake_parse_arguments(HEADER "" "" "OPTIONS;LIBRARIES" ${ARGN})
   file(CONFIGURE OUTPUT empty.cc CONTENT "")
-  add_library(header_${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/empty.cc)
+  add_library(header_${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cc)
 
   string(REGEX REPLACE "_.*" "" stem ${name})
-  target_precompile_headers(header_${name} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/headers/${stem}.h)
-  target_include_directories(header_${name} PRIVATE ${CMAKE_SOURCE_DIR})
+  set(header ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/headers/${stem}.h)
+  if(precompiled_launcher)  # CMake's file with this #include has to be the same in every tree
+    set(header <cmake/headers/${stem}.h>)
+  endif()
+  target_precompile_headers(header_${name} PRIVATE ${header})
+  target_include_directories(header_${name} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(header_${name} PRIVATE ${HEADER_LIBRARIES})
 
   # Container images don't preserve file timestamps.
@@ -40,11 +44,11 @@ endfunction()
 
 # Clang can also compile the inline functions and templates of common.h once, into the library common_code.
 function(add_common_code)
-  set(header ${CMAKE_BINARY_DIR}/CMakeFiles/header_common.dir/cmake_pch.hxx.pch)
+  set(header ${PROJECT_BINARY_DIR}/CMakeFiles/header_common.dir/cmake_pch.hxx.pch)
   target_compile_options(header_common PRIVATE -fpch-codegen -Wno-unused-command-line-argument)
   add_custom_command(
     OUTPUT common_code.o
-    COMMAND ${CMAKE_CXX_COMPILER} -ffunction-sections -fdata-sections -c ${header} -o common_code.o
+    COMMAND ${precompiled_launcher} ${CMAKE_CXX_COMPILER} -ffunction-sections -fdata-sections -c ${header} -o common_code.o
     DEPENDS ${header}
     COMMENT "Compiling the templates of common.h"
     VERBATIM)
@@ -75,7 +79,8 @@ function(share_headers folder)
 
     target_precompile_headers(${target} REUSE_FROM header_${header})
     get_target_property(libraries header_${header} LINK_LIBRARIES)
-    target_link_libraries(${target} PRIVATE ${libraries} $<TARGET_NAME_IF_EXISTS:common_code_last>)
+    existing(common_code common_code_last)
+    target_link_libraries(${target} PRIVATE ${libraries} ${common_code})
   endforeach()
 
   get_directory_property(folders DIRECTORY ${folder} SUBDIRECTORIES)

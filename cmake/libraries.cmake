@@ -1,6 +1,10 @@
 # Imports a library that has no CMake package on some systems. The remaining arguments are library names in order of
 # preference. For Isal::isal, for example, the path is stored in ISAL_LIBRARY.
 function(import_library target header)
+  if(TARGET ${target})
+    return()
+  endif()
+
   string(REGEX REPLACE "::.*" "" name ${target})
   string(TOUPPER ${name} name)
   find_path(${name}_INCLUDE_DIR ${header} REQUIRED)

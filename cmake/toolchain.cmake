@@ -24,7 +24,7 @@ endif()
 set(CMAKE_CXX_FLAGS_DEBUG -g1)
 
 # Make __FILE__ relative to the tree so that messages are identical on every machine.
-add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
+add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 
 # Disable fused multiply-add so that a seed produces the same results on every processor.
 add_compile_options(-ffp-contract=off)
@@ -51,7 +51,7 @@ set(CMAKE_LINK_DEPENDS_USE_LINKER OFF)
 set(CMAKE_UNITY_BUILD ON)
 
 # Editors use CMake's compilation database until ./lab writes a complete one (tools/compile-commands).
-if(CMAKE_BINARY_DIR MATCHES "/build/(dev|debug)$" AND NOT EXISTS ${CMAKE_BINARY_DIR}/../compile_commands.json)
+if(PROJECT_BINARY_DIR MATCHES "/build/(dev|debug)$" AND NOT EXISTS ${CMAKE_BINARY_DIR}/../compile_commands.json)
   file(CREATE_LINK ${CMAKE_MATCH_1}/compile_commands.json ${CMAKE_BINARY_DIR}/../compile_commands.json
        RESULT ignored SYMBOLIC)
 endif()

@@ -1,1 +1,4 @@
-add_folders(harness catalog attacks)
+add_folders(harness)
+if(PROJECT_IS_TOP_LEVEL)
+  add_folders(catalog attacks)
+endif()

@@ -6,7 +6,7 @@ compile_alone(octet_asio)
 add_library(octet_runtime STATIC
   check.cc codec/id_text.cc random.cc resp/words.cc support/print_buffer.cc support/undefined_behavior.cc
   terminal/screen.cc text/description.cc text/untrusted_text.cc text/utf8.cc violation.cc)
-target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
+target_include_directories(octet_runtime PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimize(octet_runtime)  # hot: traces format every state as text
 
@@ -15,12 +15,12 @@ target_link_libraries(octet_text_table PUBLIC fmt::fmt octet_runtime PRIVATE oct
 
 # Writes whole files atomically and durably.
 add_library(octet_files STATIC storage/replace_file.cc)
-target_include_directories(octet_files PUBLIC ${CMAKE_SOURCE_DIR})
+target_include_directories(octet_files PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 target_link_libraries(octet_files PRIVATE octet_strict)
 
 # Child processes.
 add_library(octet_process STATIC process/child_process.cc)
-target_include_directories(octet_process PUBLIC ${CMAKE_SOURCE_DIR})
+target_include_directories(octet_process PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 target_link_libraries(octet_process PRIVATE octet_strict)
 compile_alone(octet_process)  # the jail links it statically
 add_library(octet_fleet STATIC process/fleet.cc process/ports.cc)
@@ -41,6 +41,10 @@ target_link_libraries(octet_net PUBLIC octet_runtime PRIVATE octet_strict)
 
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/worlds.cmake)  # released with the first stage that uses nodes
   include(worlds.cmake)
+endif()
+
+if(NOT PROJECT_IS_TOP_LEVEL)  # the rest is for the course
+  return()
 endif()
 
 # Sanitized builds. Linking these as objects makes them take precedence over the libraries above.

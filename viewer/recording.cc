@@ -68,6 +68,10 @@ std::string script_of_game(const std::vector<std::string>& tables) {
   return script_that_assigns("tables", tables);
 }
 
+std::string page_of(const std::string& viewer, const std::string& recording) {
+  return fmt::format("{}\n{}<script>\n{}</script>\n", page_marker, viewer, recording);
+}
+
 trace::Trace trace_in(const std::string& script) {
   const std::size_t begin = script.find('"', script.rfind("runs: [")) + 1;
   const auto data =

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <algorithm>
+#include <filesystem>
 
 namespace octet::grading {
 namespace {
@@ -182,13 +183,15 @@ std::string rerun_command(const Results& results, const TestResult& result) {
   const bool has_sanitizer = results.solution.can_add_sanitizer() && !result.has_finding();
   const char* const sanitizer =
       has_sanitizer && result.outcome.suspects_memory ? " --sanitizer address" : "";
-  return fmt::format("./lab grade {} --test {} --seed {}{}{}", results.stage->number,
+  return fmt::format("{} --test {} --seed {}{}{}", results.stage->command(),
                      result.registered.name(), result.seed, sanitizer,
                      results.solution.grade_options());
 }
 
 std::string replay_command(int stage, const GradedCode& solution,
                            const TestInvocation& invocation) {
+  if (const std::string& command = solution.standalone_command; !command.empty())
+    return fmt::format("{} --test {} --seed {}", command, invocation.test, invocation.seed);
   if (!solution.can_be_replayed()) {
     return fmt::format("./lab grade {} --test {} --seed {}{}", stage, invocation.test,
                        invocation.seed, solution.grade_options());
@@ -203,7 +206,10 @@ std::vector<std::pair<std::string, std::string>> commands_for(const Results& res
   const std::string test = result.registered.name();
   std::vector<std::pair<std::string, std::string>> commands;
 
-  if (const std::string& file = result.outcome.trace_file; !file.empty()) {
+  const std::string& file = result.outcome.trace_file;
+  if (!file.empty() && !code.standalone_command.empty()) {
+    commands.emplace_back("open", std::filesystem::path(file).replace_extension(".html"));
+  } else if (!file.empty()) {
     commands.emplace_back("look", "./lab view " + file);
     if (code.can_be_replayed()) {
       commands.emplace_back("replay", replay_command(results.stage->number, code,

@@ -29,6 +29,12 @@ std::string title_of(const GradedCode& solution) {
   return solution.kind == GradedCode::Kind::starter ? name + solution.play_options() : name;
 }
 
+std::string heading(const Results& results) {
+  const Stage& stage = *results.stage;
+  if (!stage.standalone_command.empty()) return stage.name;
+  return fmt::format("Stage {}: {}, {}", stage.number, stage.name, title_of(results.solution));
+}
+
 std::string parts_table(const Results& results, const Palette& palette) {
   if (results.solution.kind == GradedCode::Kind::drill) return {};  // drills have no points
 
@@ -340,9 +346,8 @@ const TestResult* first_failure(const Results& results) {
 
 std::string scorecard(const Results& results, ScorecardStyle style) {
   const Palette palette(style.color);
-  std::string text = palette.strong(fmt::format("Stage {}: {}, {}", results.stage->number,
-                                                results.stage->name, title_of(results.solution))) +
-                     "\n" + parts_table(results, palette) + hidden_points(*results.stage, palette);
+  std::string text = palette.strong(heading(results)) + "\n" + parts_table(results, palette) +
+                     hidden_points(*results.stage, palette);
 
   if (const TestResult* const failure = first_failure(results); failure && style.screen) {
     const bool has_one_part =

@@ -192,10 +192,8 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
       read_program_name(stage, name, options) && is_googletest_command(argc, argv);
   if (options.is_googletest) testing::InitGoogleTest(&argc, argv);  // removes its own flags
 
-  CLI::App app(fmt::format("Grades stage {}: {}.", stage.number, stage.name),
-               fmt::format("lab grade {}", stage.number));
-  app.footer(fmt::format("Example: ./lab grade {} --seeds 20 --json results.json",
-                         stage.parts.empty() ? "1a" : stage.parts.front().id));
+  CLI::App app(fmt::format("Runs the tests of {}.", stage.name), stage.command());
+  app.footer(fmt::format("Example: {} --seeds 20 --json results.json", stage.command()));
   add_options(app, options);
   add_solution_options(app, options.solution);
   add_hidden_options(app, options);
@@ -207,7 +205,7 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
     fmt::print("{}", app.help());
     return {{}, exit_status::success};
   } catch (const CLI::ParseError& error) {
-    fmt::print(stderr, "grade: {} (see ./lab grade {} --help)\n", error.what(), stage.number);
+    fmt::print(stderr, "grade: {} (see {} --help)\n", error.what(), stage.command());
     return {{}, exit_status::invalid_input};
   }
 
@@ -217,6 +215,7 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   options.run_one.keep_passing = options.keep_passing;
   options.stage = stage.number;
   options.runner = argv[0];
+  options.solution.standalone_command = stage.standalone_command;
 
   if (!options.run_one.worker.empty()) {
     scale_for_sealing(options.limits);

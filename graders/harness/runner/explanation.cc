@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "graders/harness/sandbox/locations.h"
 #include "graders/harness/sandbox/sandbox.h"
 #include "runtime/descriptor.h"
 #include "runtime/read_file.h"
@@ -21,7 +22,7 @@ nlohmann::json run_explainer(const std::string& trace_file) {
   const TemporaryFolder folder;
   const std::string file = folder.path() / "explanation.json";
   const SandboxResult result =
-      run_in_sandbox(OCTET_EXPLAINER, {"explain_run", trace_file, file}, {}, *unused, Limits());
+      run_in_sandbox(explainer_program, {"explain_run", trace_file, file}, {}, *unused, Limits());
   if (result.status == 0) return nlohmann::json::parse(read_file(file));
 
   const std::string problem(last_lines(result.standard_error.text(), 1));

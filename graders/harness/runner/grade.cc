@@ -216,7 +216,7 @@ void isolate_network(const std::vector<std::string>& worker) {
 }
 
 int print_usage_error(const Stage& stage, const char* why, const char* where_to_look) {
-  fmt::print(stderr, "grade: {} (see ./lab grade {} {})\n", why, stage.number, where_to_look);
+  fmt::print(stderr, "grade: {} (see {} {})\n", why, stage.command(), where_to_look);
   return exit_status::invalid_input;
 }
 

@@ -25,7 +25,7 @@ const std::vector<FolderLayers>& layer_table() {
         {"checker/*", "cmake/*"},  // the precompiled headers include the runtime
         {"viewer/*"},
         {"stage*", "graders/harness/*"},
-        {"graders/catalog/*"},
+        {"graders/catalog/*", "library/*"},
         {"stage*/apps/*", "graders/stage*"},
         {"stage*/?(my-)tests/*", "template/*"},
         {"bench/*"},

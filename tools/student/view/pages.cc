@@ -3,20 +3,14 @@
 #include <fmt/format.h>
 
 #include <fstream>
-#include <string_view>
 
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/process/subprocess.h"
 #include "tools/student/view/drawings.h"
+#include "viewer/recording.h"
 
 namespace octet::lab {
-namespace {
-
-/// Identifies generated pages, which write_page() is allowed to overwrite.
-constexpr std::string_view first_line = "<!doctype html><!-- Octet space-time view -->";
-
-}  // namespace
 
 std::string viewer_page(const Project& project, const std::string& recording,
                         const std::filesystem::path& lesson) {
@@ -27,14 +21,14 @@ std::string viewer_page(const Project& project, const std::string& recording,
       capture({"env", "LC_ALL=C", "bash", project.root() / "viewer/assemble", lesson});
   if (page.status != 0) throw Failure(last_line(page.output));
 
-  return fmt::format("{}\n{}<script>\n{}</script>\n", first_line, page.output, recording);
+  return view::page_of(page.output, recording);
 }
 
 std::string page_of_picture(const std::string& picture) {
   return fmt::format(
       "{}\n<html lang='en'><meta charset='utf-8'><title>Octet</title>\n"
       "<style>svg {{ display: block; margin: auto; max-width: 100%; height: auto }}</style>\n{}",
-      first_line, picture);
+      view::page_marker, picture);
 }
 
 void check_drawable(const trace::Trace& trace) {
@@ -51,11 +45,11 @@ void check_drawable(const trace::Trace& trace) {
 }
 
 void write_page(const std::filesystem::path& file, const std::string& page) {
-  std::string beginning(first_line.size(), '\0');
+  std::string beginning(view::page_marker.size(), '\0');
   if (std::filesystem::is_regular_file(file)) {
     std::ifstream(file, std::ios::binary).read(beginning.data(), std::ssize(beginning));
   }
-  if (std::filesystem::exists(file) && beginning != first_line) {
+  if (std::filesystem::exists(file) && beginning != view::page_marker) {
     throw Failure(file.string() +
                   " exists and is not a trace viewer page; choose another file with --out");
   }

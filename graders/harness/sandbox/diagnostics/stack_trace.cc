@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 
+#include "graders/harness/sandbox/locations.h"
 #include "graders/harness/text.h"
 #include "runtime/crash/symbolizer.h"
 
@@ -35,16 +36,25 @@ bool is_hidden_function(std::string_view function) {
   return is_of_standard_library(function);
 }
 
+/// Precompiled code has this stand-in for the tree in its debug information (cmake/precompiled).
+constexpr const char* any_tree = "/proc/self/cwd";
+
+std::optional<std::string> path_in_tree(std::string_view absolute) {
+  const std::string path = std::filesystem::path(absolute).lexically_normal().string();
+  for (const std::string root : {source_folder, any_tree}) {
+    if (path.starts_with(root + "/")) return path.substr(root.size() + 1);
+  }
+  return std::nullopt;
+}
+
 /// Makes a frame relative to the tree, or returns nullopt to hide it.
 std::optional<StackFrame> shown_frame(const Symbolizer::Frame& frame) {
-  constexpr std::string_view root = OCTET_SOURCE_DIR "/";
-  const std::string path = std::filesystem::path(frame.path).lexically_normal().string();
-  if (!path.starts_with(root) || is_hidden_function(frame.function)) return std::nullopt;
+  const std::optional<std::string> file = path_in_tree(frame.path);
+  if (!file || is_hidden_function(frame.function)) return std::nullopt;
 
-  const std::string file = path.substr(root.size());
-  const auto contains_file = [&](std::string_view source) { return file.starts_with(source); };
+  const auto contains_file = [&](std::string_view source) { return file->starts_with(source); };
   if (std::ranges::any_of(hidden_sources, contains_file)) return std::nullopt;
-  return StackFrame{.function = std::string(frame.function), .file = file, .line = frame.line};
+  return StackFrame{.function = std::string(frame.function), .file = *file, .line = frame.line};
 }
 
 /// Since a worker's binary is untrusted, addr2line has to run in the same jail.

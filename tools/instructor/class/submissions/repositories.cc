@@ -46,7 +46,7 @@ std::vector<std::string> run_git(const lab::Command& arguments) {
 std::vector<std::string> irrelevant_folders(const lab::StageFolder& stage) {
   std::vector<std::string> patterns = {fmt::format("**/stage[!{}]-*", stage.number)};
   for (const char* given :
-       {"bench", "checker", "cmake", "docs", "graders", "runtime", "tools", "viewer"})
+       {"bench", "checker", "cmake", "docs", "graders", "library", "runtime", "tools", "viewer"})
     patterns.emplace_back(given);
   for (const char* given : {"api", "apps", "lessons", "my-tests", "reference"})
     patterns.push_back(stage.folder.filename() / given);

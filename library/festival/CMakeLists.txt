@@ -1,0 +1,10 @@
+cmake_minimum_required(VERSION 4.4)
+project(festival LANGUAGES CXX)
+find_package(Octet REQUIRED)
+
+add_executable(office main.cc office.cc)
+target_link_libraries(office PRIVATE Octet::tcp)
+add_executable(office_test office_test.cc office.cc)
+target_link_libraries(office_test PRIVATE Octet::testing)
+enable_testing()
+add_test(NAME office COMMAND office_test)
