@@ -1,7 +1,7 @@
-# Image with all of the service's programs, used by compose.yaml and kubernetes/.
+# Image with the service's programs and their libraries, but none of your files. compose.yaml and kubernetes/ use it.
 ARG SERVICE=starter
 
-FROM debian:12 AS starter
+FROM debian:12 AS build
 # The same layers as in tools/docker/Dockerfile, so a machine stores them once.
 COPY tools/packages/build.txt /packages/
 RUN apt-get update \
@@ -18,20 +18,12 @@ RUN apt-get update \
 WORKDIR /octet
 COPY . .
 ARG SERVICE
-RUN cmake --preset dev \
- && cmake --build build/dev --parallel "$(tools/build-jobs)" --target octet_certificates \
-    "demo_8_service_$SERVICE" "demo_1_kv_server_$SERVICE" "demo_4_kv_node_$SERVICE" "demo_4_kv_gateway_$SERVICE" \
- && cp "build/dev/stage8-capstone/demo_8_service_$SERVICE" /usr/local/bin/octet_service \
- && cp "build/dev/stage1-sockets/demo_1_kv_server_$SERVICE" /usr/local/bin/kv_server \
- && cp "build/dev/stage4-raft/demo_4_kv_node_$SERVICE" /usr/local/bin/kv_node \
- && cp "build/dev/stage4-raft/demo_4_kv_gateway_$SERVICE" /usr/local/bin/kv_gateway \
- && cp build/dev/runtime/tls/octet_certificates /usr/local/bin/ \
- && for piece in collector membership books audience; do \
-      cmake --build build/dev --parallel "$(tools/build-jobs)" --target "piece_${piece}_$SERVICE" \
-      && cp "build/dev/stage8-capstone/piece_${piece}_$SERVICE" "/usr/local/bin/octet_$piece" \
-      || echo "the image has no octet_$piece, so the service will run without it"; \
-    done \
- && rm -r build
+RUN cmake --preset dev && stage8-capstone/apps/service/deploy/collect-programs "$SERVICE" /collected
+
+FROM debian:12-slim AS starter
+COPY --from=build /collected /usr/local
+RUN ldconfig && install -d -o 65532 -g 65532 /data /certificates
+USER 65532:65532
 
 # With our solutions, the dashboard has to say that no stage is the student's.
 FROM starter AS reference

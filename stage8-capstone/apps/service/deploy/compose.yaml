@@ -8,10 +8,10 @@ x-server: &server
   image: octet-service
   init: true
   depends_on: {certificates: {condition: service_completed_successfully}}
-  entrypoint: octet_service start --data /data --certificates /certificates
+  entrypoint: with-caches octet_service start --data /data --certificates /certificates
   volumes: [*certificates]
   environment:
-    OCTET_SECRET: "${OCTET_SECRET:?set it to a long random text}"
+    OCTET_SECRET: &secret "${OCTET_SECRET:-}"
     OCTET_DASHBOARD: dashboard:8081
     OCTET_DASHBOARD_URL: http://127.0.0.1:8081
     OCTET_COLLECTOR: octet_collector
@@ -20,22 +20,42 @@ x-server: &server
     OCTET_MEMBERSHIP: octet_membership
     OCTET_BOOKS: octet_books
     OCTET_AUDIENCE: octet_audience
-    OCTET_KV_SERVER: "${COMPOSE_PROFILES:+kv_server}"
+    COMPOSE_PROFILES: "${COMPOSE_PROFILES:-}"
 
 services:
-  # Runs to completion first, generating the certificates that nodes require from their peers.
-  certificates:
+  # Runs to completion first. It checks that OCTET_SECRET is set, and gives the volumes to the image's ordinary user.
+  needs-octet-secret:
     build:
       context: ../../../..
       dockerfile: stage8-capstone/apps/service/deploy/Dockerfile
       args: {SERVICE: "${SERVICE:-starter}"}
     image: octet-service
+    user: "0:0"
+    network_mode: none
+    entrypoint: prepare-volumes /volumes
+    environment: {OCTET_SECRET: *secret}
+    volumes:
+      - certificates:/volumes/certificates
+      - provider-1:/volumes/provider-1
+      - collector-1:/volumes/collector-1
+      - collector-2:/volumes/collector-2
+      - store-client-1:/volumes/store-client-1
+      - store-client-2:/volumes/store-client-2
+      - store-client-3:/volumes/store-client-3
+      - database-1:/volumes/database-1
+      - database-2:/volumes/database-2
+      - database-3:/volumes/database-3
+
+  # Runs to completion next, generating the certificates that nodes require from their peers.
+  certificates:
+    image: octet-service
+    depends_on: {needs-octet-secret: {condition: service_completed_successfully}}
     entrypoint: octet_certificates /certificates 1 2 3 101 102 103 201 202 211 212 213 214
     volumes: ["certificates:/certificates"]
 
   dashboard:
     <<: *server
-    entrypoint: octet_service dashboard --open --listen '*:8081'
+    entrypoint: with-caches octet_service dashboard --open --listen '*:8081'
     ports: ["127.0.0.1:8081:8081"]
 
   # These are in the order in which a purchase passes them.
@@ -65,9 +85,9 @@ services:
   collector-1: {<<: *server, command: collector-1, volumes: ["collector-1:/data", *certificates]}
   collector-2: {<<: *server, command: collector-2, volumes: ["collector-2:/data", *certificates]}
 
-  # The shared caches run the elective 1b, so they start only with COMPOSE_PROFILES=caches.
-  cache-1: {<<: *server, command: cache-1, profiles: [caches]}
-  cache-2: {<<: *server, command: cache-2, profiles: [caches]}
+  # The shared caches run the elective 1b, so they exit at once unless COMPOSE_PROFILES=caches.
+  cache-1: {<<: *server, command: cache-1}
+  cache-2: {<<: *server, command: cache-2}
 
 volumes:
   certificates: {}

@@ -56,6 +56,7 @@ if(YAML_CPP_LIBRARY AND CURL_PROGRAM)
     LABELS reference)
   target_compile_definitions(service_hosts_test PRIVATE
     OCTET_COMPOSE_FILE="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/compose.yaml"
+    OCTET_WITH_CACHES="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/with-caches"
     OCTET_MANIFESTS="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/kubernetes")
 else()
   missing_packages(reason ${CMAKE_CURRENT_SOURCE_DIR}/../packages-test.txt)

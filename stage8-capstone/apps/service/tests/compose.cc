@@ -1,5 +1,7 @@
 #include "stage8-capstone/apps/service/tests/compose.h"
 
+#include <algorithm>
+#include <ranges>
 #include <stdexcept>
 
 #include "runtime/resp/words.h"
@@ -19,10 +21,10 @@ Compose::Compose(hosts::Network& network, const std::filesystem::path& file, Ima
     : network_(network), services_(YAML::LoadFile(file)["services"]), image_(std::move(image)) {
   for (const auto& service : services_) {
     const std::string name = service.first.Scalar();
-    if (field(service.second, "profiles").IsSequence()) continue;
+    if (field(service.second, "user").IsScalar() || name.starts_with("cache-")) continue;
 
     containers_.place(name, network_.add(name));
-    if (field(service.second, "depends_on").IsMap()) {
+    if (field(service.second, "init").IsScalar()) {
       start(name);
     } else if (!succeeds(name, command_of(name))) {
       throw std::runtime_error(name + " has failed");
@@ -37,6 +39,7 @@ Fleet::Command Compose::command_of(const std::string& service) const {
       resp::parse_inline_command(get("entrypoint").Scalar() + " " + get("command").Scalar())
           .value();
   words.front() = image_.at(words.front());
+  if (image_.contains(words.at(1))) words[1] = image_.at(words[1]);  // follows a wrapper
 
   std::map<std::string, std::string> folders;  // by their paths in the container
   for (const auto& volume : get("volumes")) {  // NAME:PATH[:ro]
@@ -46,8 +49,9 @@ Fleet::Command Compose::command_of(const std::string& service) const {
     create_directories(folder);
     folders[text.substr(path, text.find(':', path) - path)] = folder;
   }
-  for (auto word = words.begin() + 1; word != words.end(); ++word) {
-    if (!word->starts_with('/')) continue;
+  const auto programs = image_ | std::views::values;
+  for (auto word = words.begin(); word != words.end(); ++word) {
+    if (!word->starts_with('/') || std::ranges::contains(programs, *word)) continue;
 
     // A server that writes to a folder without a volume would lose its data, so we make that fail.
     *word = folders.contains(*word) ? folders.at(*word) : "/dev/null/no-volume";
@@ -56,8 +60,8 @@ Fleet::Command Compose::command_of(const std::string& service) const {
   Fleet::Command command = {"env"};
   for (const auto& variable : get("environment")) {
     std::string value = variable.second.Scalar();
-    const bool is_required = value.find(":?") != std::string::npos;
-    if (value.starts_with("${")) value = is_required ? "a-value-that-the-user-has-chosen" : "";
+    const bool is_secret = value.starts_with("${OCTET_SECRET");
+    if (value.starts_with("${")) value = is_secret ? "a-value-that-the-user-has-chosen" : "";
     if (image_.contains(value)) value = image_.at(value);
     command.push_back(variable.first.Scalar() + "=" + value);
   }

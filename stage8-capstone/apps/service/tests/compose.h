@@ -19,8 +19,8 @@ class Compose {
   /// The path of each program in the image, by its name.
   using Image = std::map<std::string, std::string>;
 
-  /// Starts the services in file order, running any service that depends on no other to completion.
-  /// Services with a profile stay off.
+  /// Starts the services in file order, running those without an init process to completion. We
+  /// skip the caches, and the service that needs root to change the volumes' owner.
   Compose(hosts::Network& network, const std::filesystem::path& file, Image image);
 
   /// Throws if a service has exited unexpectedly.

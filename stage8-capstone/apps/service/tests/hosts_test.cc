@@ -70,7 +70,8 @@ TEST(ServiceOnHosts, TheComposeFileLosesHostsAndNoPurchase) {
   if (!network) return;
   setenv("no_proxy", "*", 1);
   Compose compose(*network, OCTET_COMPOSE_FILE,
-                  {{"octet_service", OCTET_SERVICE},
+                  {{"with-caches", OCTET_WITH_CACHES},
+                   {"octet_service", OCTET_SERVICE},
                    {"octet_certificates", OCTET_CERTIFICATES},
                    {"kv_node", OCTET_KV_NODE},
                    {"kv_gateway", OCTET_KV_GATEWAY},

@@ -12,6 +12,7 @@ spec:
   template:
     metadata: {labels: {app: store}}
     spec:
+      securityContext: {fsGroup: 65532}  # lets the image's user write to the volume, even to files that root has created
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: store}}}
       containers:

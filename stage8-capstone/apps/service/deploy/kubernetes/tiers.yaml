@@ -86,6 +86,7 @@ spec:
   template:
     metadata: {labels: {app: provider}}
     spec:
+      securityContext: {fsGroup: 65532}  # see store.yaml
       containers:
         - name: provider
           image: octet-service
