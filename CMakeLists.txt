@@ -29,6 +29,7 @@ if(EMSCRIPTEN)  # the preset `browser` builds nothing but the book's sandboxes
   return()
 endif()
 
+include(precompiled)
 include(packages)
 include(page)
 include(app)

@@ -11,6 +11,7 @@ x-host: &host
   build:
     context: .
     dockerfile: tools/docker/Dockerfile
+    target: tools
   image: octet-host
   command: sleep infinity
   init: true

@@ -14,6 +14,11 @@ endfunction()
 add_folders(shared student instructor/class instructor/exam instructor/release maintainer/variants maintainer/puzzles
             maintainer/selftest maintainer/diagrams tests)
 
+option(OCTET_PACKAGE "Declare the Debian package, for tools/package/build" OFF)
+if(OCTET_PACKAGE)
+  add_subdirectory(package)
+endif()
+
 # Besides the program of each subcommand (student/subcommands/), there are two that combine them. Our tests use `lab`,
 # which has all of the students' subcommands, and lab_staff adds those of the staff.
 link_program(lab lab_subcommands)

@@ -68,12 +68,18 @@ logged() {
 
 # log_lines WHAT: the reading half of logged().
 log_lines() {
-  local what=$1 is_announced=false line
+  local what=$1 is_announced=false has_given_reason=false line
   while IFS= read -r line; do
     printf '%s\n' "$line" 2>/dev/null >>"$log" || true # failed() reports a full disk
 
     case $line in
       'ninja: Entering'* | 'ninja: no work'* | *'Re-checking globbed'*) continue ;;
+      *'compiling our code, because '*)
+        if ! $has_given_reason; then
+          complain "${line#-- }"
+        fi
+        has_given_reason=true
+        ;;
       *'unchecked iterators: '*) complain "warning:${line#*iterators:} (.lab/build.log)" ;;
     esac
 

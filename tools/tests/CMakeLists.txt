@@ -16,3 +16,12 @@ foreach(cases Mistakes Commands Python Etcd)
                READS whole-lab */program_test.py stage4-*.py stage4-*.go stage4-raft/lessons/[a-z]*.md PROPERTIES COST 300
                COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${CMAKE_BINARY_DIR} ${cases})
 endforeach()
+
+# The package and the containers. .github/workflows/package.yml tries a real package.
+set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
+register_test(package.import COMMAND ${scripts}/import-precompiled LABELS package tools PROPERTIES COST 10
+              READS cmake/* CMakePresets.json tools/tests/scripts/*)
+register_test(package.command COMMAND ${scripts}/octet-command LABELS package tools
+              READS tools/package/* tools/help/* tools/tests/scripts/*)
+register_test(package.containers COMMAND ${scripts}/container-scripts LABELS package tools
+              READS tools/docker/* */service/deploy/* tools/tests/scripts/*)

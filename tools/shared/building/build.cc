@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "runtime/read_file.h"
@@ -71,6 +72,7 @@ FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
   FailedStep ninja(project.root(), folder);
   FailedStep* current = nullptr;
   Progress progress("building " + title_of(request));
+  bool has_given_reason = false;
 
   const int status = run_logged(project, command, [&](std::string_view line) {
     int done = 0;
@@ -84,6 +86,9 @@ FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
       const std::string last_file = files.substr(files.rfind(' ') + 1);
       const std::filesystem::path output = folder / last_file;
       current = &steps.try_emplace(last_file, project.root(), output.parent_path()).first->second;
+    } else if (text.starts_with("compiling our code, because ")) {  // from cmake/precompiled
+      progress.clear();
+      if (!std::exchange(has_given_reason, true)) fmt::print(stderr, "lab: {}\n", text);
     } else if (current != nullptr) {
       current->read(line);
     } else if (text.starts_with("ninja: ") && !text.starts_with("ninja: Entering")) {

@@ -48,7 +48,7 @@ std::vector<std::string> given_files(const Project& project, const StageFolder& 
   // convention of keeping a target's intermediate files in CMakeFiles/TARGET.dir.
   const fs::path precompiled_header = build / "CMakeFiles" / (header_target(stage) + ".dir");
   std::vector<std::string> paths = {project.root() / "cmake/headers", build / "checked",
-                                    precompiled_header};
+                                    build / "overlays", precompiled_header};
 
   const ReleaseList list(project);
   const auto is_released = [&](const fs::path& path) {
