@@ -3,6 +3,8 @@
 set -e
 cd /autograder/source/octet
 tools/install-toolchain
+mkdir -p .lab
+tools/install tools/packages/build.txt
 
 # Submissions are compiled and run as other users, who need to traverse these folders but must not read the tests.
 hide() {
@@ -10,9 +12,17 @@ hide() {
   find /autograder/source -type d -exec chmod go+x {} +
 }
 
+build_grader() {
+  if ! ./lab grade STAGE --submission stageSTAGE-*/starter --list; then
+    echo "If the jail is incomplete here, and you accept that, add --weak-jail to ./lab release --gradescope." >&2
+    exit 1
+  fi
+}
+
+# We save what we compile, as our Debian package does. If an image's timestamps mislead Ninja, it then only copies files.
 hide
-if ! ./lab grade STAGE --submission stageSTAGE-*/starter --list; then
-  echo "If the jail is incomplete here, and you accept that, add --weak-jail to ./lab release --gradescope." >&2
-  exit 1
-fi
+cmake --preset dev -DOCTET_PRECOMPILED=/autograder/source/precompiled -DOCTET_RECORD=ON
+build_grader
+cmake --preset dev -DOCTET_RECORD=OFF
+build_grader
 hide # also covers the new build output
