@@ -1,6 +1,7 @@
 add_library(octet_grading STATIC
   coverage.cc
   expectation.cc
+  further_seeds.cc
   graded_test.cc
   registry.cc
   shared_folder.cc
@@ -20,12 +21,14 @@ add_library(octet_grading STATIC
   results/short_report.cc
   runner/command_line.cc
   runner/explanation.cc
+  runner/further_runs.cc
   runner/googletest.cc
   runner/grade.cc
   runner/progress.cc
   runner/runner.cc
   runner/shown_failure.cc
   runner/supervisor.cc
+  runner/supervisor_pool.cc
   sandbox/blocked_watch.cc
   sandbox/diagnostics/last_throw.cc
   sandbox/diagnostics/prints.cc

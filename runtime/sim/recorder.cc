@@ -65,6 +65,8 @@ void Recorder::result(trace::ClientId client, std::uint64_t operation, trace::Ou
 
 std::uint64_t Recorder::handler(const Host& host, const NodeEvent& event) {
   if (!is_on_) return 0;
+  content_limit_.apply(events_);  // the previous handler's events are complete by now
+
   Shown what = shown(*host.node, event);
   const bool is_new_twin = event.kind == Kind::start && host.id() != host.address();
   return add({.kind = event.kind,

@@ -6,6 +6,7 @@
 
 #include "runtime/sim/host.h"
 #include "runtime/sim/network.h"
+#include "runtime/trace/content_limit.h"
 #include "runtime/trace/event.h"
 #include "runtime/trace/member_recorder.h"
 #include "runtime/type_erasure/any_node.h"
@@ -73,6 +74,7 @@ class Recorder {
   const Duration& now_;
   trace::Events events_;
   trace::MemberRecorder members_;
+  trace::ContentLimit content_limit_;
 };
 
 }  // namespace octet::sim

@@ -30,12 +30,16 @@ std::size_t end_of_row(std::string_view line, std::size_t columns) {
 
 }  // namespace
 
-std::optional<Screen> stdout_screen() {
-  Screen screen{number_in_variable("COLUMNS"), number_in_variable("LINES")};
-  if (screen.columns > 0 && screen.rows > 0) return screen;
+std::optional<Screen> screen_of(int descriptor) {
   winsize size{};
-  if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) return std::nullopt;
+  if (ioctl(descriptor, TIOCGWINSZ, &size) != 0) return std::nullopt;
   return size.ws_col > 0 && size.ws_row > 0 ? Screen{size.ws_col, size.ws_row} : Screen();
+}
+
+std::optional<Screen> stdout_screen() {
+  const Screen screen{number_in_variable("COLUMNS"), number_in_variable("LINES")};
+  if (screen.columns > 0 && screen.rows > 0) return screen;
+  return screen_of(STDOUT_FILENO);
 }
 
 std::vector<std::string> wrap_line(std::string line, std::size_t columns, std::size_t indent) {
@@ -68,6 +72,16 @@ std::string wrap_text(std::string_view text, std::size_t columns) {
     }
   }
   return wrapped;
+}
+
+std::size_t count_rows(std::string_view text, std::size_t columns) {
+  std::size_t rows = 0;
+  for (; !text.empty(); ++rows) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    const std::size_t end = end_of_row(line, columns);
+    text.remove_prefix(std::min(end == line.size() ? end + 1 : end, text.size()));
+  }
+  return rows;
 }
 
 void print_wrapped(std::string_view text) {

@@ -14,6 +14,9 @@ struct Screen {
   std::size_t rows = 24;
 };
 
+/// Returns the size of the terminal behind a descriptor, or nullopt for a file or pipe.
+std::optional<Screen> screen_of(int descriptor);
+
 /// Returns the size given by COLUMNS and LINES if both are set, and otherwise the size of the
 /// terminal on stdout, or nullopt for a file or pipe.
 std::optional<Screen> stdout_screen();
@@ -25,6 +28,9 @@ std::vector<std::string> wrap_line(std::string line, std::size_t columns, std::s
 /// Wraps each line, keeping its indentation. Commands and links stay whole so that they can be
 /// copied.
 std::string wrap_text(std::string_view text, std::size_t columns);
+
+/// Counts the rows that a terminal needs for the text, where it cuts long lines at the last column.
+std::size_t count_rows(std::string_view text, std::size_t columns);
 
 /// Prints to stdout, wrapping at the terminal's width or else at 80 columns.
 void print_wrapped(std::string_view text);

@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "runtime/terminal/capabilities.h"
+#include "runtime/terminal/screen.h"
 
 namespace octet {
 namespace {
@@ -25,6 +26,13 @@ enum class Abilities { none, redrawing, colors };
 
 testing::ExitedWithCode has(Abilities abilities) {
   return testing::ExitedWithCode(static_cast<int>(abilities));
+}
+
+TEST(Terminal, CountsTheRowsOfLongLinesButNotTheirColors) {
+  EXPECT_EQ(count_rows("", /*columns=*/4), 0U);
+  EXPECT_EQ(count_rows("four\n\n", /*columns=*/4), 2U);
+  EXPECT_EQ(count_rows("a b c\n", /*columns=*/4), 2U);
+  EXPECT_EQ(count_rows("\x1b[1mfour\x1b[0m\n", /*columns=*/4), 1U);
 }
 
 TEST(TerminalDeathTest, HonorsTermAndNoColor) {

@@ -278,6 +278,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   outcome.seconds = result.wall_seconds;
   outcome.cpu_seconds = result.cpu_seconds;
   outcome.work = report.work;
+  outcome.further_seeds = report.further_seeds;
 
   if (!outcome.passed) look_for_memory_errors(report, outcome);
   lead_with_sanitizer(result, outcome);
@@ -306,7 +307,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, step
                                    hung_function, seconds, cpu_seconds, work, violation, exhausted,
                                    audit, no_result, suspects_memory, can_be_played, story,
                                    can_shrink, later_violations, missing_code, setup,
-                                   may_be_disturbed)
+                                   may_be_disturbed, further_seeds)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

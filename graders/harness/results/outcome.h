@@ -38,9 +38,10 @@ struct Outcome {
   bool suspects_memory = false;               // the address sanitizer may explain the failure
   Violation violation = {};                   // the first failure, whose kind is known
   std::vector<Violation> later_violations = {};  // a test runs on after a failed expectation
-  std::string missing_code = {};  // location of the YOUR_CODE_HERE that ended the test, if any
-  std::string exhausted = {};     // error message if the memory or output limit was hit
-  std::string audit = {};         // audit finding, if any
+  std::string missing_code = {};    // location of the YOUR_CODE_HERE that ended the test, if any
+  std::string exhausted = {};       // error message if the memory or output limit was hit
+  std::string audit = {};           // audit finding, if any
+  std::uint32_t further_seeds = 0;  // how many more the test asks for (further_seeds.h)
   double seconds = 0;
   double cpu_seconds = 0;             // CPU time of the solution and of the test itself
   sim::Work work = {};                // totals over the simulated runs

@@ -278,7 +278,7 @@ std::string more_seeds(const Results& results) {
   const bool is_of_student = results.solution.kind == GradedCode::Kind::starter ||
                              results.solution.kind == GradedCode::Kind::program;
   if (!is_of_student || !results.has_full_marks() || !had_one_seed) return {};
-  return "\nEach test had one seed. Others may still find mistakes: add --seeds 20\n";
+  return "\nOther seeds may still find mistakes: add --seeds 20\n";
 }
 
 std::string hidden_points(const Stage& stage, const Palette& palette) {

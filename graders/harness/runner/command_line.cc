@@ -97,10 +97,12 @@ void add_hidden_options(CLI::App& app, GradeOptions& options) {
   app.add_option("--traces", options.traces)->group(hidden);
   app.add_flag("--keep-passing", options.keep_passing)->group(hidden);
   app.add_flag("--keep-schedule", options.keeps_schedule)->group(hidden);
+  app.add_flag("!--explain-first-step", options.explains_later_steps)->group(hidden);
   app.add_flag("--shrink-schedule", options.run_one.shrinks_schedule)->group(hidden);
   app.add_option("--schedule", options.run_one.schedule)->group(hidden);
   app.add_flag("--verdict-only", options.run_one.verdict_only)->group(hidden);
   app.add_flag("--coverage", options.run_one.checks_coverage)->group(hidden);
+  app.add_flag("!--no-further-seeds", options.has_further_seeds)->group(hidden);
   app.add_flag("--together", options.seeds_in_one_process)->group(hidden);
   app.add_option("--worker", options.run_one.worker)->group(hidden)->allow_extra_args(false);
 
@@ -221,7 +223,13 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
     scale_for_sealing(options.limits);
     options.solution.is_sealed = true;
   }
-  if (options.solution.kind == GradedCode::Kind::program) lift_for_program(options.limits);
+
+  const bool is_program = options.solution.kind == GradedCode::Kind::program;
+  if (is_program) lift_for_program(options.limits);
+
+  // External programs are too slow for further seeds, and the other two options name a single run.
+  if (is_program || options.keep_passing || !options.run_one.schedule.empty())
+    options.has_further_seeds = false;
   if (options.seeds_in_one_process) scale_for_seeds(options.limits, options.seeds);
   return {std::move(options), 0};
 }

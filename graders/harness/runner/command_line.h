@@ -32,6 +32,7 @@ struct GradeOptions {
   std::uint64_t seed = 1;
   std::uint64_t seeds = 1;
   bool seeds_in_one_process = false;  // one process runs a test with all seeds
+  bool has_further_seeds = true;      // run those that tests ask for (further_seeds.h)
   double soak_minutes = 0;
   double time_limit = 0;  // for the whole run, in minutes; 0 selects the default
   std::size_t jobs = 1;
@@ -42,6 +43,8 @@ struct GradeOptions {
   std::string traces;  // where to write traces of failed simulations
   bool keep_passing = false;
   bool keeps_schedule = false;  // don't shrink the schedule of the failure that is shown
+  bool explains_later_steps =
+      true;  // even the failures that an earlier step hides on the scorecard
   Limits limits;
   TestInvocation run_one;  // set in a test process only
 

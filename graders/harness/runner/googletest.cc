@@ -34,7 +34,7 @@ void exclude_all_but(const std::vector<RegisteredTest>& tests) {
 /// Returns the failure report, or an empty string if the test passes.
 std::string run_supervised(const Stage& stage, const RegisteredTest& test,
                            const GradeOptions& options) {
-  const auto finished = run_tests({test}, options, [](const auto&) {});
+  const auto finished = run_tests({test}, options);
   if (!finished) std::exit(128 + SIGINT);
   const Results results{&stage, options.solution, *finished};
   if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));

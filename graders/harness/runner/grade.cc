@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <exception>
+#include <functional>
 #include <list>
 #include <optional>
 #include <stdexcept>
@@ -118,15 +119,16 @@ std::optional<std::vector<TestResult>> soak_tests(const std::vector<RegisteredTe
   const auto begin = SteadyClock::now();
   GradeOptions round = options;
   auto all = run_tests(tests, round, listener);
+  round.has_further_seeds = false;
 
   while (all && SteadyClock::now() < begin + Minutes(options.soak_minutes)) {
     const std::vector<RegisteredTest> open = passing(*all);
     if (open.empty()) break;
     round.seed += options.seeds;
-    auto results = run_tests(open, round, [](const auto&) {});
+    auto results = run_tests(open, round);
     if (!results) return std::nullopt;
     add(std::move(*results), *all);
-    listener(*all);
+    listener.on_progress(*all);
   }
 
   fmt::print(stderr, "soaked for {:.1f} minutes, with seeds {} to {}\n",
@@ -177,17 +179,24 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   };
 
   ResultsFiles files(options);
+  Listener listener{.on_progress = [&](const std::vector<TestResult>& so_far) {
+    files.write_partial(all_results(so_far));
+  }};
+
+  // Nobody is waiting for the report of a run that is recorded for a class or a lesson.
+  ShownFailure shown(stage, options);
+  const bool is_watched = !options.keeps_schedule && !options.run_one.verdict_only;
+  if (is_watched) listener.on_failing_step = std::bind_front(&ShownFailure::preview, &shown);
+
   const auto run_them = options.soak_minutes > 0 ? soak_tests : run_tests;
-  std::optional<std::vector<TestResult>> finished = run_them(
-      tests, options,
-      [&](const std::vector<TestResult>& so_far) { files.write_partial(all_results(so_far)); });
+  const std::optional<std::vector<TestResult>> finished = run_them(tests, options, listener);
   if (!finished) {
     fmt::print(stderr, "interrupted; results files have the tests that had finished\n");
     return exit_status::interrupted;
   }
 
   Results results = all_results(*finished);
-  if (!options.keeps_schedule) shrink_shown_failure(results, options);
+  if (is_watched && results.unfinished() == 0) shown.shrink(results);
 
   const bool color = stdout_has_colors();
   if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));

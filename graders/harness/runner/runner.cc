@@ -1,72 +1,18 @@
 #include "graders/harness/runner/runner.h"
 
-#include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
-#include <sys/prctl.h>
-#include <sys/signalfd.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <array>
-#include <cerrno>
 #include <chrono>
 #include <filesystem>
-#include <list>
-#include <system_error>
 #include <utility>
 
+#include "graders/harness/runner/further_runs.h"
 #include "graders/harness/runner/progress.h"
-#include "graders/harness/runner/supervisor.h"
-#include "runtime/descriptor.h"
+#include "graders/harness/runner/supervisor_pool.h"
 
 namespace octet::grading {
 namespace {
 
-/// A supervisor process that is running one test, with either a single seed or all of them.
-struct Job {
-  pid_t supervisor = -1;
-  Descriptor outcome;
-  std::string received;
-  std::size_t test = 0;
-  std::uint64_t seed = 0;
-};
-
-/// Blocks termination signals so that the main loop can poll for them through a signalfd.
-class StopSignals {
- public:
-  StopSignals() {
-    sigset_t signals;
-    sigemptyset(&signals);
-    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&signals, signal);
-    sigprocmask(SIG_BLOCK, &signals, &before_);
-    descriptor_ = Descriptor(signalfd(-1, &signals, SFD_CLOEXEC));
-  }
-  ~StopSignals() { sigprocmask(SIG_SETMASK, &before_, nullptr); }
-  int descriptor() const { return descriptor_.number(); }
-  /// Consumes the signal, so that it is not delivered when signals are unblocked.
-  void take() const {
-    signalfd_siginfo signal{};
-    if (read(descriptor(), &signal, sizeof signal) < 0) return;
-  }
-
- private:
-  sigset_t before_{};
-  Descriptor descriptor_;
-};
-
-[[noreturn]] void supervise(const Descriptor& outcome, pid_t runner,
-                            const TestInvocation& invocation, const Limits& limits) noexcept {
-  setpgid(0, 0);  // only the runner gets the terminal's signals
-  prctl(PR_SET_PDEATHSIG, SIGTERM);
-  if (getppid() != runner) _exit(1);
-  _exit(outcome.write_all(encode(run_test(invocation, limits))) ? 0 : 1);
-}
-
 using SteadyClock = std::chrono::steady_clock;
-
-constexpr std::chrono::duration<int, std::milli> poll_interval{100};
 
 // We throttle the listener because serializing the results takes longer than most tests.
 constexpr std::chrono::seconds listener_interval{2};
@@ -90,18 +36,26 @@ void remove_traces(const std::string& folder, const std::vector<RegisteredTest>&
   }
 }
 
+/// Stands in for an outcome that isn't known yet, and earns no points.
+Outcome unfinished_outcome() {
+  return {.messages = {"the grader was stopped before this test had finished"}};
+}
+
+bool is_known_to_fail(const TestResult& result) {
+  return result.seeds_run > 0 && !result.passed();
+}
+
 class Runner {
  public:
   Runner(const std::vector<RegisteredTest>& tests, const GradeOptions& options,
          const Listener& listener)
-      : options_(options), listener_(listener) {
+      : options_(options), listener_(listener), further_(tests.size()) {
     if (options.shows_progress) progress_.emplace(tests);
     for (const RegisteredTest& registered : tests) {
-      TestResult& result = results_.emplace_back();
-      result.registered = registered;
-      result.seed = options.seed;
-      result.seeds_left = options.seeds;
-      result.outcome.messages = {"the grader was stopped before this test had finished"};
+      results_.push_back({.registered = registered,
+                          .seed = options.seed,
+                          .seeds_left = options.seeds,
+                          .outcome = unfinished_outcome()});
     }
 
     remove_traces(options.traces, tests);
@@ -109,75 +63,90 @@ class Runner {
   }
 
   std::optional<std::vector<TestResult>> run() {
-    while (start_more() || !running_.empty()) {
+    bool is_interrupted = false;
+    for (start_more(); !is_done() && !is_time_over(); start_more()) {
       if (SteadyClock::now() >= listener_due_) notify_listener();
-      if (!wait()) {
-        stop();
-        notify_listener();
-        return std::nullopt;
-      }
-      if (is_time_over()) {
-        stop();
-        break;
-      }
+      is_interrupted = !preview_failing_step() || !pool_.wait();
+      if (is_interrupted) break;
     }
+
     notify_listener();
+    if (is_interrupted) return std::nullopt;
+    if (progress_) progress_->erase_preview();
     return std::move(results_);
   }
 
  private:
-  bool has_failed(std::size_t test) const {
-    return results_[test].seeds_run > 0 && !results_[test].passed();
+  bool is_done() const { return std::ranges::none_of(results_, &TestResult::seeds_left); }
+
+  bool has_room() const { return pool_.running() < options_.jobs; }
+
+  /// Explaining a failure can cost more than finding it, and the scorecard shows only those of each
+  /// part's earliest failing step.
+  bool needs_explanation(const RegisteredTest& test) const {
+    if (options_.run_one.verdict_only) return false;
+
+    const auto hides_it = [&](const TestResult& other) {
+      return other.registered.part == test.part && other.registered.step < test.step &&
+             is_known_to_fail(other) && !other.outcome.no_result && !other.has_finding() &&
+             !other.is_withdrawn;
+    };
+    return options_.explains_later_steps || std::ranges::none_of(results_, hides_it);
   }
 
-  /// Fills the available job slots and returns true if more work is waiting. Because seeds are
-  /// started in increasing order, we always find the lowest failing seed regardless of timing.
-  bool start_more() {
-    while (running_.size() < options_.jobs && next_test_ < results_.size()) {
-      if (has_failed(next_test_)) {
-        end_seeds(results_[next_test_], options_.seeds - next_seed_);
-        next_seed_ = options_.seeds;
-      } else {
-        start(next_test_, options_.seed + next_seed_);
-        next_seed_ += seeds_per_process_;
-      }
-
-      if (next_seed_ < options_.seeds) continue;
-      next_seed_ = 0;
-      ++next_test_;
-    }
-    return next_test_ < results_.size();
+  void start_more() {
+    while (has_room() && next_test_ < results_.size()) start_requested_seed();
+    for (std::size_t test = 0; test < results_.size(); ++test) start_further_seeds(test);
   }
 
-  void start(std::size_t test, std::uint64_t seed) try {
-    std::array<int, 2> ends;
-    if (pipe2(ends.data(), O_CLOEXEC) != 0) {
-      throw std::system_error(errno, std::generic_category(), "pipe");
+  /// Because seeds are started in increasing order, we always find the lowest failing seed
+  /// regardless of timing.
+  void start_requested_seed() {
+    const std::size_t test = next_test_;
+    if (is_known_to_fail(results_[test])) {
+      end_seeds(test, options_.seeds - next_seed_);
+      next_seed_ = options_.seeds;
+    } else {
+      const std::uint64_t seed = options_.seed + next_seed_;
+      TestInvocation invocation = invocation_of(results_[test].registered, seed);
+      invocation.seeds = seeds_per_process_;
+      invocation.verdict_only = !needs_explanation(results_[test].registered);
+      start(test, invocation, std::bind_front(&Runner::record, this, test, seed));
+      next_seed_ += seeds_per_process_;
     }
-    Descriptor read(ends[0]);
-    const Descriptor write(ends[1]);
 
-    const pid_t runner = getpid();
-    const pid_t supervisor = fork();
-    if (supervisor < 0) throw std::system_error(errno, std::generic_category(), "fork");
-    if (supervisor == 0) {
-      supervise(write, runner, invocation_of(results_[test].registered, seed), options_.limits);
+    if (next_seed_ < options_.seeds) return;
+    next_seed_ = 0;
+    ++next_test_;
+  }
+
+  void start_further_seeds(std::size_t test) {
+    while (has_room() && further_[test]) {
+      const std::optional<FurtherRuns::Run> run = further_[test]->start_next();
+      if (!run) return;
+
+      TestInvocation invocation = invocation_of(results_[test].registered, run->seed);
+      invocation.verdict_only = run->verdict_only;
+      invocation.checks_coverage = false;
+      start(test, invocation, std::bind_front(&Runner::record_further, this, test, *run));
     }
+  }
 
-    if (progress_) progress_->show(results_[test].registered);
-    running_.push_back({supervisor, std::move(read), {}, test, seed});
-  } catch (const std::system_error& fault) {
-    record(results_[test], seed, no_result(fault.what()));
+  void start(std::size_t test, const TestInvocation& invocation,
+             const SupervisorPool::OnOutcome& on_outcome) {
+    if (progress_) progress_->show(results_[test].registered, invocation.seed);
+    pool_.start(invocation, options_.limits, [this, on_outcome](Outcome outcome) {
+      name_unlisted_member(options_.unlisted, outcome);
+      on_outcome(std::move(outcome));
+    });
   }
 
   TestInvocation invocation_of(const RegisteredTest& test, std::uint64_t seed) const {
     TestInvocation invocation{.test = test.name(),
                               .seed = seed,
-                              .seeds = seeds_per_process_,
                               .traces = options_.traces,
                               .keep_passing = options_.keep_passing,
                               .shows_prints = options_.run_one.shows_prints,
-                              .verdict_only = options_.run_one.verdict_only,
                               .checks_coverage = options_.run_one.checks_coverage,
                               .shrinks_schedule = options_.run_one.shrinks_schedule,
                               .schedule = options_.run_one.schedule,
@@ -198,73 +167,101 @@ class Runner {
   /// gap means that the process was suspended, for example by Ctrl-Z.
   bool is_time_over() {
     const auto before = std::exchange(last_look_, SteadyClock::now());
-    time_left_ -= std::min<SteadyClock::duration>(last_look_ - before, 10 * poll_interval);
+    time_left_ -=
+        std::min<SteadyClock::duration>(last_look_ - before, 10 * SupervisorPool::poll_interval);
     return time_left_ <= SteadyClock::duration::zero();
   }
 
-  /// Polls the supervisors for output. Returns false on a termination signal or a polling error.
-  bool wait() {
-    std::vector<pollfd> sources{{signals_.descriptor(), POLLIN, 0}};
-    for (const Job& each : running_) sources.push_back({each.outcome.number(), POLLIN, 0});
-    if (poll(sources.data(), sources.size(), poll_interval.count()) < 0) return errno == EINTR;
-
-    if (sources.front().revents != 0) {
-      signals_.take();
-      return false;
-    }
-
-    auto each = running_.begin();
-    for (std::size_t i = 1; i < sources.size(); ++i) {
-      const auto here = each++;
-      if (sources[i].revents != 0 && !receive(*here)) {
-        finish(*here);
-        running_.erase(here);
-      }
-    }
-    return true;
-  }
-
-  bool receive(Job& from) {
-    std::array<char, 64 << 10> buffer;
-    const ssize_t count = read(from.outcome.number(), buffer.data(), buffer.size());
-    if (count > 0) from.received.append(buffer.data(), static_cast<std::size_t>(count));
-    return count > 0;
-  }
-
-  void finish(const Job& ended) {
-    waitpid(ended.supervisor, nullptr, 0);
-    Outcome outcome = decode(ended.received);
-    name_unlisted_member(options_.unlisted, outcome);
-    record(results_[ended.test], ended.seed, std::move(outcome));
-  }
-
-  void record(TestResult& result, std::uint64_t seed, Outcome outcome) {
+  void record(std::size_t test, std::uint64_t seed, Outcome outcome) {
+    TestResult& result = results_[test];
     const bool first = result.seeds_run == 0;
     result.seeds_run += seeds_per_process_;
 
     const bool lower_failure = !outcome.passed && (first || result.passed() || seed < result.seed);
     if (lower_failure) result.seed = seed;
     if (first || lower_failure) result.outcome = std::move(outcome);
-    end_seeds(result, seeds_per_process_);
+    end_seeds(test, seeds_per_process_);
   }
 
-  void end_seeds(TestResult& result, std::uint64_t count) {
+  void end_seeds(std::size_t test, std::uint64_t count) {
+    TestResult& result = results_[test];
     result.seeds_left -= count;
     if (result.seeds_left > 0) return;
+
+    FurtherRuns further({.first_seed = options_.seed,
+                         .looks_for_harm = !result.registered.part->safety.empty(),
+                         .explains = needs_explanation(result.registered)},
+                        result.seed, result.outcome);
+    if (!options_.has_further_seeds || further.is_done()) {
+      finish(result);
+      return;
+    }
+
+    // A failure is already certain, whereas a pass isn't.
+    further_[test] = std::move(further);
+    result.seeds_left = 1;
+    if (!result.passed()) return;
+    result.outcome = unfinished_outcome();
+    result.seeds_run = 0;
+  }
+
+  void record_further(std::size_t test, const FurtherRuns::Run& run, Outcome outcome) {
+    std::optional<FurtherRuns>& further = further_[test];
+    if (!further) return;  // an earlier seed has decided
+    further->record(run, std::move(outcome));
+    if (!further->is_done()) return;
+
+    // If the same failure stands, we keep the explanation that the preview may have improved.
+    TestResult& result = results_[test];
+    if (!is_known_to_fail(result) || result.seed != further->seed())
+      result.outcome = further->outcome();
+    result.seed = further->seed();
+    if (result.seeds_run == 0) result.seeds_run = options_.seeds;
+    result.seeds_left = 0;
+
+    further.reset();
+    finish(result);
+  }
+
+  void finish(const TestResult& result) {
     if (progress_) progress_->finish(result);
     withdraw_points_after_audits(results_);
     listener_due_ = std::min(listener_due_, SteadyClock::now() + listener_interval);
   }
 
-  void notify_listener() {
-    listener_(results_);
-    listener_due_ = SteadyClock::time_point::max();
+  /// Returns the tests up to the end of the earliest failing step, or none while any of them is
+  /// still running its requested seeds.
+  std::span<TestResult> through_failing_step() {
+    const auto failed = std::ranges::find_if(results_, is_known_to_fail);
+    if (failed == results_.end()) return {};
+
+    const auto end = std::find_if(failed, results_.end(), [&](const TestResult& result) {
+      return result.registered.part != failed->registered.part ||
+             result.registered.step != failed->registered.step;
+    });
+    const std::span<TestResult> tests(results_.begin(), end);
+
+    for (std::size_t test = 0; test < tests.size(); ++test) {
+      if (tests[test].seeds_left > 0 && !further_[test]) return {};
+    }
+    return tests;
   }
 
-  void stop() {
-    for (const Job& each : running_) kill(each.supervisor, SIGTERM);
-    for (const Job& each : running_) waitpid(each.supervisor, nullptr, 0);
-    running_.clear();
+  /// Returns false if the user has interrupted us.
+  bool preview_failing_step() {
+    if (has_previewed_ || !progress_ || !listener_.on_failing_step) return true;
+    const std::span<TestResult> tests = through_failing_step();
+    if (tests.empty()) return true;
+
+    has_previewed_ = true;
+    const std::optional<std::string> report = listener_.on_failing_step(tests);
+    if (report) progress_->preview(*report);
+    return report.has_value();
+  }
+
+  void notify_listener() {
+    if (listener_.on_progress) listener_.on_progress(results_);
+    listener_due_ = SteadyClock::time_point::max();
   }
 
   const GradeOptions& options_;
@@ -273,12 +270,13 @@ class Runner {
   SteadyClock::duration time_left_ = time_limit(options_);
   SteadyClock::time_point last_look_ = SteadyClock::now();
   SteadyClock::time_point listener_due_;
-  StopSignals signals_;
   std::optional<Progress> progress_;
   std::vector<TestResult> results_;
-  std::list<Job> running_;
+  std::vector<std::optional<FurtherRuns>> further_;  // by test, while it has such runs left
+  SupervisorPool pool_;
   std::size_t next_test_ = 0;
   std::uint64_t next_seed_ = 0;
+  bool has_previewed_ = false;
 };
 
 }  // namespace

@@ -1,12 +1,17 @@
 #include "graders/harness/runner/shown_failure.h"
 
+#include <fmt/format.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <utility>
 
 #include "graders/harness/results/scorecard.h"
+#include "graders/harness/results/short_report.h"
 #include "graders/harness/runner/runner.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/terminal/capabilities.h"
 
 namespace octet::grading {
 namespace {
@@ -36,44 +41,80 @@ void take_explanation(Outcome shrunk, Outcome& outcome) {
   outcome.events = shrunk.events;
 }
 
-/// Returns whether we are done, because the run is now shorter or the user has interrupted us.
-bool shrink(TestResult& failure, GradeOptions options) try {
+enum class Shrinking : std::uint8_t { succeeded, failed, interrupted };
+
+Shrinking shrink_schedule_of(TestResult& failure, GradeOptions options) try {
   const TemporaryFolder scratch;  // keeps the original trace safe until we have a better one
   const std::string traces = std::exchange(options.traces, scratch.path());
   options.seed = failure.seed;
   options.seeds = 1;
-  options.shows_progress = options.keep_passing = false;
+  options.shows_progress = options.keep_passing = options.has_further_seeds = false;
   options.run_one.shrinks_schedule = true;
 
-  const auto rerun = run_tests({failure.registered}, options, [](const auto&) {});
-  if (!rerun) return true;
+  const auto rerun = run_tests({failure.registered}, options);
+  if (!rerun) return Shrinking::interrupted;
 
   const Outcome& shrunk = rerun->front().outcome;
   const bool is_better = shrunk.can_shrink && shrunk.events < failure.outcome.events &&
                          shrunk.violation.rule() == failure.outcome.violation.rule();
-  if (!is_better || shrunk.trace_file.empty()) return false;
+  if (!is_better || shrunk.trace_file.empty()) return Shrinking::failed;
 
   using enum std::filesystem::copy_options;
   std::filesystem::copy(scratch.path(), traces, recursive | overwrite_existing);
   take_explanation(shrunk, failure.outcome);
-  return true;
+  return Shrinking::succeeded;
 } catch (const std::runtime_error&) {
-  return false;  // with a full disk, for example, the longer run will have to do
+  return Shrinking::failed;  // with a full disk, for example, the longer run will have to do
+}
+
+Shrinking shrink_step_of(const TestResult& first, Results& results, const GradeOptions& options) {
+  constexpr std::uint64_t short_run = 100;  // events
+  constexpr int max_attempts = 4;
+
+  int attempts = 0;
+  for (TestResult* const failure : shrinkable_failures(results, first)) {
+    if (failure != &first && first.outcome.events <= short_run) continue;
+    const Shrinking shrinking = shrink_schedule_of(*failure, options);
+    if (shrinking != Shrinking::failed || ++attempts == max_attempts) return shrinking;
+  }
+  return Shrinking::failed;
+}
+
+/// A terminal gets the report that the scorecard will show. Since we can't erase anything else,
+/// it gets just a pointer to the failure.
+std::string preview_of(const Results& results, const TestResult& failure) {
+  std::optional<Screen> room = screen_of(STDERR_FILENO);
+  if (!room || !can_redraw(STDERR_FILENO)) {
+    return fmt::format("{} fails, and other tests are still running. For its report: {}\n",
+                       failure.registered.name(), rerun_command(results, failure));
+  }
+
+  constexpr std::size_t later_rows = 3;  // for the score, ./lab's advice and the prompt
+  room->rows -= std::min(room->rows, later_rows);
+  return short_report(results, failure, *room, Palette(stdout_has_colors()));
 }
 
 }  // namespace
 
-void shrink_shown_failure(Results& results, const GradeOptions& options) {
-  constexpr std::uint64_t short_run = 100;  // events
-  constexpr int max_attempts = 4;
-  const TestResult* const first = first_failure(results);
-  if (first == nullptr || first->has_finding() || results.unfinished() > 0) return;
+std::optional<std::string> ShownFailure::preview(std::span<TestResult> tests) {
+  Results results{&stage_, options_.solution, {tests.begin(), tests.end()}, options_.safety_cap};
+  if (!shrink(results)) return std::nullopt;
+  std::ranges::copy(results.tests, tests.begin());
 
-  int attempts = 0;
-  for (TestResult* const failure : shrinkable_failures(results, *first)) {
-    if (failure != first && first->outcome.events <= short_run) continue;
-    if (shrink(*failure, options) || ++attempts == max_attempts) return;
-  }
+  const TestResult* const failure = first_failure(results);
+  return failure == nullptr ? "" : preview_of(results, *failure);
+}
+
+bool ShownFailure::shrink(Results& results) {
+  const auto key_of = [](const TestResult* test) {
+    return std::pair(test->registered.name(), test->seed);
+  };
+  const TestResult* const first = first_failure(results);
+  if (first == nullptr || first->has_finding() || key_of(first) == shrunk_) return true;
+
+  const Shrinking shrinking = shrink_step_of(*first, results, options_);
+  shrunk_ = key_of(first_failure(results));
+  return shrinking != Shrinking::interrupted;
 }
 
 }  // namespace octet::grading

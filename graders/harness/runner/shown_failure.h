@@ -1,13 +1,33 @@
 #pragma once
 
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+
 #include "graders/harness/results/results.h"
 #include "graders/harness/runner/command_line.h"
 
 namespace octet::grading {
 
-/// Reruns the test whose failure the scorecard will show, in order to shrink its schedule. If the
-/// run can't be shrunk, a few other failures get a chance to take its place. Only the explanation
-/// is taken from a rerun, so nothing that happens there can change a verdict.
-void shrink_shown_failure(Results& results, const GradeOptions& options);
+/// Prepares the failure that the scorecard shows first.
+class ShownFailure {
+ public:
+  ShownFailure(const Stage& stage, const GradeOptions& options)
+      : stage_(stage), options_(options) {}
+
+  /// Implements Listener::on_failing_step.
+  std::optional<std::string> preview(std::span<TestResult> tests);
+
+  /// Reruns the test to shrink its schedule, unless we already have. This replaces the trace and
+  /// the explanation, but never the verdict. Returns false if the user has interrupted us.
+  bool shrink(Results& results);
+
+ private:
+  const Stage& stage_;
+  const GradeOptions& options_;
+  std::pair<std::string, std::uint64_t> shrunk_;  // the test and its seed
+};
 
 }  // namespace octet::grading

@@ -133,11 +133,12 @@ struct Report {
   Line machine_fault;                        // failure of a step that runs no solution code
   Message trace_file;
   PrintBuffer prints;  // text printed outside handlers, or by a handler that never returned
-  std::atomic<std::uint64_t> events;       // length of the run in `trace_file`
-  std::atomic<std::uint64_t> fingerprint;  // hash of each simulation's first run
-  sim::Work work;                          // totals over all simulated runs, excluding reruns
-  std::atomic<bool> runs_differ;           // two runs with the same seed diverged
-  std::atomic<unsigned> needs;             // bitmask of Need values (sandbox/machine/machine.h)
+  std::atomic<std::uint64_t> events;         // length of the run in `trace_file`
+  std::atomic<std::uint64_t> fingerprint;    // hash of each simulation's first run
+  sim::Work work;                            // totals over all simulated runs, excluding reruns
+  std::atomic<bool> runs_differ;             // two runs with the same seed diverged
+  std::atomic<unsigned> needs;               // bitmask of Need values (sandbox/machine/machine.h)
+  std::atomic<std::uint32_t> further_seeds;  // see further_seeds.h
   std::atomic<bool> finished;
 
   // State of the worker, which runs the solution in sealed mode (graders/harness/sealed/).

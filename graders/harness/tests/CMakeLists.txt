@@ -5,6 +5,8 @@ target_link_libraries(evil_grader_address PRIVATE octet_grading octet_strict)
 sanitize(evil_grader_address address)
 add_executable(disturbed_grader disturbed_grader.cc)
 target_link_libraries(disturbed_grader PRIVATE octet_grading octet_strict)
+add_executable(seeded_grader seeded_grader.cc)
+target_link_libraries(seeded_grader PRIVATE octet_grading octet_strict)
 
 add_executable(harness_test
   blocked_watch_test.cc
@@ -12,6 +14,7 @@ add_executable(harness_test
   disturbance_test.cc
   evil_run.cc
   evil_test.cc
+  further_runs_test.cc
   googletest_test.cc
   memory_errors_test.cc
   points_test.cc
@@ -28,8 +31,9 @@ target_link_libraries(harness_test
 target_compile_definitions(harness_test PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false
   DISTURBED_GRADER="$<TARGET_FILE:disturbed_grader>" OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}"
+  SEEDED_GRADER="$<TARGET_FILE:seeded_grader>"
   SEALED_JUDGE="$<TARGET_FILE:sealed_judge>" SEALED_WORKER="$<TARGET_FILE:sealed_worker>")
-add_dependencies(harness_test disturbed_grader evil_grader sealed_judge sealed_worker)
+add_dependencies(harness_test disturbed_grader evil_grader sealed_judge sealed_worker seeded_grader)
 add_program_test(harness COMMAND harness_test --gtest_brief=1)
 
 if(CMAKE_BUILD_TYPE STREQUAL Debug)

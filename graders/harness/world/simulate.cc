@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
@@ -74,6 +75,12 @@ Run run_once(const Experiment& experiment) {
   return run;
 }
 
+/// What a failed run takes from `max_failed_events`. A livelock takes all of it, since the next run
+/// would most likely go up to its limit on events, too.
+std::uint64_t cost_of(const sim::World& failed) {
+  return failed.violation().property == rest_property ? max_failed_events : failed.events();
+}
+
 /// After a harmless failure, we go on to look for a harmful one. Otherwise, a missed deadline could
 /// hide a safety violation, and fixing the former would lower the score.
 bool looks_for_harm() {
@@ -90,8 +97,8 @@ bool begin_scenario() {
 
 /// Fails the test if one of its later scenarios does harm, and otherwise leaves no trace. We call
 /// the test's body again rather than return to it, because returning would destroy the variables
-/// that we need for shrinking the current scenario.
-void report_harm_in_later_scenarios() {
+/// that we need for shrinking the current scenario. Returns the cost of the runs that failed.
+std::uint64_t report_harm_in_later_scenarios() {
   const auto test = std::ranges::find_if(graded_tests(), [](const GradedTest& each) {
     return each.suite + "." + each.name == current_invocation().test;
   });
@@ -105,6 +112,7 @@ void report_harm_in_later_scenarios() {
   } catch (const Failed&) {
     if (pass.has_found_harm) throw;
   }
+  return pass.failed_events;
 }
 
 /// Ends the test by calling `report_run` for this failed run, unless we find a worse one. Returns
@@ -116,7 +124,12 @@ void end_scenario(const Run& failed, std::uint64_t failed_events,
     look_ahead->has_found_harm = failed.does_harm;
     if (!failed.does_harm) return;
   }
-  if (!failed.does_harm && looks_for_harm()) report_harm_in_later_scenarios();
+  if (!failed.does_harm && looks_for_harm()) {
+    // Later scenarios get a budget of their own, unless this one has ended in a livelock.
+    const bool is_livelock = failed.world->violation().property == rest_property;
+    const std::uint64_t later = is_livelock ? 0 : report_harm_in_later_scenarios();
+    if (failed_events + later >= max_failed_events) give_up_search_for_harm();
+  }
 
   const LogRedirect to_report(nullptr);
   report_run(failed);
@@ -166,7 +179,7 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
     if (i == 0 && !is_crash_replay) note_fingerprint(run.world->fingerprint());
     if (run.world->failure().empty()) continue;
 
-    failed_events += run.world->events();
+    failed_events += cost_of(*run.world);
     if (!worst || run.does_harm) worst = std::move(run);
     if (worst->does_harm || !looks_for_harm()) break;
   }
@@ -182,7 +195,7 @@ void simulate_untraced(const sim::WorldOptions& options,
   if (report() != nullptr) experiment.options.progress = &report()->progress;
 
   const Run run = run_once(experiment);
-  if (!run.world->failure().empty()) end_scenario(run, run.world->events(), report_final_events);
+  if (!run.world->failure().empty()) end_scenario(run, cost_of(*run.world), report_final_events);
 }
 
 }  // namespace octet::grading

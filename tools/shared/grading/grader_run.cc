@@ -49,10 +49,7 @@ GraderRun run_on_screen(const Command& grader, Screen screen, const std::filesys
   fmt::print("{}", report);
   std::fflush(stdout);
 
-  // Commands are never wrapped, so a line can take several rows.
-  for (const std::string& line : lines_of(report)) {
-    ran.rows_shown += wrap_line(line, screen.columns, /*indent=*/0).size();
-  }
+  ran.rows_shown = count_rows(report, screen.columns);
   return ran;
 }
 

@@ -72,6 +72,11 @@ Command grading_command(Command command, const GradingJob& job, const fs::path& 
   pass("--safety-cap",
        std::to_string(job.settings.has_safety_cap ? safety_cap_of(job.project) : 100));
   pass("--traces", traces);
+
+  // A results file has every failure, whereas the scorecard omits those of later steps.
+  const GradingJob::Settings& settings = job.settings;
+  const bool has_file = !(settings.json + settings.junit + settings.gradescope).empty();
+  if (!has_file) command.emplace_back("--explain-first-step");
   return command;
 }
 

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
-#include <ranges>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/sandbox/memory/poison.h"
@@ -17,6 +16,7 @@
 #include "graders/harness/world/setup.h"
 #include "runtime/model_checker/trace_of.h"
 #include "runtime/support/builtin_properties.h"
+#include "runtime/trace/content_limit.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/text.h"
 
@@ -114,18 +114,6 @@ std::string first_poison(const trace::Trace& trace) {
   return {};
 }
 
-/// Caps the trace's contents at 50 MB, since a node can send megabytes in each message. We keep the
-/// end, which explains the most.
-void shorten(trace::Trace& trace) {
-  std::size_t left = 50'000'000;
-  for (trace::Event& event : trace.events | std::views::reverse) {
-    for (std::string* json : {&event.json, &event.state, &event.printed}) {
-      if (json->size() > left) *json = "\"left out, because this trace is too long\"";
-      left -= std::min(left, json->size());
-    }
-  }
-}
-
 std::string trace_path() {
   const TestInvocation& invocation = current_invocation();
   return invocation.traces + "/" + trace::file_name(invocation.test, invocation.seed);
@@ -139,7 +127,7 @@ void save_trace(trace::Trace trace) {
   trace.title = invocation.test;
   trace.replay = invocation.replay;
   trace.setup = describe_setup(trace.nodes);
-  shorten(trace);
+  trace::ContentLimit().apply(trace.events);  // the model checker has no recorder
 
   const std::string file = trace_path();
   std::ofstream out(file, std::ios::binary);
@@ -196,7 +184,9 @@ struct Wording {
 void keep_passing(const Experiment& experiment) {
   const TestInvocation& invocation = current_invocation();
   if (!invocation.keep_passing && !invocation.shows_prints) return;
-  trace::Trace trace = traced(experiment, sim::Plan(), max_trace_events, invocation.stop_at);
+
+  constexpr std::uint64_t max_events = 100'000;
+  trace::Trace trace = traced(experiment, sim::Plan(), max_events, invocation.stop_at);
   show_prints(trace);
   if (invocation.keep_passing) save_trace(std::move(trace));
 }

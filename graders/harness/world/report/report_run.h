@@ -7,7 +7,7 @@
 namespace octet::grading {
 
 /// Traces of longer failing runs are truncated to this many final events.
-inline constexpr std::uint64_t max_trace_events = 100'000;
+inline constexpr std::uint64_t max_trace_events = 20'000;
 
 /// Number of events that shrinking can simulate in total, which amounts to a second or two.
 /// Counting events instead of time gives the same counterexample on every machine.
