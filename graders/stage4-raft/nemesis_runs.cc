@@ -201,22 +201,59 @@ void let_followers_catch_up(World& world, Cluster& cluster, const std::vector<No
                   time_for_the_backlog(cluster, leader));
 }
 
-void run_drawn(World& world, const NemesisRuns& options, const grading::Magnitudes& limits,
-               int turns) {
+/// Lets one server hold elections in vain while the others are paused, which makes its term large.
+void age_terms(World& world, const Cluster& cluster, std::uint64_t max_timeouts) {
+  Random random(world.seed(), "terms");
+  const std::uint64_t timeouts =
+      grading::one_in(random, 2) ? max_timeouts : grading::log_uniform(random, max_timeouts);
+  const NodeId lonely = one_of(random, cluster.servers());
+
+  world.isolate(lonely);
+  for (const NodeId id : cluster.others({lonely})) world.pause(id);
+  world.run_for(timeouts * cluster.election_timeout());
+
+  world.reconnect({lonely});
+  for (const NodeId id : cluster.servers()) world.resume(id);
+}
+
+/// Ends a run with one more fault, under which 4b.7 still limits the traffic.
+void expect_little_traffic(World& world, Cluster& cluster) {
+  using enum LinkFault;
+  constexpr std::size_t min_servers = 3;  // one can be missing
+  if (cluster.servers().size() < min_servers || !world.failure().empty()) return;
+
+  Random random(world.seed(), "last fault");
+  if (grading::one_in(random, 4)) {
+    expect_a_cheap_failover(world, cluster);
+    return;
+  }
+  const auto fault = one_of<LinkFault>(random, {duplicates, lost_replies, slow_replies});
+  expect_few_requests(world, cluster, fault, grading::log_uniform(random, 31));
+}
+
+/// The extremes that one kind of drawn run can reach.
+struct DrawnLimits {
+  grading::Magnitudes workload = {};
+  int turns = 1;
+  std::uint64_t lonely_timeouts = 0;  // see age_terms()
+};
+
+void run_drawn(World& world, const NemesisRuns& options, const DrawnLimits& limits) {
   Random random(world.seed(), "nemesis");
-  grading::DrawnWorkload workload(world.seed(), limits);
+  grading::DrawnWorkload workload(world.seed(), limits.workload);
   Config config = draw_config(world, options, random);
   config.max_bytes = grading::log_uniform(random, 100'000);
-  if (!options.crashes && grading::one_in(random, 8)) config.servers.resize(1);
+  if (grading::one_in(random, 8)) config.servers.resize(1);
 
   CheckedCluster cluster(world, config.servers.size(), config, all_rules(options));
   limit_the_links(world, config.heartbeat_interval);
   const sim::Observation sizes = options.crashes ? nullptr : check_message_sizes(world, cluster);
   if (options.crashes) check_recovery_throughout(world, cluster, cite("4c.3"));
+  if (limits.lonely_timeouts > 0) age_terms(world, cluster, limits.lonely_timeouts);
 
   Reader reader(world, cluster);
   grading::Nemesis nemesis = nemesis_for(options, world, cluster, reader, random);
-  nemesis.turns = turns;
+  nemesis.turns = limits.turns;
   if (options.proposals) {
     nemesis.workload = {
         [&](NodeId at, Random& draws) { propose_drawn(cluster, at, workload, draws); }};
@@ -230,7 +267,10 @@ void run_drawn(World& world, const NemesisRuns& options, const grading::Magnitud
   run_nemesis(world, nemesis, workload);
   if (options.crashes || !world.failure().empty()) return;
   expect_a_quiet_cluster(world, cluster);
-  if (options.proposals) expect_steady_replication(world, cluster, workload);
+  if (!options.proposals) return;
+
+  expect_steady_replication(world, cluster, workload);
+  expect_little_traffic(world, cluster);
 }
 
 }  // namespace
@@ -244,12 +284,19 @@ void simulate_with_nemesis(const NemesisRuns& nemesis) {
 }
 
 void simulate_random_workloads(const NemesisRuns& nemesis) {
-  constexpr grading::Magnitudes many_commands = {.age = 200, .burst = 30, .bytes = 2'000};
-  simulate({.runs = nemesis.runs}, run_drawn, nemesis, many_commands, /*turns=*/20);
+  constexpr DrawnLimits many_commands = {{.age = 200, .burst = 30, .bytes = 2'000}, /*turns=*/20};
+  simulate({.runs = nemesis.runs}, run_drawn, nemesis, many_commands);
+
+  constexpr DrawnLimits many_terms = {.turns = 5, .lonely_timeouts = 1'700};
+  simulate({.runs = 2}, run_drawn, nemesis, many_terms);
   if (!nemesis.proposals) return;
 
-  constexpr grading::Magnitudes long_commands = {.age = 15, .burst = 1, .bytes = 100'000};
-  simulate({.runs = nemesis.runs / 4}, run_drawn, nemesis, long_commands, /*turns=*/1);
+  constexpr DrawnLimits long_commands = {{.age = 15, .bytes = 100'000}};
+  simulate({.runs = nemesis.runs / 4}, run_drawn, nemesis, long_commands);
+  if (!nemesis.crashes) return;
+
+  constexpr DrawnLimits long_logs = {{.age = 1'500}, /*turns=*/5};
+  simulate({.runs = 6}, run_drawn, nemesis, long_logs);
 }
 
 NodeId elect_after_many_terms(World& world, Cluster& cluster) {

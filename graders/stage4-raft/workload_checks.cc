@@ -5,6 +5,7 @@
 #include "graders/harness/world/shadow_restart.h"
 #include "graders/stage4-raft/basic_rules.h"
 #include "runtime/describe.h"
+#include "runtime/text/count_of.h"
 
 namespace octet::raft::grader {
 namespace {
@@ -103,6 +104,11 @@ void expect_an_answer_to_a_proposal(World& world, Cluster& cluster, NodeId at) {
   EXPECT_TRUE(is_answered()) << in_quotes(command) << " was proposed at " << name(at)
                              << ", but has been neither rejected nor committed"
                              << cite("4b.8").as(FailureKind::progress);
+}
+
+const char* description_of(LinkFault fault) {
+  if (fault == LinkFault::duplicates) return "whose messages are duplicated";
+  return fault == LinkFault::lost_replies ? "whose replies are lost" : "whose replies are slow";
 }
 
 }  // namespace
@@ -218,6 +224,55 @@ void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWor
 
   commit_burst(world, cluster, workload, workload.magnitudes().burst, random);
   expect_an_answer_to_a_proposal(world, cluster, grading::one_of(random, cluster.servers()));
+}
+
+void expect_few_requests(World& world, Cluster& cluster, LinkFault fault, std::uint64_t commands) {
+  const NodeId leader = wait_for_undisputed_leader(world, cluster);
+  const NodeId follower = cluster.others({leader}).front();
+  if (fault == LinkFault::duplicates) world.duplicate(every_message);
+  if (fault == LinkFault::lost_replies) world.drop(sent_by(follower));
+  if (fault == LinkFault::slow_replies) world.delay(sent_by(follower), cluster.heartbeats(5));
+
+  std::uint64_t requests = 0;
+  const sim::Observation observation = world.observe([&](const Envelope& sent) {
+    if (sent.from == leader && sent.to == follower) ++requests;
+  });
+
+  const Duration begin = world.now();
+  const std::size_t command_bytes = std::min<std::size_t>(cluster.config().max_bytes, 2'000);
+  for (std::uint64_t i = 0; i < commands; ++i)
+    cluster.propose(leader, std::string(command_bytes, 'x') + std::to_string(i));
+
+  // 4b.7 allows three requests per command and per heartbeat, which we double to allow for the
+  // fault.
+  const auto intervals = [&] {
+    return static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1)) + 1;
+  };
+  const auto is_too_much = [&] {
+    return requests > 2 * max_traffic_factor * (commands + intervals());
+  };
+  if (!world.run_until(is_too_much, cluster.heartbeats(30))) return;
+
+  grading::fail(about_messages({.from = leader, .to = follower, .since = begin}) +
+                describe("{} sent {} requests to {}, {}, for {} within {}", name(leader), requests,
+                         name(follower), description_of(fault), count_of(commands, "command"),
+                         count_of(intervals(), "heartbeat interval")) +
+                cite("4b.7"));
+}
+
+void expect_a_cheap_failover(World& world, Cluster& cluster) {
+  cluster.expect_agreement();
+  world.run_for(cluster.heartbeats(heartbeats_per_command));
+
+  const NodeId leader = cluster.wait_for_leader();
+  const std::vector<NodeId> others = cluster.others({leader});
+  const auto traffic = measure(world, others);
+  world.crash(leader);
+  cluster.wait_for_stable_leader(others);
+
+  EXPECT_LE(traffic->bytes, overhead * traffic->messages)
+      << about_messages(traffic->scope) << "too many bytes in " << traffic->messages
+      << " messages after an election, although all logs are equal" << cite("4b.7");
 }
 
 }  // namespace octet::raft::grader

@@ -35,4 +35,15 @@ void expect_a_quiet_cluster(World& world, Cluster& cluster);
 /// or forward a proposal (4b.6 to 4b.8).
 void expect_steady_replication(World& world, Cluster& cluster, grading::DrawnWorkload& workload);
 
+/// What goes wrong between the leader and one follower in expect_few_requests().
+enum class LinkFault : std::uint8_t { duplicates, lost_replies, slow_replies };
+
+/// Proposes commands that each fill a message, and limits the requests that the follower gets while
+/// it fetches them (4b.7). If a duplicate reply starts another chain of requests, for example, the
+/// chains multiply with every round trip. The fault isn't healed.
+void expect_few_requests(World& world, Cluster& cluster, LinkFault fault, std::uint64_t commands);
+
+/// Crashes the leader, and expects its successor not to resend what the others have (4b.7).
+void expect_a_cheap_failover(World& world, Cluster& cluster);
+
 }  // namespace octet::raft::grader

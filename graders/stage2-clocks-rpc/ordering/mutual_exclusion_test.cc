@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "graders/harness/coverage.h"
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/about.h"
@@ -306,6 +307,7 @@ GRADED_TEST(MutualExclusion, RandomFaults, 1,
             "one process at a time is inside and all requests are granted, despite duplicates, "
             "delays and pauses" +
                 cite("2d.5", "2d.7")) {
+  grading::require_further_seeds(1);
   grading::expect_marks({"several processes wait when the faults end"});
   simulate({.runs = 200},
            [](World& world) { lock_with_faults(world, /*max_size=*/5, /*turns=*/30); });
@@ -343,6 +345,7 @@ void lock_in_a_drawn_group(World& world) {
 GRADED_TEST(MutualExclusion, RandomWorkloads, 1,
             "the lock stays safe, fast and cheap in groups of any size and age" +
                 cite("2d.5", "2d.7", "2d.8")) {
+  grading::require_further_seeds(8);
   simulate({.runs = 30}, lock_in_a_drawn_group);
 }
 

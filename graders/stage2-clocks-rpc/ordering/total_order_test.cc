@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/quoting.h"
 #include "graders/harness/world/simulate.h"
@@ -228,6 +229,7 @@ GRADED_TEST(
 GRADED_TEST(TotalOrder, RandomFaults, 1,
             "all members deliver everything in one order, despite duplicates, delays and pauses" +
                 cite("2d.1", "2d.2", "2d.3", "2d.4")) {
+  grading::require_further_seeds(3);
   simulate({.runs = 130}, grading::converse_with_faults, kind, /*within=*/1min);
 }
 
@@ -235,6 +237,7 @@ GRADED_TEST(TotalOrder, RandomWorkloads, 1,
             "all members deliver everything in one order, whatever the number, size and contents "
             "of the texts" +
                 cite("2d.1", "2d.2", "2d.3", "2d.4")) {
+  grading::require_further_seeds(8);
   simulate({.runs = 30}, grading::broadcast_drawn_texts, kind);
   simulate({.runs = 8}, grading::broadcast_long_texts, kind);
 }

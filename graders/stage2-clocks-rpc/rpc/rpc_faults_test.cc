@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "graders/harness/coverage.h"
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/node_lists.h"
@@ -86,6 +87,7 @@ GRADED_TEST(Rpc, RandomFaults, 4,
             "all rules hold despite lost messages, broken links, and clients that pause, crash or "
             "have wrong clocks" +
                 cite("2c.1", "2c.2", "2c.3", "2c.4", "2c.5", "2c.6", "2c.7", "2c.8")) {
+  grading::require_further_seeds(2);
   grading::expect_marks({"a client crashes during a call", "a call times out"});
   simulate({.runs = 180}, call_with_faults);
 }

@@ -66,7 +66,8 @@ GRADED_TEST(
 
 /// Most incarnations crash without calling, while a second client makes slow calls.
 GRADED_TEST(Rpc, AThousandRestarts, 1,
-            "incarnations stay distinct after more than a thousand restarts" + cite("2c.7")) {
+            "after more than a thousand restarts, incarnations stay distinct and the disk small" +
+                cite("2c.7", "2c.5")) {
   simulate({}, [](sim::World& world) {
     const auto service_time = [](std::uint64_t, std::string_view body) {
       return body == "slow" ? 500ms : 0ms;
@@ -86,6 +87,9 @@ GRADED_TEST(Rpc, AThousandRestarts, 1,
 
     run.await_calls(11s);
     run.expect_all_returned();
+    EXPECT_LE(world.durable_records(caller).size(), max_durable_records)
+        << "too many records on the disk of client " << mention(caller) << " after "
+        << grading::over_a_thousand << " restarts" << cite("2c.5");
   });
 }
 

@@ -8,6 +8,7 @@
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
+#include "runtime/random.h"
 
 /// Tests that the client and the server discard the state of finished calls (2c.5).
 namespace octet::rpc::grader {
@@ -65,10 +66,37 @@ void expect_bounded_reply_cache(sim::World& world, Duration handler_time) {
   }
 }
 
+/// We measure a node's memory through serialize(), so a small size proves nothing unless it covers
+/// what the server has to remember: here, a reply that hasn't reached the client.
+void expect_state_to_cover_replies(sim::World& world) {
+  constexpr std::size_t reply_bytes = 2'000;
+  Random random(world.seed(), "reply");
+  const auto noise = [&](auto, auto) {
+    std::string reply(reply_bytes, '\0');
+    for (char& byte : reply) byte = static_cast<char>(random.below(256));
+    return reply;
+  };
+  RpcRun run(world, {.result = noise});
+  run.call(caller, "answered");
+  run.await_calls(time_to_end_calls);
+
+  world.drop(sent_to(caller));
+  run.call(caller, "unanswered");
+  world.run_for(2s);
+  if (run.executions_of("unanswered") == 0) return;  // a client may wait for the server first
+
+  EXPECT_GE(world.node(server).state().size(), reply_bytes)
+      << "the server must keep a reply of " << reply_bytes
+      << " bytes that the client hasn't received, but its state is smaller; does serialize() list "
+         "every member that changes?"
+      << cite("2c.5") << about_size(server);
+}
+
 GRADED_TEST(
     Rpc, MemoryIsBounded, 2,
     "the state of the server and of a client does not grow with the number of completed calls" +
         cite("2c.5")) {
+  simulate({}, expect_state_to_cover_replies);
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {.clients = three_clients});
     std::size_t messages = 0;

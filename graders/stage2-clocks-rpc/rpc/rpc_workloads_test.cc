@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/large_count.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/node_lists.h"
 #include "graders/harness/world/about.h"
@@ -205,12 +208,51 @@ void call_with_drawn_workload(sim::World& world, bool has_large_values) {
   expect_idle_nodes_with_small_disks(world);
 }
 
+/// A client that has been restarted any number of times calls at a steady rate, which can be far
+/// above that of its retries, while its link to the server fails now and then.
+void call_steadily(sim::World& world) {
+  Random random(world.seed(), "stream");
+  const RpcOptions options{.call_timeout = 1h};
+  RpcRun run(world, options);
+  const RetryChecker retries(world, run, options.retry_interval);
+  const auto call = [&] { run.call(caller, fmt::format("{}{} ", label, run.calls().size())); };
+
+  const std::uint64_t restarts =
+      one_in(random, 4) ? grading::large_count : log_uniform(random, grading::large_count);
+  for (std::uint64_t i = 0; i < restarts; ++i) {
+    if (one_in(random, 16)) call();
+    world.run_for(20ms);
+    run.crash(caller);
+  }
+
+  const std::size_t first = run.calls().size();
+  const Duration pause = options.retry_interval / log_uniform(random, 255);
+  const std::uint64_t calls_per_change = log_uniform(random, 127);
+  for (int i = 0; i < 200; ++i) {
+    if (one_in(random, calls_per_change)) world.cut_one_way(caller, server);
+    call();
+    world.run_for(pause);
+    if (one_in(random, calls_per_change)) world.heal();
+  }
+
+  world.heal();
+  run.await_calls(options.call_timeout + options.retry_interval);
+  for (const CallRecord& each : run.calls().all() | std::views::drop(first)) {
+    if (each.end && std::holds_alternative<Returned>(*each.end)) continue;
+    grading::fail("call_timeout outlasts the faults, so " + run.describe_missing_result(each) +
+                  cite("2c.1"));
+  }
+  expect_idle_nodes_with_small_disks(world);
+}
+
 GRADED_TEST(Rpc, RandomWorkloads, 1,
             "all rules and limits hold during random faults, whatever the number, size and "
             "contents of the calls" +
                 cite("2c.1", "2c.2", "2c.3", "2c.4", "2c.5", "2c.6", "2c.7", "2c.8")) {
+  grading::require_further_seeds(3);
   grading::simulate({.runs = 80}, call_with_drawn_workload, /*has_large_values*/ false);
   grading::simulate({.runs = 15}, call_with_drawn_workload, /*has_large_values*/ true);
+  grading::simulate({.runs = 8}, call_steadily);
 }
 
 }  // namespace

@@ -188,8 +188,22 @@ GRADED_TEST(Quorums, NewNodesBecomeFallbacks, 1,
 
 /// With all owners unreachable, two fallbacks accept writes separately and then serve reads
 /// together.
+/// Two coordinators write concurrently, and reach only the same fallbacks.
+void write_siblings_to_fallbacks(World& world) {
+  StoreCluster store(world, {.nodes = 5, .partitions = 5, .sloppy = true});
+  const std::vector<NodeId> two = store.others("k");
+  world.partition({two});
+  store.write(two[0], "k", "a");
+  store.write(two[1], "k", "b");
+
+  EXPECT_EQ(store.read(two[0], "k").values, (Values{"a", "b"}))
+      << "a fallback must keep both of two concurrent writes" << cite("3e.7")
+      << store.about_last_response();
+}
+
 GRADED_TEST(Quorums, ReadsMergeHints, 1,
             "a read merges the hints of several fallbacks, including deletions" + cite("3e.7")) {
+  simulate({}, write_siblings_to_fallbacks);
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .partitions = 5, .writes = 1, .sloppy = true});
     const std::vector<NodeId> two = store.others("k");

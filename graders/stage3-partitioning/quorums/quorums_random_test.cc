@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "runtime/describe.h"
 
@@ -87,6 +88,7 @@ GRADED_TEST(Quorums, StrictRandomFaults, 3,
             "with strict quorums, reads return every Stored value that has not been replaced, "
             "despite crashes and message loss" +
                 cite("3e.1", "3e.2", "3e.3", "3e.4")) {
+  grading::require_further_seeds(1);
   grading::expect_marks(
       {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
   simulate({.runs = 80},
@@ -97,6 +99,7 @@ GRADED_TEST(Quorums, StrictRandomPartitions, 2,
             "under random network partitions, a strict request succeeds if and only if it reaches "
             "a quorum" +
                 cite("3e.1", "3e.2", "3e.3", "3e.4")) {
+  grading::require_further_seeds(2);
   simulate({.runs = 30}, [](World& world) { run_under_partitions(world, /*sloppy=*/false); });
 }
 
@@ -104,6 +107,7 @@ GRADED_TEST(Quorums, SloppyRandomFaults, 3,
             "with sloppy quorums, reads return only values that were written, and never one "
             "alongside its replacement" +
                 cite("3e.2", "3e.4")) {
+  grading::require_further_seeds(1);
   grading::expect_marks(
       {"a bare quorum must serve requests", "a read shows siblings", "a write ends as Unknown"});
   simulate({.runs = 80},
@@ -114,6 +118,7 @@ GRADED_TEST(
     Quorums, SloppyRandomPartitions, 2,
     "under random network partitions, a sloppy request needs a quorum of owners and fallbacks" +
         cite("3e.2", "3e.4", "3e.7")) {
+  grading::require_further_seeds(2);
   simulate({.runs = 80}, [](World& world) { run_under_partitions(world, /*sloppy=*/true); });
 }
 

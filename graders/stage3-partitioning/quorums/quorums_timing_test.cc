@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
@@ -236,6 +237,7 @@ GRADED_TEST(Quorums, RandomOutages, 3,
             "overlapping requests are retried, succeed and time out on schedule, despite outages, "
             "restarts and outdated maps" +
                 cite("3e.1", "3e.6", "3e.8")) {
+  grading::require_further_seeds(2);
   simulate({.runs = 80}, [](World& world) { Outages(world).run(); });
 }
 

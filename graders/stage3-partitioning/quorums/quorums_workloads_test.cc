@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/quoting.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
@@ -174,6 +175,7 @@ GRADED_TEST(Quorums, RandomWorkloads, 2,
             "reads return exactly the values that no write has replaced, with hot keys and with "
             "long, empty or repeated values" +
                 cite("3e.1", "3e.2", "3e.3", "3e.4", "3e.5", "3e.6", "3e.9")) {
+  grading::require_further_seeds(4);
   simulate({.runs = 40}, request_drawn_data, many_requests);
   simulate({.runs = 6}, request_drawn_data, large_values);
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/world/about.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "runtime/codec/json.h"
@@ -198,6 +199,7 @@ GRADED_TEST(SlotsMove, RandomFaults, 3,
             "reads return every Stored value that has not been replaced while nodes join, leave "
             "and crash, and departed nodes hold nothing" +
                 cite("3e.3", "3e.8")) {
+  grading::require_further_seeds(2);
   grading::expect_marks({"a node is down when slots move", "a read shows siblings"});
   simulate({.runs = 55},
            [](World& world) { request_with_faults(world, /*sloppy=*/false, /*moves=*/true); });

@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
 #include "stage3-partitioning/api/solution.h"
@@ -253,6 +254,7 @@ void plan_from_any_map(Random& random) {
 
 GRADED_TEST(Plan, RandomWorkloads, 1,
             "plan() balances any map, whatever its size, epoch and owners" + cite("3b.6")) {
+  grading::require_further_seeds(4);
   Random random(grading::seed(), "members");
   for (int i = 0; i < 300 && !testing::Test::HasFailure(); ++i) plan_from_any_map(random);
 }

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// Tests slot migration under random faults.
@@ -13,14 +14,15 @@ Operation random_operation(const std::string& key, Random& random) {
 }
 
 /// Reassigns slots at random, with each server receiving a subset of the maps in arbitrary order.
-void move_with_faults(World& world) {
+void move_with_faults(World& world, bool restarts_during_transfers) {
   Random draws(world.seed(), "configuration");
   const auto servers = ids_of_size(one_of<std::size_t>(draws, {2, 2, 3, 3, 4, 7}));
   const auto retry = one_of<Duration>(draws, {50ms, 130ms});
   const std::vector<std::string> keys = {"", "x", "y", std::string("\0k", 2)};
 
   // Some runs use a single 200 kB slot to exercise chunked transfers.
-  const int large_keys = one_in(draws, 15) ? one_of<int>(draws, {5, 40}) : 0;
+  const int large_keys =
+      one_in(draws, 15) || restarts_during_transfers ? one_of<int>(draws, {5, 40}) : 0;
   const std::string large(200'000 / std::max(large_keys, 1), '.');
   const std::uint32_t slot_count = large_keys > 0 ? 1 : one_of<std::uint32_t>(draws, {1, 2, 5});
 
@@ -68,6 +70,8 @@ void move_with_faults(World& world) {
   grading::run_nemesis(world, {.nodes = servers,
                                .timeout = retry,
                                .turns = large_keys > 0 ? 10 : one_of<int>(draws, {10, 40}),
+                               .faults = restarts_during_transfers ? std::set{FaultKind::crash}
+                                                                   : grading::all_faults_except(),
                                .workload = {call_or_move, call, repeat_a_map, repeat_a_call},
                                .phase = phase});
 
@@ -86,9 +90,12 @@ GRADED_TEST(
     Shards, RandomFaults, 4,
     "clients get linearizable results while slots move, messages are lost and servers crash" +
         cite("3b.1", "3b.2", "3b.3", "3b.4", "3b.5", "3b.6", "3b.7")) {
+  grading::require_further_seeds(2);
   grading::expect_marks(
       {"a server restarts while it gives a slot away", "the faults end during a move"});
-  simulate({.options = limited, .runs = 370}, move_with_faults);
+  simulate({.options = limited, .runs = 370}, move_with_faults,
+           /*restarts_during_transfers=*/false);
+  simulate({.options = limited, .runs = 20}, move_with_faults, /*restarts_during_transfers=*/true);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/shadow_restart.h"
@@ -177,6 +178,22 @@ Violation check_recovered_slots(const World& world, const ShardCluster& cluster,
   return "";
 }
 
+/// Long after the last move, a restart must not bring back the contents that a server has deleted.
+void expect_deletions_to_last(World& world, const ShardCluster& cluster, const SlotMap& map) {
+  for (const NodeId id : cluster.servers()) {
+    if (!world.failure().empty()) return;
+    world.crash(id);
+    world.restart(id);
+
+    for (const auto& [slot, held] : cluster.view(id).held) {
+      if (owner_of(map, slot) == id) continue;
+      fail(describe("{} has given slot {} away and deleted it, but holds it again after a restart",
+                    name(id), slots::number(slot)) +
+           about_slot(id, slot) + cite("3b.4"));
+    }
+  }
+}
+
 void move_drawn_data(World& world) {
   using enum FaultKind;
   Random draws(world.seed(), "configuration");
@@ -236,13 +253,74 @@ void move_drawn_data(World& world) {
   constexpr std::uint64_t max_stray_timers = 20;  // half as many as one timer per retry interval
   EXPECT_LE(world.handled(servers.front()) - handled, max_stray_timers)
       << name(servers.front()) << " still handles events long after the last move" << cite("3b.8");
+  expect_deletions_to_last(world, cluster, map);
+}
+
+/// Keeps the old owner busy with writes, maps or both, while a move waits for the new owner and
+/// then until it has completed. That must neither add retransmissions nor postpone them.
+void move_under_load(World& world) {
+  Random random(world.seed(), "load");
+  std::vector<NodeId> servers = ids_of_size(2);
+  grading::shuffle(servers, random);
+  const NodeId from = servers[0];
+  const NodeId to = servers[1];
+
+  const auto retry = one_of<Duration>(random, {130ms, 5s});
+  ShardCluster cluster(world, servers, assigned_to({from}, /*slots=*/2), retry);
+
+  // The slot may have moved any number of times before.
+  SlotMap map = cluster.initial_map();
+  const std::uint64_t round_trips = one_in(random, 8) ? 150 : log_uniform(random, 150) - 1;
+  for (std::uint64_t move = 0; move < 2 * round_trips && world.failure().empty(); ++move) {
+    map = changed(map, {{Slot{0}, move % 2 == 0 ? to : from}});
+    cluster.announce_and_settle(map);
+  }
+  map = changed(map, {{Slot{0}, to}});
+
+  const Duration pause = retry / log_uniform(random, 31);
+  const bool has_maps = one_in(random, 2);
+  const bool has_writes = !has_maps || one_in(random, 2);
+  RequestId id{.client = 1};
+  const auto write_and_wait = [&] {
+    ++id.number;
+    if (has_writes) cluster.ask(from, id, Put{key_in(map, Slot{1}), "v"});
+    world.run_for(pause);
+  };
+
+  world.crash(to);
+  const Duration begin = world.now();
+  const auto traffic = measure(world);
+  cluster.announce(map);
+
+  constexpr std::size_t intervals = 5;
+  while (world.now() < begin + intervals * retry && world.failure().empty()) {
+    if (has_maps) cluster.announce(map = changed(map, {}));
+    write_and_wait();
+  }
+
+  constexpr std::size_t max_sends_per_interval = 10;  // 3b.8
+  EXPECT_LE(traffic->messages, max_sends_per_interval * (intervals + 1))
+      << "too many messages in " << intervals << " retry intervals to a server that is down"
+      << cite("3b.8") << grading::about_messages({.from = from, .since = begin});
+
+  world.restart(to);
+  cluster.announce_where_missing(map);
+  const Duration deadline = world.now() + cluster.bound();
+  while (world.now() < deadline && world.failure().empty() && !cluster.serves(to, Slot{0}))
+    write_and_wait();
+
+  EXPECT_TRUE(!world.failure().empty() || cluster.serves(to, Slot{0}))
+      << "a move must complete while the old owner is busy, but "
+      << cluster.describe_unserved(to, Slot{0}) << cite("3b.7").as_timeout();
 }
 
 GRADED_TEST(Shards, RandomWorkloads, 2,
             "values, versions, expiry times and completed requests survive random moves and "
             "crashes, whatever their number and size" +
                 cite("3b.1", "3b.2", "3b.3", "3b.4", "3b.5", "3b.6", "3b.7", "3b.8", "3b.9")) {
+  grading::require_further_seeds(3);
   simulate({.runs = 60}, move_drawn_data);
+  simulate({.runs = 12}, move_under_load);
 }
 
 }  // namespace

@@ -1,3 +1,4 @@
+#include "graders/harness/further_seeds.h"
 #include "graders/stage4-raft/nemesis_runs.h"
 
 /// How servers learn about later terms (§5.1).
@@ -23,6 +24,7 @@ GRADED_TEST(Election, RandomFaults, 2,
             "despite partitions, pauses and delayed messages, each term has at most one leader and "
             "any majority elects one" +
                 cite("4a.1", "4a.2", "4a.3", "4a.4", "4a.5", "4a.6")) {
+  grading::require_further_seeds(1);
   grading::expect_marks({"a candidate gets an old vote", "a candidate hears the winner"});
   simulate_with_nemesis({.crashes = false, .proposals = false, .runs = 69});
 }
@@ -40,6 +42,7 @@ GRADED_TEST(Election, RandomWorkloads, 1,
             "clusters of any size and age follow all rules during random faults, and keep their "
             "leader afterward" +
                 cite("4a.1", "4a.2", "4a.3", "4a.4", "4a.5", "4a.6", "4a.7")) {
+  grading::require_further_seeds(10);
   simulate_random_workloads({.crashes = false, .proposals = false, .runs = 25});
 }
 

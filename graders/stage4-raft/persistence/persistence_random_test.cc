@@ -1,3 +1,4 @@
+#include "graders/harness/further_seeds.h"
 #include "graders/stage4-raft/nemesis_runs.h"
 
 /// Tests that crash servers at arbitrary points in the protocol.
@@ -25,6 +26,7 @@ GRADED_TEST(
     Persistence, RandomCrashes, 3,
     "after any crash, a server recovers every term and entry that it has told others about" +
         cite("4c.1", "4c.2", "4c.3")) {
+  grading::require_further_seeds(1);
   grading::expect_marks({"a crash loses entries", "a follower truncates its log"});
   simulate_with_nemesis({.extra = {ExtraRule::crash_points}, .runs = 69, .rotating_runs = 20});
 }
@@ -58,6 +60,7 @@ GRADED_TEST(Persistence, TheVoteIsRecovered, 1,
 GRADED_TEST(Persistence, RandomWorkloads, 1,
             "a server could recover its term, vote and log at any moment, however long it has run" +
                 cite("4c.1", "4c.2", "4c.3")) {
+  grading::require_further_seeds(5);
   simulate_random_workloads({.runs = 30});
 }
 

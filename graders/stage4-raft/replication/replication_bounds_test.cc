@@ -3,6 +3,7 @@
 
 #include "graders/harness/world/about.h"
 #include "graders/stage4-raft/basic_rules.h"
+#include "graders/stage4-raft/workload_checks.h"
 
 /// Limits on replication traffic, which allow at least three times what our solution uses (4b.7).
 namespace octet::raft::grader {
@@ -57,17 +58,7 @@ GRADED_TEST(Replication, ANewLeaderResendsNothing, 1,
     const NodeId leader = cluster.wait_for_stable_leader();
     for (int i = 0; i < 100; ++i)
       cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
-    cluster.expect_agreement();
-    world.run_for(cluster.heartbeats(10));
-
-    const auto others = cluster.others({leader});
-    const auto traffic = measure(world, others);
-    world.crash(leader);
-    cluster.wait_for_stable_leader(others);
-
-    EXPECT_LE(traffic->bytes, overhead * traffic->messages)
-        << about_messages(traffic->scope) << "too many bytes in " << traffic->messages
-        << " messages after an election, although all logs are equal" << cite("4b.7");
+    expect_a_cheap_failover(world, cluster);
   });
 }
 

@@ -1,7 +1,9 @@
 #include <string>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/stage4-raft/basic_rules.h"
 #include "graders/stage4-raft/nemesis_runs.h"
+#include "graders/stage4-raft/workload_checks.h"
 
 /// Messages that are delayed, reordered or duplicated (§5.3).
 namespace octet::raft::grader {
@@ -52,6 +54,10 @@ GRADED_TEST(
     Replication, DuplicatedMessages, 1,
     "when every message is duplicated, servers apply each command once and traffic stays bounded" +
         cite("4b.4", "4b.7")) {
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, /*size=*/3, with_max_bytes(100));
+    expect_few_requests(world, cluster, LinkFault::duplicates, /*commands=*/30);
+  });
   expect_duplicates_to_cause_nothing();
 }
 
@@ -66,6 +72,7 @@ GRADED_TEST(Replication, RandomFaults, 5,
             "despite message loss, partitions and pauses, all servers agree on one log and any "
             "majority can commit" +
                 cite("4a.1", "4a.2", "4a.3", "4a.4", "4a.5", "4a.6")) {
+  grading::require_further_seeds(1);
   grading::expect_marks(
       {"a follower truncates its log", "a leader gets a reply from its earlier term"});
   simulate_with_nemesis({.crashes = false, .runs = 150, .rotating_runs = 30});
@@ -75,6 +82,7 @@ GRADED_TEST(
     Replication, RandomWorkloads, 1,
     "all rules hold during random faults, whatever the number, size and contents of the commands" +
         cite("4b.1", "4b.2", "4b.3", "4b.4", "4b.5", "4b.6", "4b.7", "4b.8")) {
+  grading::require_further_seeds(6);
   simulate_random_workloads({.crashes = false, .runs = 30});
 }
 

@@ -4,6 +4,7 @@
 // random faults and model checking.
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,12 @@ GRADED_TEST(Replication, AllApplyTheSame, 1,
       Cluster cluster(world, size);
       constexpr std::size_t commands = 10;
       const NodeId leader = cluster.wait_for_stable_leader();
+
+      // If two of four servers lag behind, exactly half have each entry for a while (4b.5).
+      if (size == 4) {
+        for (const NodeId slow : cluster.others({leader}) | std::views::take(2))
+          world.delay(sent_to(slow), cluster.heartbeats(1) / 2);
+      }
 
       for (std::size_t i = 0; i < commands; ++i) {
         const std::string command = cluster.propose(leader);

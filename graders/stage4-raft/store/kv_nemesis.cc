@@ -181,6 +181,12 @@ class DrawnCalls {
     call(Write{key, draw_value(key.size(), random)}, random);
   }
 
+  /// Writes the value that this server already has, which is no reason to skip the log.
+  void put_again(NodeId server, Random& random) {
+    const std::string key = workload_.key(random);
+    call(Put{key, cluster_.view(server).values[key]}, random);
+  }
+
   void compare_and_swap(NodeId server, Random& random) {
     const std::string key = workload_.key(random);
     const std::string expected =
@@ -292,6 +298,15 @@ void run_drawn_store(World& world, const StoreRuns& options, const grading::Magn
   nemesis.workload = {get_or_put, [&](NodeId, Random& random) { calls.write<Append>(random); },
                       [&](NodeId at, Random& random) { calls.compare_and_swap(at, random); },
                       restart_or_get};
+  if (limits.keys == 1) {
+    nemesis.workload = {[&](NodeId at, Random& random) {
+      if (one_in(random, 3)) {
+        calls.put_again(at, random);
+      } else {
+        get_or_put(at, random);
+      }
+    }};
+  }
 
   nemesis.turns = turns;
   nemesis.expect_progress = [&](const auto&) { calls.expect_progress(); };
@@ -317,6 +332,10 @@ void simulate_drawn_calls(const StoreRuns& options) {
 
   constexpr grading::Magnitudes large_values = {.age = 7, .burst = 1, .keys = 3, .bytes = 100'000};
   simulate({.runs = options.runs / 6}, run_drawn_store, options, large_values, /*turns=*/2);
+
+  // With a single key, writes conflict most, and we also repeat the values that servers have.
+  constexpr grading::Magnitudes one_key = {.age = 3, .burst = 1, .keys = 1, .bytes = 1};
+  simulate({.runs = options.runs / 3}, run_drawn_store, options, one_key, /*turns=*/20);
 }
 
 }  // namespace octet::kv::grader

@@ -225,10 +225,30 @@ GRADED_TEST(Once, AllServersRestart, 1,
   });
 }
 
+/// Copies of the replies to the first incarnation arrive while the next one waits for its own.
+void replay_old_replies(World& world) {
+  KvCluster cluster(world, /*servers=*/3, /*clients=*/1);
+  const NodeId client = cluster.clients().front();
+  world.duplicate(sent_to(client), 5s);
+  cluster.expect_value(client, "x", "");
+  cluster.execute(client, Put{"x", "a"});
+
+  world.heal();
+  cluster.restart(client);
+  world.drop(sent_by(client));
+  const std::size_t call = cluster.call(client, Get{"x"});
+  world.run_for(6s);
+
+  world.heal();
+  cluster.wait_until_done(call);
+}
+
 GRADED_TEST(
     Once, AClientRestarts, 1,
     "the calls of a restarted client count as new calls, although their numbers start at 1 again" +
         cite("4d.3")) {
+  simulate({.options = limited}, replay_old_replies);
+
   // We replay requests from before the restart, and set the wall clock back between incarnations.
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, /*servers=*/3, /*clients=*/1);

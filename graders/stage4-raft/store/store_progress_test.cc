@@ -1,3 +1,4 @@
+#include "graders/harness/further_seeds.h"
 #include "graders/stage4-raft/store/kv_nemesis.h"
 
 /// Tests that calls complete whenever a majority of servers is connected (4d.6).
@@ -90,6 +91,7 @@ GRADED_TEST(Store, RandomFaults, 4,
             "results are linearizable despite crashes, partitions and message loss, and any "
             "majority can complete calls" +
                 cite("4d.1", "4d.2", "4d.3", "4d.4", "4d.5", "4d.6")) {
+  if (ScopedAlgorithm::algorithm() == consensus::Algorithm::raft) grading::require_further_seeds(2);
   grading::expect_marks({"a call is done after a retry", "a call of a restarted client is done",
                          "a call ends as Unknown", "a Cas does not swap",
                          "two servers have applied the same index"});
@@ -100,6 +102,7 @@ GRADED_TEST(
     Store, RandomWorkloads, 1,
     "all rules hold during random faults, with hot keys and with long, empty or repeated values" +
         cite("4d.1", "4d.2", "4d.3", "4d.4", "4d.5", "4d.6", "4d.7")) {
+  if (ScopedAlgorithm::algorithm() == consensus::Algorithm::raft) grading::require_further_seeds(4);
   if (ScopedAlgorithm::algorithm() != consensus::Algorithm::raft) return;  // 4j to 4l skip this
   simulate_drawn_calls({.runs = 60});
 }

@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include "graders/harness/node_lists.h"
 #include "graders/harness/world/about.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 #include "runtime/describe.h"
@@ -18,7 +19,7 @@ void isolate_until_suspected(World& world, Group& group, NodeId member) {
   };
   if (group.run_until(is_suspected, within)) return;
 
-  const NodeId peer = group.ids().front();
+  const NodeId peer = grading::without(group.ids(), {member}).front();
   Group::fail_late(within,
                    "some member must suspect " + name(member) + ", because it is isolated" +
                        cite("5b.1", "5b.2"),
@@ -26,33 +27,38 @@ void isolate_until_suspected(World& world, Group& group, NodeId member) {
                        about_messages({.to = member, .since = isolated_at}));
 }
 
+/// Isolates the member at this position until it is suspected. The first member is the seed.
+void refute_a_suspicion(World& world, std::size_t size, std::size_t accused) {
+  ConvergedGroup group(world, size, {.suspicion_periods = 20});
+  const NodeId member = group.ids()[accused];
+  const std::uint64_t number = group.own_incarnation(member);
+
+  isolate_until_suspected(world, group, member);
+  world.heal();
+  group.expect_convergence(group.periods(20), ", since the suspected " + name(member) +
+                                                  " is reachable again and can refute" +
+                                                  cite("5b.3"));
+  EXPECT_GT(group.own_incarnation(member), number)
+      << name(member) << " must refute with a higher incarnation number"
+      << about_entry(member, member) << cite("5b.4");
+
+  world.run_for(group.periods(30));
+  if (const auto failed = group.first_change({member, Status::failed})) {
+    grading::fail(describe("{} declares {} failed, although that member was reachable "
+                           "for most of the 20 periods that it had to refute",
+                           name(failed->by), name(member)) +
+                  cite("5b.3").as(FailureKind::safety) + group.evidence_of(*failed));
+  }
+}
+
 GRADED_TEST(Swim, ALiveMemberRefutes, 4,
             "a wrongly suspected member refutes the suspicion with a higher incarnation number, "
             "and is not declared failed" +
                 cite("5b.3", "5b.4")) {
   for (const std::size_t size : {2U, 3U, 5U, 8U}) {
-    simulate({.options = limited, .runs = 2}, [=](World& world) {
-      ConvergedGroup group(world, size, {.suspicion_periods = 20});
-      const NodeId member = group.ids()[1];
-      const std::uint64_t number = group.own_incarnation(member);
-
-      isolate_until_suspected(world, group, member);
-      world.heal();
-      group.expect_convergence(group.periods(20), ", since the suspected " + name(member) +
-                                                      " is reachable again and can refute" +
-                                                      cite("5b.3"));
-      EXPECT_GT(group.own_incarnation(member), number)
-          << name(member) << " must refute with a higher incarnation number"
-          << about_entry(member, member) << cite("5b.4");
-
-      world.run_for(group.periods(30));
-      if (const auto failed = group.first_change({member, Status::failed})) {
-        grading::fail(describe("{} declares {} failed, although that member was reachable "
-                               "for most of the 20 periods that it had to refute",
-                               name(failed->by), name(member)) +
-                      cite("5b.3").as(FailureKind::safety) + group.evidence_of(*failed));
-      }
-    });
+    simulate({.options = limited, .runs = 2}, refute_a_suspicion, size, /*accused=*/1U);
+    if (size == 3)
+      simulate({.options = limited, .runs = 6}, refute_a_suspicion, size, /*accused=*/0U);
   }
   expect_probing();
 }

@@ -6,7 +6,6 @@
 #include <bit>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
 #include "graders/harness/world/steps.h"
@@ -265,6 +264,10 @@ Violation Group::check_transition(NodeId at, const SwimView& view) {
     record(at, {id, status});
     if (report_checker_) report_checker_->on_change(at, {id, status});
 
+    if (verdict_checker_) {
+      if (Violation what = verdict_checker_->on_entry(at, id, current); !what.empty()) return what;
+    }
+
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
       return describe(
                  "{} got Leave when its incarnation number had been at most {}, but now {} {}, "
@@ -360,45 +363,6 @@ void expect_probing() {
     fail("this test counts only if each member " + expected + " per period" + cite("5b.1", "5b.6") +
          fmt::format("; in {} quiet periods, {} members sent {}", periods, size, found) +
          about_messages({.since = begin}));
-  });
-}
-
-void simulate_with_nemesis(std::uint64_t runs, bool lifeguard) {
-  using enum grading::FaultKind;
-  grading::expect_marks({"a failed member returns", "a member that has left returns"});
-  simulate({.options = limited, .runs = runs}, [=](World& world) {
-    Random random(world.seed(), "setup");
-    SwimConfig config{.relays = random.below(4), .lifeguard = lifeguard};
-    config.protocol_period = grading::one_of<Duration>(random, {400ms, 1s, 11s});
-    config.ping_timeout = config.protocol_period / 5;
-    config.suspicion_periods = grading::one_of<std::uint32_t>(random, {3, 5, 8});
-
-    // The large values give the first or the second member the highest possible id.
-    const auto first = grading::one_of<NodeId>(random, {1, 3, 0xffff'ffff - 37, 0xffff'ffff});
-    Group group(world, 2 + random.below(5), config, first);
-
-    const auto leave_and_return = [&](NodeId at, Random& draws) {
-      if (!grading::one_in(draws, 50)) return;
-      world.input(at, SwimInput(Leave{}));
-      world.run_for(group.periods(draws.below(4)));
-      world.crash(at);
-      world.restart(at);
-    };
-
-    grading::run_nemesis(world,
-                         {.nodes = group.ids(),
-                          .timeout = group.periods(2),
-                          .turns = 25,
-                          .faults = grading::all_faults_except({crash_in_handler, slow_disk}),
-                          .workload = {leave_and_return}});
-
-    // After the faults, stale suspicions must run out first, and Lifeguard makes those longer.
-    const Duration limit = (lifeguard ? 9 : 3) * group.rejoin_time();
-    group.expect_convergence(limit, cite("5b.8"));
-
-    const NodeId victim = grading::one_of(random, group.ids());
-    world.crash(victim);
-    group.expect_failed(victim, limit);
   });
 }
 

@@ -14,6 +14,7 @@
 #include "graders/harness/world/witnesses.h"
 #include "graders/stage5-membership/swim/beliefs.h"
 #include "graders/stage5-membership/swim/report_checker.h"
+#include "graders/stage5-membership/swim/verdict_checker.h"
 #include "runtime/violation.h"
 #include "stage5-membership/api/solution.h"
 
@@ -65,6 +66,10 @@ class Group {
   Duration dissemination_time() const;  // for an update to reach all members (5b.5)
   Duration detection_time() const;      // for all members to learn of a crash (5b.3)
   Duration rejoin_time() const;         // for members to find each other again (5b.8)
+
+  /// From now on, fails the run if a member is declared failed without the time to refute (5b.3).
+  /// Call this before the first suspicion.
+  void check_verdicts() { verdict_checker_.emplace(world_, config_); }
 
   /// Tells a member to leave, after which we expect views to converge without it.
   void leave(NodeId id);
@@ -141,6 +146,7 @@ class Group {
   std::vector<NodeId> ids_;
   std::map<NodeId, std::uint64_t> left_;  // highest incarnation number at the time of leaving
   std::optional<ReportChecker> report_checker_;
+  std::optional<VerdictChecker> verdict_checker_;
   std::vector<Change> changes_;
   std::map<std::pair<NodeId, NodeId>, Revision> revisions_;  // by member and peer
   std::function<void(NodeId, const Changed&)> listener_;

@@ -1,3 +1,4 @@
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/large_count.h"
 #include "graders/harness/node_lists.h"
 #include "graders/stage5-membership/swim/swim_group.h"
@@ -145,7 +146,8 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 2,
 
 GRADED_TEST(Swim, RandomFaults, 2,
             "all members find each other again after crashes, pauses, partitions and message loss" +
-                cite("5b.8", "5b.10")) {
+                cite("5b.8", "5b.3", "5b.10")) {
+  grading::require_further_seeds(2);
   simulate_with_nemesis(/*runs=*/60, /*lifeguard=*/false);
   expect_probing();
 }

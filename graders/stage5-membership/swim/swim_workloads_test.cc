@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/large_count.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/node_lists.h"
@@ -29,7 +30,9 @@ SwimConfig draw_config(Random& random) {
 /// changes, each may take twice as long as the rules allow.
 class Churn {
  public:
-  Churn(World& world, std::size_t size) : world_(world), group_(world, size, config_) {}
+  Churn(World& world, std::size_t size) : world_(world), group_(world, size, config_) {
+    group_.check_verdicts();
+  }
 
   void run(std::size_t change_count) {
     std::vector changes = {&Churn::rest, &Churn::crash, &Churn::leave, &Churn::break_links};
@@ -55,6 +58,13 @@ class Churn {
     if (!has_duplicates_) restart();
   }
 
+  /// Crashes most members other than the seed. News of them must not burden the others forever.
+  void shrink_to(std::size_t size) {
+    converge(cite("5b.5"));
+    for (; members_.size() > size; members_.pop_back()) world_.crash(members_.back());
+    has_shrunk_ = true;
+  }
+
   void rest() {
     constexpr std::size_t periods = 20;
     converge(cite("5b.5"));
@@ -69,7 +79,9 @@ class Churn {
     });
     expect_stability(periods, "no message is lost or delayed");
 
-    if (has_duplicates_ || members_.size() < group_.ids().size()) return;
+    // Otherwise the seed may be gone, and members are free to keep asking for it.
+    const bool has_seed = has_shrunk_ || members_.size() == group_.ids().size();
+    if (has_duplicates_ || !has_seed) return;
     EXPECT_LE(messages, max_messages_per_period * periods * members_.size())
         << "at 6 per member and period, " << members_.size()
         << " members send too many messages in 20 quiet periods" << about_messages({.since = begin})
@@ -238,6 +250,7 @@ class Churn {
   World& world_;
   Random random_{world_.seed(), "churn"};
   bool has_duplicates_ = false;
+  bool has_shrunk_ = false;
   const SwimConfig config_ = draw_config(random_);
   Group group_;
   std::vector<NodeId> members_ = group_.ids();  // those that have neither crashed nor left
@@ -253,6 +266,7 @@ void overlap_changes(World& world) {
   if (one_in(random, 2)) config.suspicion_periods = 10'000;
 
   Group group(world, 3 + random.below(10), config);
+  group.check_verdicts();
   TimingChecker timing(world, group);
 
   const std::vector<std::function<void(NodeId)>> changes = {
@@ -283,11 +297,38 @@ void overlap_changes(World& world) {
   }
 }
 
+/// Isolates one member of a small group after another, or all of them. The suspicions are long
+/// enough to overlap, so that a member often misses a refutation or hears of it in an unusual way.
+void overlap_suspicions(World& world) {
+  Random random(world.seed(), "suspicions");
+  SwimConfig config = draw_config(random);
+  config.suspicion_periods = one_of<std::uint32_t>(random, {15, 30});
+  Group group(world, 3 + random.below(2), config);
+  group.check_verdicts();
+  TimingChecker timing(world, group);
+  group.expect_convergence(group.rejoin_time(), cite("5b.5"));
+
+  std::vector<NodeId> ids = group.ids();
+  for (std::uint64_t left = 4 + random.below(7); left > 0; --left) {
+    grading::shuffle(ids, random);
+    world.heal();
+    const std::size_t connected = one_in(random, 3) ? 1 : ids.size() - 1;
+    world.partition({grading::first_of(ids, connected)});
+    world.run_for(group.periods(2 + random.below(3)));
+  }
+
+  // Without a network, only a member's own timers can end its suspicions.
+  world.partition({});
+  world.run_for(group.periods(config.suspicion_periods + 3));
+}
+
 GRADED_TEST(Swim, RandomChurn, 4,
             "members keep probing every peer and ending every suspicion in time while crashes, "
             "departures, restarts and broken links overlap" +
                 cite("5b.1", "5b.3", "5b.9")) {
+  grading::require_further_seeds(2);
   simulate({.runs = 50}, overlap_changes);
+  simulate({.runs = 60}, overlap_suspicions);
   expect_probing();
 }
 
@@ -295,13 +336,18 @@ GRADED_TEST(Swim, RandomWorkloads, 1,
             "all rules hold through any sequence of joins, crashes, departures and network faults" +
                 cite("5b.1", "5b.2", "5b.3", "5b.4", "5b.5", "5b.6", "5b.7", "5b.8", "5b.9",
                      "5b.10")) {
+  grading::require_further_seeds(2);
   simulate({.runs = 45}, [](World& world) {
     Random random(world.seed(), "size");
     Churn churn(world, 2 + log_uniform(random, 7));
     churn.run(2 + log_uniform(random, 7));
   });
-  grading::simulate_untraced(limited,
-                             [](World& world) { Churn(world, 30 + world.seed() % 10).rest(); });
+  grading::simulate_untraced(limited, [](World& world) {
+    Churn churn(world, 40 + world.seed() % 10);
+    churn.rest();
+    churn.shrink_to(20);
+    churn.rest();
+  });
   expect_probing();
 }
 

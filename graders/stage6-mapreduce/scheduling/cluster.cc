@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <ranges>
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
@@ -28,12 +27,6 @@ constexpr int extra_timeouts_per_job = 4;
 
 /// Workers are released within this many worker timeouts of the end of the job (6b.8).
 constexpr int max_timeouts_until_release = 4;
-
-constexpr std::uint64_t min_records_of_map = 5'000'000'000;
-
-std::uint64_t records_of(const Task& task) {
-  return task.phase == Phase::map ? min_records_of_map + task.number : 10 + task.number;
-}
 
 }  // namespace
 
@@ -288,70 +281,27 @@ void Cluster::release(NodeId worker) {
                   cite("6b.8").as(FailureKind::safety));
 }
 
-void Cluster::on_job_end(const CoordinatorOutput& output) {
-  Violation problem = std::visit([this](const auto& any) { return check_outcome(any); }, output);
-  if (outcome_) {
-    problem = "the coordinator reports the end of the job twice" + cite("6b.2", "6b.7") +
-              witnessed_by({outcome_step_, world_.latest_step()});
-  }
-  if (!problem.empty()) {
-    world_.fail("the coordinator reports the truth", grading::about({coordinator}) + problem);
-  }
+std::int64_t Cluster::lose_output_and_hang(std::uint32_t map) {
+  const Task task{Phase::map, map};
+  std::int64_t faults = 0;
+  const auto replace_workers = [&](bool also_holders) {
+    for (const NodeId worker : std::vector(workers_)) {
+      const Running* const current = running(worker);
+      const bool runs_it = current != nullptr && current->what.task == task;
+      if (!runs_it && !(also_holders && has_output(worker, map))) continue;
+      world_.crash(worker);
+      add_worker();
+      ++faults;
+    }
+  };
 
-  outcome_ = output;
-  outcome_step_ = world_.latest_step();
-}
+  // Noticing an earlier attempt's crash during the rerun could start another attempt by accident.
+  replace_workers(/*also_holders=*/false);
+  world_.run_for(2 * config_.worker_timeout);
 
-Violation Cluster::check_outcome(const JobDone& done) const {
-  std::uint64_t records = 0;
-  for (const Task& task : tasks_of(load_)) records += records_of(task);
-
-  if (reduced_.size() < load_.reduces) {
-    return "the coordinator reports that the job is done, but " + unfinished_work() + cite("6b.2");
-  }
-  if (done.records == records) return "";
-  return fmt::format("counting each task once, the tasks have read {} records, but JobDone says {}",
-                     records, done.records) +
-         cite("6b.2") + explain_total(records, done.records);
-}
-
-/// Compares the error in a total with the tasks, each of which reads a different number of records.
-Description Cluster::explain_total(std::uint64_t expected, std::uint64_t reported) const {
-  const std::uint64_t error = std::max(expected, reported) - std::min(expected, reported);
-  const char* const direction = reported < expected ? "low" : "high";
-
-  for (const Task& task : tasks_of(load_)) {
-    if (records_of(task) != error) continue;
-    return about_value(task) +
-           fmt::format("\n  that is too {} by as many as {} reads", direction, to_string(task));
-  }
-
-  // Whole map tasks leave only a small remainder, unlike an overflow.
-  constexpr std::uint64_t max_remainder = 1'000'000;
-  const std::uint64_t maps = error / min_records_of_map;
-  if (maps == 0 || error % min_records_of_map > max_remainder) return "";
-  return fmt::format("\n  that is too {} by about the records of {}", direction,
-                     count_of(maps, "map task"));
-}
-
-Violation Cluster::check_outcome(const JobFailed& failed) const {
-  grading::mark("a job fails");
-  if (failures(failed.task) >= config_.max_failures) return "";
-
-  constexpr std::size_t max_listed = 3;
-  Description elsewhere;
-  for (const auto& [task, count] : failures_ | std::views::take(max_listed)) {
-    if (task == failed.task) continue;
-    elsewhere += about_value(task) + fmt::format("\n  it has failed {} in {}",
-                                                 count_of(count, "time"), to_string(task));
-  }
-
-  return describe(
-             "the coordinator reports that {} has failed, but the user's function has failed {} in "
-             "that task, and `max_failures` is {}",
-             to_string(failed.task), count_of(failures(failed.task), "time"),
-             config_.max_failures) +
-         about_value(failed.task) + cite("6b.7").as(FailureKind::safety) + elsewhere;
+  replace_workers(/*also_holders=*/true);
+  inject_hang(task, /*attempt=*/1);
+  return faults + 1;
 }
 
 void Cluster::wait_for_maps() {

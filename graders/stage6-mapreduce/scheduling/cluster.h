@@ -29,6 +29,9 @@ constexpr NodeId coordinator = 200;
 /// Slowdown at which a worker effectively never finishes a task.
 constexpr std::int64_t hang_factor = 1'000'000;
 
+/// More records than 32 bits can count. Few tests use it, so that an overflow costs only those.
+constexpr std::uint64_t many_records = 5'000'000'000;
+
 /// Returns how many attempts 6b.6 allows for this many tasks if there are no faults: 1.5 each.
 constexpr std::size_t max_attempts_for(std::size_t tasks) {
   return tasks * 3 / 2;
@@ -41,7 +44,8 @@ struct Workload {
   Duration task_time = std::chrono::seconds(4);  // of one attempt, give or take 20%
   Duration worker_timeout = std::chrono::seconds(1);
   std::uint32_t max_failures = 4;
-  std::uint32_t first_id = 3;  // ID of the first worker
+  std::uint32_t first_id = 3;             // ID of the first worker
+  std::uint64_t map_records = 1'000'000;  // of the first map task; each next one reads one more
 };
 
 std::string to_string(const Task& task);
@@ -76,6 +80,9 @@ class Cluster {
   void inject_hang(const Task& task, std::uint32_t attempt) {
     attempts_until_hang_[task] = attempt;
   }
+  /// Replaces every worker that runs this map task or has its output, and makes the rerun hang.
+  /// Returns the number of faults.
+  std::int64_t lose_output_and_hang(std::uint32_t map);
   /// The user's function will fail this many times in this task.
   void inject_failures(const Task& task, std::uint32_t times) { failures_left_[task] = times; }
   void inject_permanent_failure(const Task& task) {
@@ -177,7 +184,8 @@ class Cluster {
   const Running* running(NodeId worker) const;
   bool is_released(NodeId worker) const;
 
-  // What the coordinator reports.
+  // What the coordinator reports (outcomes.cc).
+  std::uint64_t records_of(const Task& task) const;
   Violation check_outcome(const JobDone& done) const;
   Violation check_outcome(const JobFailed& failed) const;
   Description explain_total(std::uint64_t expected, std::uint64_t reported) const;

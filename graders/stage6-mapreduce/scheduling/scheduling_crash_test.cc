@@ -150,8 +150,18 @@ void hang_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool
   cluster.expect_done(is_lost ? 2 : attempt);
 }
 
+/// A task that has already needed a backup gets stuck again, after its output is lost.
+void hang_twice(World& world) {
+  Cluster cluster(world, {.workers = 4, .maps = 8, .reduces = 16});
+  cluster.inject_hang({Phase::map, 0}, /*attempt=*/1);
+  cluster.start_job();
+  cluster.wait_for_attempt({Phase::reduce, 0});
+  cluster.expect_done(cluster.lose_output_and_hang(/*map=*/0));
+}
+
 GRADED_TEST(Scheduling, StuckInARetry, 1,
             "a task also gets a backup if it is stuck while being rerun" + cite("6b.6")) {
+  simulate({.options = limited}, hang_twice);
   for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
     simulate({.options = limited},
              [=](World& world) { hang_in_attempt(world, task, /*attempt=*/2, /*is_lost=*/true); });

@@ -1,4 +1,5 @@
 #include "graders/harness/coverage.h"
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
 #include "graders/harness/node_lists.h"
@@ -109,6 +110,7 @@ void run_random_job(World& world) {
 GRADED_TEST(Scheduling, RandomFaults, 4,
             "a job finishes despite crashes, pauses, network partitions and message loss" +
                 cite("6b.1", "6b.2", "6b.3", "6b.4", "6b.5", "6b.6", "6b.7", "6b.8", "6b.9")) {
+  grading::require_further_seeds(1);
   grading::expect_marks({"a reduce task misses an output", "a job fails",
                          "an attempt ends after another one has executed its task",
                          "a worker is released during a task"});

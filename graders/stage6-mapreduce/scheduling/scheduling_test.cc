@@ -14,8 +14,11 @@ namespace {
 GRADED_TEST(Scheduling, SmallJobs, 3,
             "a job runs its map tasks before its reduce tasks" + cite("6b.1", "6b.2")) {
   const std::vector<Workload> loads = {
-      {.workers = 1, .maps = 1, .reduces = 1}, {.workers = 1, .maps = 5, .reduces = 3},
-      {.workers = 3, .maps = 2, .reduces = 5}, {.workers = 5, .maps = 1, .reduces = 1},
+      {.workers = 1, .maps = 1, .reduces = 1},
+      {.workers = 1, .maps = 5, .reduces = 3},
+      {.workers = 3, .maps = 2, .reduces = 5},
+      {.workers = 5, .maps = 1, .reduces = 1},
+      {.workers = 2, .maps = 3, .reduces = 1, .map_records = many_records},
       {.workers = 2, .maps = 0, .reduces = 2},  // no input
   };
   for (const Workload& load : loads) {

@@ -1,7 +1,8 @@
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/node_lists.h"
 #include "graders/harness/world/filters.h"
-#include "graders/stage6-mapreduce/scheduling/cluster.h"
+#include "graders/stage6-mapreduce/scheduling/reruns.h"
 
 /// Jobs of random size with only a few faults each. Every fault extends the time limit, so these
 /// runs can check the rules about speed, which say little under the nemesis.
@@ -22,6 +23,7 @@ Workload draw_job(Random& random) {
   load.worker_timeout = one_of<Duration>(random, {1s, 20s});
   load.task_time = load.worker_timeout * one_of<int>(random, {1, 4, 4});
   load.max_failures = up_to(7);
+  if (load.maps % 4 == 0) load.map_records = many_records;
   return load;
 }
 
@@ -177,14 +179,66 @@ void run_long_job(World& world) {
   cluster.expect_done(/*faults=*/1);
 }
 
+/// Makes one map task lose its output again and again, and get stuck each time it is rerun.
+void run_repeated_stragglers(World& world) {
+  Random random(world.seed(), "job");
+  const Workload load{.workers = 4 + random.below(3),
+                      .maps = static_cast<std::uint32_t>(log_uniform(random, 15)),
+                      .reduces = 60};
+  const auto map = static_cast<std::uint32_t>(random.below(load.maps));
+  Cluster cluster(world, load);
+  cluster.start_job();
+
+  std::int64_t faults = 0;
+  for (std::uint64_t left = 1 + random.below(3); left > 0; --left) {
+    cluster.wait_for_maps();
+    world.run_for(load.worker_timeout * random.below(4));
+    faults += cluster.lose_output_and_hang(map);
+    world.run_for(faults * cluster.recovery_time() / 4);
+  }
+  cluster.expect_done(faults);
+}
+
+/// Lets any worker lose its outputs, which the reduce tasks report either all at once or late.
+void run_job_with_reruns(World& world) {
+  Random random(world.seed(), "job");
+  const auto workers = static_cast<std::uint32_t>(6 + random.below(5));
+
+  if (one_in(random, 2)) {
+    const auto rounds = static_cast<std::uint32_t>(16 + random.below(8));
+    const Workload load{.workers = workers, .maps = rounds * workers, .reduces = workers};
+    Cluster cluster(world, load);
+    cluster.start_job();
+    report_a_loss_often(world, cluster, one_of(random, cluster.workers()),
+                        (rounds - 3) * load.task_time);
+    return;
+  }
+
+  const auto maps = static_cast<std::uint32_t>(workers * (1 + random.below(2)));
+  Cluster cluster(
+      world, {.workers = workers, .maps = maps, .reduces = 18 * workers, .worker_timeout = 4s});
+  cluster.start_job();
+
+  const NodeId victim = one_of(random, cluster.workers());
+  const auto crash = one_of<Crash>(random, {Crash::permanent, Crash::with_restart});
+  const std::size_t others = workers - 1;
+  const std::size_t max_late = crash == Crash::with_restart ? others : others / 2;
+  report_a_loss_late(world, cluster, victim, crash,
+                     one_in(random, 2) ? max_late : 1 + random.below(max_late));
+}
+
 GRADED_TEST(Scheduling, RandomWorkloads, 1,
             "jobs of any size end in time, whichever tasks fail, get stuck or lose their worker" +
-                cite("6b.1", "6b.2", "6b.3", "6b.4", "6b.5", "6b.6", "6b.7", "6b.8", "6b.9")) {
+                cite("6b.1", "6b.2", "6b.3", "6b.4", "6b.5", "6b.6", "6b.7", "6b.8", "6b.9",
+                     "6b.10")) {
+  grading::require_further_seeds(3);
   simulate({.runs = 200}, run_drawn_job);
 
   sim::WorldOptions slow = limited;
   slow.network = {.min_latency = 50ms, .max_latency = 100ms};
   simulate({.options = slow, .runs = 40}, run_long_job);
+  simulate({.options = limited, .runs = 20}, run_repeated_stragglers);
+  simulate({.options = limited, .runs = 8}, run_job_with_reruns);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "graders/harness/cost.h"
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/counter_types.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
@@ -71,6 +72,7 @@ GRADED_TEST(
 GRADED_TEST(Counters, RandomHistories, 1,
             "counters show the right value after any sequence of updates, late states and crashes" +
                 cite("7a.2", "7a.5", "7a.6")) {
+  grading::require_further_seeds(3);
   run_random_histories<GCounterType>(/*runs=*/100);
   run_random_histories<PnCounterType>(/*runs=*/100);
 

@@ -41,6 +41,11 @@ class RandomIds {
   std::uint64_t count_ = 0;
 };
 
+/// Returns the seed of one run out of `runs`, such that consecutive seeds of a test share none.
+inline std::uint64_t seed_of_run(std::size_t run, std::size_t runs) {
+  return 1 + (grading::seed() - 1) * runs + run;
+}
+
 /// Limits the histories that run_all_histories() enumerates.
 struct Bounds {
   std::size_t replicas = 3;
@@ -90,7 +95,7 @@ void run_all_histories(const std::vector<typename Type::Operation>& updates, con
 template <class Type>
 void run_random_histories(std::size_t runs) {
   for (std::size_t run = 0; run < runs; ++run) {
-    grading::Random random(grading::seed() + run, "replicas");
+    grading::Random random(seed_of_run(run, runs), "replicas");
     RandomIds ids(random);
     Replicas<Type> replicas({ids.next(), ids.next(), ids.next()});
     Type type;
@@ -120,9 +125,11 @@ void run_random_histories(std::size_t runs) {
 }
 
 /// Runs histories whose length, staleness and rate of crashes vary on a logarithmic scale, and
-/// predicts the result of every merge.
+/// predicts the result of every merge. Given a few `updates`, we draw only from those, so that
+/// nearly all of them conflict.
 template <class Type>
-void run_drawn_histories(std::size_t runs) {
+void run_drawn_histories(std::size_t runs,
+                         const std::vector<typename Type::Operation>& updates = {}) {
   using grading::log_uniform;
   for (std::size_t run = 0; run < runs; ++run) {
     grading::Random random(mix(grading::seed()) + run, "drawn history");
@@ -134,7 +141,8 @@ void run_drawn_histories(std::size_t runs) {
     shrink_on_failure(replicas, [&] {
       for (std::uint64_t left = 2 + log_uniform(random, 100); left > 0; --left) {
         const std::size_t writer = random.below(3);
-        replicas.update(writer, type.random(random));
+        replicas.update(writer,
+                        updates.empty() ? type.random(random) : grading::one_of(random, updates));
         const std::size_t latest = replicas.save(writer);
 
         // Recent states are much more likely than old ones.
@@ -160,8 +168,9 @@ void run_drawn_histories(std::size_t runs) {
 /// update.
 template <class Type>
 void run_final_updates(const std::vector<typename Type::Operation>& updates) {
-  for (std::size_t run = 0; run < 100; ++run) {
-    grading::Random random(grading::seed() + run, "last words");
+  constexpr std::size_t runs = 100;
+  for (std::size_t run = 0; run < runs; ++run) {
+    grading::Random random(seed_of_run(run, runs), "last words");
     Replicas<Type> replicas({random.next(), random.next(), random.next()});
     typename Replicas<Type>::Value value;
 

@@ -2,6 +2,7 @@
 #include <chrono>
 
 #include "graders/harness/cost.h"
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/counter_types.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
@@ -141,6 +142,7 @@ GRADED_TEST(
     Registers, RandomHistories, 1,
     "a MultiValue shows the right values after any sequence of writes, late states and crashes" +
         cite("7a.4", "7a.5", "7a.6")) {
+  grading::require_further_seeds(2);
   run_random_histories<MultiValueType>(/*runs=*/200);
   run_final_updates<MultiValueType>({{"a"}, {"b"}, {"c"}});
 }
@@ -159,9 +161,11 @@ GRADED_TEST(Registers, ManyRestores, 1,
 GRADED_TEST(Registers, RandomWorkloads, 1,
             "both registers show only writes that no other has replaced, however long the history" +
                 cite("7a.3", "7a.4", "7a.5", "7a.6")) {
+  grading::require_further_seeds(4);
   run_drawn_histories<SynchronizedClocksType>(/*runs=*/30);
   run_drawn_histories<LastWriterWinsType>(/*runs=*/50);
   run_drawn_histories<MultiValueType>(/*runs=*/40);
+  run_drawn_histories<MultiValueType>(/*runs=*/30, {{"a"}, {"b"}});
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "graders/harness/cost.h"
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 
@@ -198,6 +199,7 @@ GRADED_TEST(Maps, NoTombstones, 2,
 GRADED_TEST(Maps, RandomHistories, 1,
             "maps show the right contents after any sequence of updates, late states and crashes" +
                 cite("7b.1", "7b.2", "7b.3", "7b.4", "7b.5", "7b.6")) {
+  grading::require_further_seeds(1);
   run_random_histories<MapType>(/*runs=*/200);
   run_final_updates<MapType>({WriteKey{"k", "a"}, WriteKey{"k", "b"}, RemoveKey{"k"}});
 }
@@ -242,7 +244,19 @@ GRADED_TEST(Maps, RandomWorkloads, 1,
             "a map shows exactly the values that no update has removed and stays small, however "
             "long the history" +
                 cite("7b.4", "7b.5", "7b.6", "7b.7")) {
+  grading::require_further_seeds(3);
   run_drawn_histories<MapType>(/*runs=*/30);
+  run_drawn_histories<MapType>(
+      /*runs=*/30, {AddValue{"k", "a"}, AddValue{"k", "b"}, RemoveValue{"k", "a"}, RemoveKey{"k"},
+                    WriteKey{"k", "b"}});
+
+  // A key can look like another key and a value that were joined into one string.
+  for (const char separator : {':', '/', '|', ',', '\0'}) {
+    const std::string joined = std::string("k") + separator + "a";
+    run_drawn_histories<MapType>(
+        /*runs=*/3, {AddValue{"k", "a"}, AddValue{joined, "b"}, RemoveKey{"k"}, RemoveKey{joined}});
+  }
+
   for (const bool writes : {false, true}) churn_a_small_map(writes);
 }
 

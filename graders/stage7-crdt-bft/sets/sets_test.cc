@@ -2,6 +2,7 @@
 // histories of part 7a (../counters/), whose Replicas class checks every step.
 
 #include "graders/harness/cost.h"
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 
@@ -174,10 +175,12 @@ GRADED_TEST(Sets, AnEmptyBackup, 1,
   replicas.merge(ann, stale);
 }
 
-GRADED_TEST(Sets, EveryShortHistory, 2,
-            "two replicas agree on an element after every short sequence of updates and merges" +
-                cite("7b.2", "7b.5")) {
+GRADED_TEST(
+    Sets, EveryShortHistory, 2,
+    "two or three replicas agree on an element after every short sequence of updates and merges" +
+        cite("7b.2", "7b.5")) {
   run_all_histories<SetType>({Add{drawn("a")}, Remove{drawn("a")}}, {.replicas = 2, .steps = 5});
+  run_all_histories<SetType>({Add{drawn("a")}, Remove{drawn("a")}}, {.replicas = 3, .steps = 4});
 }
 
 /// Measures how much of its history a set retains, which no rule limits.
@@ -197,6 +200,7 @@ void log_set_sizes() {
 GRADED_TEST(Sets, RandomHistories, 1,
             "sets show the right elements after any sequence of updates, late states and crashes" +
                 cite("7b.1", "7b.2", "7b.3", "7b.4", "7b.5", "7b.6")) {
+  grading::require_further_seeds(2);
   run_random_histories<SetType>(/*runs=*/200);
   run_final_updates<SetType>({Add{"a"}, Remove{"a"}});
   log_set_sizes();
@@ -205,7 +209,9 @@ GRADED_TEST(Sets, RandomHistories, 1,
 GRADED_TEST(Sets, RandomWorkloads, 1,
             "a set shows exactly the additions that no removal has seen, however long the history" +
                 cite("7b.1", "7b.2", "7b.3", "7b.4", "7b.5", "7b.6")) {
+  grading::require_further_seeds(4);
   run_drawn_histories<SetType>(/*runs=*/40);
+  run_drawn_histories<SetType>(/*runs=*/30, {Add{"a"}, Remove{"a"}});
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 // of incidents, and end with opening night. All invariants are checked throughout.
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/sandbox/test_process.h"
 #include "graders/stage8-capstone/box-office/dashboard.h"
 #include "graders/stage8-capstone/box-office/objectives.h"
 
@@ -13,7 +12,6 @@ using enum Incident;
 
 /// Checks only the invariants, on the days from `first` on.
 void play_remaining_days(const Schedule& schedule, int first) {
-  if (grading::current_invocation().verdict_only) return;
   for (int day = first; day < schedule.days; ++day) simulate_day(schedule, day);
 }
 

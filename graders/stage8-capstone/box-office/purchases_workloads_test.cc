@@ -1,5 +1,6 @@
 // Many short sales, each of which draws its own hardware, clocks, customers and faults.
 
+#include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/simulate.h"
@@ -132,6 +133,7 @@ GRADED_TEST(Purchases, RandomWorkloads, 2,
             "the invariants hold through outages of any length, however often orders repeat or "
             "compete, and every order is answered afterward" +
                 cite("8k.1", "8k.2", "8k.3", "8k.4", "8k.5", "8k.6")) {
+  grading::require_further_seeds(3);
   const sim::NetworkOptions network = {.min_latency = 500us, .max_latency = 2ms};
   grading::simulate({.options = {.network = network, .max_events = 1'000'000}, .runs = 20},
                     [](sim::World& world) { RandomSale(world).play(); });
