@@ -4,8 +4,14 @@ add_subdirectory(explain)
 
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc picture/*.cc)
 set(of_histories checked_run.cc picture/cycle.cc)
-list(REMOVE_ITEM sources ${of_histories})
-add_library(octet_view STATIC ${sources})
+list(REMOVE_ITEM sources ${of_histories} run_data.cc)
+
+# Hot: it converts every event of a run to JSON.
+add_library(octet_run_data OBJECT run_data.cc)
+target_link_libraries(octet_run_data PRIVATE octet_worlds octet_strict nlohmann_json::nlohmann_json)
+optimize(octet_run_data)
+
+add_library(octet_view STATIC $<TARGET_OBJECTS:octet_run_data> ${sources})
 target_link_libraries(octet_view
   PUBLIC octet_worlds
   PRIVATE octet_explain octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)

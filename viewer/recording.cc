@@ -18,8 +18,11 @@ namespace {
 std::string packed(const std::string& text) {
   uLongf size = compressBound(text.size());
   std::vector<Bytef> bytes(size);
-  const int status =
-      compress(bytes.data(), &size, reinterpret_cast<const Bytef*>(text.data()), text.size());
+
+  constexpr std::size_t long_text = 50'000'000;  // takes seconds at the default level
+  const int level = text.size() > long_text ? Z_BEST_SPEED : Z_DEFAULT_COMPRESSION;
+  const int status = compress2(bytes.data(), &size, reinterpret_cast<const Bytef*>(text.data()),
+                               text.size(), level);
   OCTET_CHECK(status == Z_OK, "the buffer was sized with compressBound()");
 
   constexpr int variant = sodium_base64_VARIANT_ORIGINAL;

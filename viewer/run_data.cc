@@ -20,6 +20,9 @@ using nlohmann::ordered_json;
 // Most events for which we offer a ShiViz export, since ShiViz renders them all up front.
 constexpr std::size_t max_for_shiviz = 20'000;
 
+// Most events for which we offer the text, which would double the size of a long run's page.
+constexpr std::size_t max_for_text = 100'000;
+
 // To limit a page's size, a long run has rings only for its last timers, which lead to the failure.
 constexpr std::size_t max_timers = 2'000;
 
@@ -28,6 +31,7 @@ ordered_json exports_of(const trace::Trace& trace, bool is_tour) {
   ordered_json exports;
   for (const Format& format : formats) {
     if (format.name == "shiviz" && trace.events.size() > max_for_shiviz) continue;
+    if (format.name == "text" && trace.events.size() > max_for_text) continue;
     if (is_tour && format.name != "jsonl" && format.name != "history") continue;
     std::ostringstream text;
     format.write(text, trace);

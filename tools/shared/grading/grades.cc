@@ -6,6 +6,8 @@
 #include <set>
 
 #include "graders/harness/results/work_json.h"
+#include "runtime/read_file.h"
+#include "tools/shared/files/parse_once.h"
 #include "tools/shared/files/stored_json.h"
 #include "tools/shared/project/parts.h"
 
@@ -188,6 +190,16 @@ Grade without_abandoned_parts(Grade grade, const StageFolder& stage) {
             .part_state = PartState::not_begun};
   }
   return grade;
+}
+
+/// A plan asks for the same grade once per part.
+std::optional<Grade> SavedGrades::last(int stage) const {
+  const std::filesystem::path path = file(stage);
+  const auto read = [&] { return read_stored_grade(path); };
+
+  std::error_code missing;
+  if (file_size(path, missing) > grade_format.max_bytes || missing) return read();
+  return parse_once(read_file(path), read);
 }
 
 std::optional<std::filesystem::file_time_type> SavedGrades::saved_at(int stage) const {

@@ -143,7 +143,7 @@ class SavedGrades {
   explicit SavedGrades(const Project& project) : folder_(project.state() / "grades") {}
 
   /// Returns nullopt if the stage hasn't been graded or the file is damaged. Throws RefusedFile.
-  std::optional<Grade> last(int stage) const { return read_stored_grade(file(stage)); }
+  std::optional<Grade> last(int stage) const;
 
   std::optional<std::filesystem::file_time_type> saved_at(int stage) const;
 

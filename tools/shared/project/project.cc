@@ -5,10 +5,11 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "runtime/read_file.h"
 #include "tools/shared/console/errors.h"
+#include "tools/shared/files/parse_once.h"
 #include "tools/shared/project/plain.h"
 
 namespace octet::lab {
@@ -40,8 +41,13 @@ fs::path Project::state() const {
 
 std::vector<StageFolder> Project::stages() const {
   const fs::path file = root_ / "build/dev/stages.json";
-  std::ifstream in(file);
-  const auto json = nlohmann::json::parse(in, nullptr, /*allow_exceptions=*/false);
+  const std::string text = try_read_file(file).value_or("");
+  return parse_once(file.string() + text, [&] { return parse_stages(file, text); });
+}
+
+std::vector<StageFolder> Project::parse_stages(const fs::path& file,
+                                               const std::string& text) const {
+  const auto json = nlohmann::json::parse(text, nullptr, /*allow_exceptions=*/false);
   if (!json.is_array()) {
     throw Failure(fmt::format("cannot read {}: remove build/ and run this again", file.string()));
   }

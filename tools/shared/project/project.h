@@ -101,6 +101,9 @@ class Project {
   }
 
  private:
+  std::vector<StageFolder> parse_stages(const std::filesystem::path& file,
+                                        const std::string& text) const;
+
   std::filesystem::path root_;
 };
 

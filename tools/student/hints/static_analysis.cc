@@ -4,14 +4,19 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <vector>
 
+#include "runtime/random.h"
+#include "runtime/read_file.h"
+#include "runtime/temporary_folder.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/tree_files.h"
 #include "tools/shared/process/parallel.h"
 #include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/parts.h"
+#include "tools/shared/project/sources.h"
 
 namespace octet::hints {
 namespace {
@@ -34,8 +39,9 @@ constexpr const char* configuration =
     "bugprone-use-after-move,misc-redundant-expression,"
     "clang-analyzer-core.*,clang-analyzer-cplusplus.*'}";
 
-/// By default, the analyzer explores ten times as many paths, which takes minutes for a Raft.
-constexpr const char* analyzer_limit = "max-nodes=20000";
+/// By default, the analyzer explores ten times as many paths and follows deeper calls, which takes
+/// minutes for a Raft.
+constexpr const char* analyzer_limit = "max-nodes=20000,mode=shallow";
 
 /// Returns the source files of the edited parts whose code `part` runs.
 std::vector<fs::path> files_to_analyze(const lab::StageFolder& stage, const lab::Part& part) {
@@ -48,13 +54,32 @@ std::vector<fs::path> files_to_analyze(const lab::StageFolder& stage, const lab:
   return files;
 }
 
-lab::Captured run_analyzer(const char* analyzer, const fs::path& root, const fs::path& file) {
+lab::Captured run_analyzer(const char* analyzer, const fs::path& database, const fs::path& file) {
   lab::Command command = {"timeout", seconds_for_a_file, analyzer, "--quiet", file};
-  lab::add_words(command, {"-p", root / "build", fmt::format("--config={}", configuration)});
+  lab::add_words(command, {"-p", database, fmt::format("--config={}", configuration)});
   for (const char* word : {"-w", "-Xclang", "-analyzer-config", "-Xclang", analyzer_limit}) {
     command.push_back(fmt::format("--extra-arg={}", word));
   }
   return lab::capture(command);
+}
+
+/// Analyzes the files as one, since parsing their shared headers takes most of the time. This fails
+/// if two of them define the same name.
+lab::Captured run_on_all(const char* analyzer, const fs::path& database,
+                         const std::vector<fs::path>& files) {
+  const TemporaryFolder folder;
+  const fs::path unified = folder.path() / "UnifiedSource.cc";  // a name that the analyzer knows
+  std::string includes;
+  for (const fs::path& file : files) includes += fmt::format("#include \"{}\"\n", file.string());
+  lab::write_file(unified, includes);
+
+  // For an unlisted file, clang-tidy adapts the command of the most similar one.
+  auto commands = nlohmann::json::parse(read_file(database / "compile_commands.json"));
+  std::erase_if(commands.get_ref<nlohmann::json::array_t&>(), [&](const nlohmann::json& entry) {
+    return entry.at("file") != files.front().string();
+  });
+  lab::write_file(folder.path() / "compile_commands.json", commands.dump());
+  return run_analyzer(analyzer, folder.path(), unified);
 }
 
 /// Returns the warnings in the analyzer's output that are about the student's own files.
@@ -71,6 +96,41 @@ std::vector<std::string> findings_in(const std::string& output, const lab::Stage
   return findings;
 }
 
+struct Analysis {
+  std::set<std::string> findings;  // several files can include the same header
+  std::vector<std::string> unfinished_files;
+};
+
+Analysis analyze_files(const char* analyzer, const lab::Project& project,
+                       const lab::StageFolder& stage, const std::vector<fs::path>& files) {
+  Analysis analysis;
+  if (files.empty()) return analysis;
+
+  const fs::path database = project.root() / "build";
+  if (const lab::Captured all = run_on_all(analyzer, database, files); all.status == 0) {
+    analysis.findings.insert_range(findings_in(all.output, stage));
+    return analysis;
+  }
+
+  std::vector<lab::Captured> runs(files.size());
+  lab::parallel_for(files.size(),
+                    [&](std::size_t i) { runs[i] = run_analyzer(analyzer, database, files[i]); });
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    analysis.findings.insert_range(findings_in(runs[i].output, stage));
+    if (runs[i].status != 0) analysis.unfinished_files.push_back(files[i].filename());
+  }
+  return analysis;
+}
+
+/// Returns a line that changes with anything that could change the findings.
+std::string digest_of_inputs(const char* analyzer, const lab::StageFolder& stage,
+                             const lab::Part& part) {
+  std::string inputs = fmt::format("{} {} {} {}", analyzer, analyzer_limit, configuration, part.id);
+  for (const auto& [name, text] : lab::read_sources(stage.folder / "starter"))
+    inputs += name + '\0' + text + '\0';
+  return fmt::format("{:016x}\n", hash_of(inputs));
+}
+
 }  // namespace
 
 std::string analyze(const lab::Project& project, const lab::StageFolder& stage,
@@ -81,25 +141,22 @@ std::string analyze(const lab::Project& project, const lab::StageFolder& stage,
                        analyzers[0]);
   }
 
-  const std::vector<fs::path> files = files_to_analyze(stage, part);
-  std::vector<lab::Captured> runs(files.size());
-  lab::parallel_for(files.size(), [&](std::size_t i) {
-    runs[i] = run_analyzer(*analyzer, project.root(), files[i]);
-  });
+  const fs::path cache = project.root() / "build/analysis.txt";
+  const std::string digest = digest_of_inputs(*analyzer, stage, part);
+  if (const std::string saved = try_read_file(cache).value_or(""); saved.starts_with(digest))
+    return saved.substr(digest.size());
 
-  std::set<std::string> findings;  // several files can include the same header
-  std::vector<std::string> skipped;
-  for (std::size_t i = 0; i < files.size(); ++i) {
-    for (const std::string& finding : findings_in(runs[i].output, stage)) findings.insert(finding);
-    if (runs[i].status != 0) skipped.push_back(files[i].filename());
-  }
-
+  const Analysis analysis = analyze_files(*analyzer, project, stage, files_to_analyze(stage, part));
   std::string text;
-  for (const std::string& finding : findings) text += fmt::format("- {}\n", finding);
-  if (!skipped.empty()) {
-    text += fmt::format("- {} could not finish {}.\n", *analyzer, fmt::join(skipped, ", "));
+  for (const std::string& finding : analysis.findings) text += fmt::format("- {}\n", finding);
+  if (!analysis.unfinished_files.empty()) {
+    return text + fmt::format("- {} could not finish {}.\n", *analyzer,
+                              fmt::join(analysis.unfinished_files, ", "));
   }
-  return text.empty() ? "It finds nothing suspicious.\n" : text;
+
+  if (text.empty()) text = "It finds nothing suspicious.\n";
+  lab::write_file(cache, digest + text);
+  return text;
 }
 
 }  // namespace octet::hints
