@@ -93,6 +93,7 @@ int run_bench(const Project& project, Options options) {
   if (options.on_reference) check_reference(project, "4d");
 
   if (options.stage == "build") {
+    install_packages(project, {"bench-build.txt"});
     options.forwarded.insert(options.forwarded.begin(), source);
     exec(options.forwarded);
   }
