@@ -27,12 +27,16 @@ GradedSolution grade_solution(const Request& request, const lab::StageFolder& st
   GradedSolution graded{.kind = GradedSolution::Kind::reference, .name = lab::name_of(kind)};
   if (kind == lab::SolutionKind::starter) graded.kind = GradedSolution::Kind::starter;
   const int default_seeds = kind == lab::SolutionKind::reference && request.is_ordinary() ? 3 : 1;
-  run_grader(program.command().front(),
-             {.first_seed = request.first_seed,
-              .seeds = request.seeds > 0 ? request.seeds : default_seeds,
-              .jobs = 4,  // run several at once, since many tests mostly wait
-              .arguments = arguments},
-             graded);
+  GraderOptions options{.first_seed = request.first_seed,
+                        .jobs = 4,  // run several at once, since many tests mostly wait
+                        .arguments = arguments};
+  run_grader(program.command().front(), options, graded);
+
+  // As with ./lab grade --seeds, only the first seed is followed by further ones.
+  ++options.first_seed;
+  options.seeds = (request.seeds > 0 ? request.seeds : default_seeds) - 1;
+  options.arguments.emplace_back("--no-further-seeds");
+  run_grader(program.command().front(), options, graded);
   return graded;
 }
 
