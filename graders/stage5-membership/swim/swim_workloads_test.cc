@@ -159,7 +159,7 @@ class Churn {
     converge(cite("5b.7"));
   }
 
-  /// Brings back all members that have crashed or left, including the seed.
+  /// Restarts all members that have crashed or left, including the seed node that others join by.
   void restart() {
     // Long outages are cheap to simulate when few members are running.
     if (members_.size() <= 2 && one_in(random_, 2))

@@ -80,8 +80,8 @@ class Cluster {
   void inject_hang(const Task& task, std::uint32_t attempt) {
     attempts_until_hang_[task] = attempt;
   }
-  /// Replaces every worker that runs this map task or has its output, and makes the rerun hang.
-  /// Returns the number of faults.
+  /// Crashes and replaces every worker that is running this map task or stores its output, so the
+  /// task has to run again, and makes that attempt hang. Returns the number of crashes and hangs.
   std::int64_t lose_output_and_hang(std::uint32_t map);
   /// The user's function will fail this many times in this task.
   void inject_failures(const Task& task, std::uint32_t times) { failures_left_[task] = times; }

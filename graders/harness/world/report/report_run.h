@@ -9,8 +9,8 @@ namespace octet::grading {
 /// Traces of longer failing runs are truncated to this many final events.
 inline constexpr std::uint64_t max_trace_events = 20'000;
 
-/// Number of events that shrinking can simulate in total, which amounts to a second or two.
-/// Counting events instead of time gives the same counterexample on every machine.
+/// Limits the total number of events that we simulate while shrinking a failing run. A time limit
+/// would make the resulting counterexample depend on the speed of the machine.
 inline constexpr std::uint64_t shrink_event_budget = 300'000;
 
 /// Shrinks a failed run, whose final state is `failed`, and fails the test after writing the trace.
