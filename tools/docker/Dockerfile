@@ -4,12 +4,13 @@ COPY tools/packages/build.txt /packages/
 RUN apt-get update \
  && xargs -a /packages/build.txt apt-get install -y --no-install-recommends ca-certificates \
  && rm -rf /var/lib/apt/lists/*
-COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/install-toolchain /packages/
 RUN /packages/install-toolchain && micromamba clean --all --yes
 COPY tools/packages/main-path.txt /packages/
 RUN apt-get update \
- && xargs -a /packages/main-path.txt apt-get install -y --no-install-recommends iputils-ping openssh-client socat \
+ && xargs -a /packages/main-path.txt apt-get install -y --no-install-recommends \
+    iputils-ping less nano openssh-client socat \
  && rm -rf /var/lib/apt/lists/*
 WORKDIR /octet
 

@@ -7,7 +7,7 @@ COPY tools/packages/build.txt /packages/
 RUN apt-get update \
  && xargs -a /packages/build.txt apt-get install -y --no-install-recommends ca-certificates \
  && rm -rf /var/lib/apt/lists/*
-COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/install-toolchain /packages/
 RUN /packages/install-toolchain && micromamba clean --all --yes
 COPY stage8-capstone/apps/service/packages.txt /packages/
@@ -22,7 +22,10 @@ RUN cmake --preset dev && stage8-capstone/apps/service/deploy/collect-programs "
 
 FROM debian:12-slim AS starter
 COPY --from=build /collected /usr/local
-RUN ldconfig && install -d -o 65532 -g 65532 /data /certificates
+# Our libstdc++ has to win over Debian's older one, whose folder would otherwise come first on ARM.
+RUN echo /usr/local/lib >/etc/ld.so.conf.d/00-octet.conf \
+ && ldconfig \
+ && install -d -o 65532 -g 65532 /data /certificates
 USER 65532:65532
 
 # With our solutions, the dashboard has to say that no stage is the student's.
