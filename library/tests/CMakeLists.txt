@@ -1,6 +1,7 @@
 # These files belong to other projects. Declaring them here gives them to editors and clang-tidy.
-add_library(festival_sources OBJECT EXCLUDE_FROM_ALL ../festival/main.cc ../festival/office.cc ../festival/office_test.cc)
-target_link_libraries(festival_sources PRIVATE Octet::tcp Octet::testing octet_strict)
+add_library(festival_sources OBJECT EXCLUDE_FROM_ALL
+  ../festival/main.cc ../festival/office.cc ../festival/office_test.cc histories.cc)
+target_link_libraries(festival_sources PRIVATE Octet::checkers Octet::tcp Octet::testing octet_strict)
 set_target_properties(festival_sources PROPERTIES UNITY_BUILD OFF)
 
 set(script ${CMAKE_CURRENT_SOURCE_DIR}/festival)
