@@ -1,7 +1,8 @@
 find_package(ZLIB REQUIRED)
 
 # In-process tests of the service's components, linked with the reference.
-add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc frontend_test.cc
+add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc
+  frontend_caches_test.cc frontend_http_test.cc frontend_shop_test.cc
   alerts_test.cc logs_test.cc store_test.cc tls_test.cc routing_test.cc order_log_test.cc view_counts_test.cc
   books_test.cc verdict_test.cc tracing_test.cc
   LIBRARIES app_service stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json ZLIB::ZLIB
@@ -9,6 +10,13 @@ add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_p
 
 add_unit_tests(stored_data_test stored_data_test.cc LIBRARIES app_service stage8_reference LABELS reference)
 target_compile_definitions(stored_data_test PRIVATE OCTET_FIXTURES="${CMAKE_CURRENT_SOURCE_DIR}/fixtures")
+
+# This one is separate because it requires root.
+add_unit_tests(volumes_test volumes_test.cc LIBRARIES app_service stage8_reference LABELS reference)
+target_compile_definitions(volumes_test PRIVATE
+  OCTET_FIXTURES="${CMAKE_CURRENT_SOURCE_DIR}/fixtures"
+  OCTET_STORE_FIXTURES="${CMAKE_SOURCE_DIR}/stage4-raft/apps/kv/tests/fixtures"
+  OCTET_PREPARE_VOLUMES="${CMAKE_SOURCE_DIR}/stage8-capstone/apps/service/deploy/prepare-volumes")
 
 # Built by ./lab test service, since it requires a browser.
 add_executable(visit_service EXCLUDE_FROM_ALL visit.cc)

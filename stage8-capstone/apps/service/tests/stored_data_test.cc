@@ -12,37 +12,12 @@
 #include "stage8-capstone/apps/service/fleet/data_folder.h"
 #include "stage8-capstone/apps/service/stages/1-sockets/log_file.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/ledger.h"
+#include "stage8-capstone/apps/service/tests/old_data.h"
 
 namespace octet::service::app {
 namespace {
 
 using Charges = std::map<std::string, int>;
-
-/// A copy of a fixture, as the service's data folder.
-class OldData {
- public:
-  explicit OldData(const std::string& fixture) {
-    config.data = folder_.path();
-    copy(std::filesystem::path(OCTET_FIXTURES) / fixture, config.data,
-         std::filesystem::copy_options::recursive);
-  }
-
-  /// Prepares the folder as the volume of this server, and returns where the server will look.
-  std::filesystem::path mount_in(const std::string& name) {
-    config.starts_servers = false;
-    config.pieces.collector = "collector";
-
-    const std::vector<Server> servers = initial_servers(config);
-    const Server& server = *std::ranges::find(servers, name, &Server::name);
-    open_volume(config, server);
-    return *std::next(std::ranges::find(server.command, "--data"));
-  }
-
-  FleetConfig config;
-
- private:
-  TemporaryFolder folder_;
-};
 
 void expect_the_node_of_5_2(const std::filesystem::path& folder) {
   const std::vector<Bytes> records = {"compacted", "", std::string("\0\xff last", 7)};
