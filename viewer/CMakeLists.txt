@@ -4,11 +4,11 @@ add_subdirectory(explain)
 
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc picture/*.cc)
 set(of_histories checked_run.cc picture/cycle.cc)
-list(REMOVE_ITEM sources ${of_histories} run_data.cc)
+set(hot json_string.cc outages.cc roles.cc run_data.cc timers.cc)  # they look at every event of a run
+list(REMOVE_ITEM sources ${of_histories} ${hot})
 
-# Hot: it converts every event of a run to JSON.
-add_library(octet_run_data OBJECT run_data.cc)
-target_link_libraries(octet_run_data PRIVATE octet_worlds octet_strict nlohmann_json::nlohmann_json)
+add_library(octet_run_data OBJECT ${hot})
+target_link_libraries(octet_run_data PRIVATE octet_worlds octet_strict fmt::fmt nlohmann_json::nlohmann_json)
 optimize(octet_run_data)
 
 add_library(octet_view STATIC $<TARGET_OBJECTS:octet_run_data> ${sources})

@@ -52,9 +52,9 @@ std::set<std::uint64_t> internal_events(const trace::Trace& trace) {
   return internal;
 }
 
-trace::Trace folded(const trace::Trace& trace) {
+std::optional<trace::Trace> folded(const trace::Trace& trace) {
   const std::set<std::uint64_t> internal = internal_events(trace);
-  if (internal.empty()) return trace;
+  if (internal.empty()) return std::nullopt;
 
   std::set<std::uint64_t> shown;
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {

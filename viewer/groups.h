@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 
 #include "runtime/trace/trace.h"
@@ -16,7 +17,7 @@ const trace::Group* group_of(const trace::Trace& trace, NodeId node);
 /// that have a visible effect, change a role, or change a leader's state.
 std::set<std::uint64_t> internal_events(const trace::Trace& trace);
 
-/// Returns the trace without the internal_events().
-trace::Trace folded(const trace::Trace& trace);
+/// Returns the trace without the internal_events(), or nullopt if it has none.
+std::optional<trace::Trace> folded(const trace::Trace& trace);
 
 }  // namespace octet::view

@@ -4,6 +4,7 @@
 #include <sodium.h>
 #include <zlib.h>
 
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <sstream>
 #include <stdexcept>
@@ -17,17 +18,17 @@ namespace {
 /// Compresses (RFC 1950) and base64-encodes text for embedding in a <script>.
 std::string packed(const std::string& text) {
   uLongf size = compressBound(text.size());
-  std::vector<Bytef> bytes(size);
+  const auto bytes = std::make_unique_for_overwrite<Bytef[]>(size);  // most of it stays untouched
 
   constexpr std::size_t long_text = 50'000'000;  // takes seconds at the default level
   const int level = text.size() > long_text ? Z_BEST_SPEED : Z_DEFAULT_COMPRESSION;
-  const int status = compress2(bytes.data(), &size, reinterpret_cast<const Bytef*>(text.data()),
+  const int status = compress2(bytes.get(), &size, reinterpret_cast<const Bytef*>(text.data()),
                                text.size(), level);
   OCTET_CHECK(status == Z_OK, "the buffer was sized with compressBound()");
 
   constexpr int variant = sodium_base64_VARIANT_ORIGINAL;
   std::string out(sodium_base64_encoded_len(size, variant), '\0');
-  sodium_bin2base64(out.data(), out.size(), bytes.data(), size, variant);
+  sodium_bin2base64(out.data(), out.size(), bytes.get(), size, variant);
   out.pop_back();  // NUL terminator
   return out;
 }
@@ -62,7 +63,8 @@ std::string script_that_assigns(std::string_view field, const std::vector<std::s
 }  // namespace
 
 std::string script_of(const trace::Trace& trace, const trace::Trace* other, const Marks& marks) {
-  std::vector<std::string> runs = {run_data(trace, marks)};
+  std::vector<std::string> runs;
+  runs.push_back(run_data(trace, marks));  // a list in braces would copy it
   if (other != nullptr) runs.push_back(run_data(*other));
   return script_that_assigns("runs", runs);
 }

@@ -6,53 +6,84 @@
 #include <nlohmann/json.hpp>
 
 #include "runtime/text/untrusted_text.h"
+#include "runtime/trace/json_text.h"
 
 namespace octet::view {
 namespace {
 
-using nlohmann::json;
+/// The fields of a JSON object, as text. A view can hold a long log, which we don't want to parse.
+class Fields {
+ public:
+  /// Any other value has no fields.
+  explicit Fields(std::string_view json) {
+    if (json.starts_with('{')) items_ = trace::items_of(json);
+  }
 
-/// Returns JSON null unless `value` is an object with this field.
-const json& field_of(const json& value, const std::string& name) {
-  static const json none;
-  return value.contains(name) ? value.at(name) : none;
+  /// Returns "" if the field is missing.
+  std::string_view operator[](std::string_view name) const {
+    for (const auto& [key, value] : items_) {
+      if (key.size() == name.size() + 2 && key.substr(1).starts_with(name)) return value;
+    }
+    return {};
+  }
+
+ private:
+  std::vector<trace::JsonItem> items_;
+};
+
+bool is_null(std::string_view json) {
+  return json.empty() || json == "null";
+}
+
+bool is_string(std::string_view json) {
+  return json.starts_with('"');
+}
+
+bool is_number(std::string_view json) {
+  return json.find_first_of("-0123456789") == 0;
+}
+
+/// Turns a JSON string into a short label.
+std::string word_in(std::string_view json) {
+  constexpr std::size_t max_bytes = 20;
+  const std::string text = json.contains('\\') ? nlohmann::json::parse(json).get<std::string>()
+                                               : std::string(json.substr(1, json.size() - 2));
+  return printable_line(text.substr(0, max_bytes));
 }
 
 /// Returns the object within a view that describes the node's role.
-const json& status_in(const json& view, NodeId id) {
-  for (const char* const name : {"status", "log"}) {
-    if (view.contains(name) && view.at(name).contains("role")) return view.at(name);
+Fields status_in(std::string_view state, NodeId id) {
+  Fields view(state);
+  for (const std::string_view name : {"status", "log"}) {
+    if (Fields inner(view[name]); !inner["role"].empty()) return inner;
   }
-  const std::string key = std::to_string(id.value);
-  return field_of(view, "members").contains(key) ? view.at("members").at(key) : view;
+
+  const std::string_view own_entry = Fields(view["members"])[std::to_string(id.value)];
+  if (!own_entry.empty()) return Fields(own_entry);
+  return view;
 }
 
-std::string role_in(const json& status, NodeId id) {
-  constexpr std::size_t max_bytes = 20;
-  const auto word = [&](const char* name) {
-    return printable_line(status.at(name).get<std::string>().substr(0, max_bytes));
-  };
+std::string role_in(const Fields& status, NodeId id) {
+  if (status["is_recovering"] == "true") return "recovering";
+  if (is_string(status["role"])) return word_in(status["role"]);
+  const std::string_view state = status["status"];
+  if (is_string(state) && state != R"("normal")") return word_in(state);
 
-  if (field_of(status, "is_recovering") == true) return "recovering";
-  if (field_of(status, "role").is_string()) return word("role");
-  const json state = field_of(status, "status");
-  if (state.is_string() && state != "normal") return word("status");
-
-  const auto is_self = [&](const char* name) {
-    return status.at(name) == true || status.at(name) == id.value;
+  const auto is_self = [&](std::string_view json) {
+    return json == "true" || json == std::to_string(id.value);
   };
-  for (const char* const name : {"leader", "leads", "is_leader"}) {
-    if (!field_of(status, name).is_null()) return is_self(name) ? "leader" : "follower";
+  for (const std::string_view name : {"leader", "leads", "is_leader"}) {
+    if (!is_null(status[name])) return is_self(status[name]) ? "leader" : "follower";
   }
-  for (const char* const name : {"primary", "is_primary"}) {
-    if (!field_of(status, name).is_null()) return is_self(name) ? "primary" : "backup";
+  for (const std::string_view name : {"primary", "is_primary"}) {
+    if (!is_null(status[name])) return is_self(status[name]) ? "primary" : "backup";
   }
-  return state.is_string() ? word("status") : "";
+  return is_string(state) ? word_in(state) : "";
 }
 
-std::string term_in(const json& status) {
+std::string term_in(const Fields& status) {
   for (const char* const name : {"term", "view", "epoch", "round", "promised", "incarnation"}) {
-    if (field_of(status, name).is_number()) return fmt::format("{} {}", name, status[name].dump());
+    if (is_number(status[name])) return fmt::format("{} {}", name, status[name]);
   }
   return {};
 }
@@ -78,9 +109,9 @@ std::vector<RoleSpan> role_spans(const trace::Trace& trace) {
     if (event.kind != Kind::crash && event.kind != Kind::fail) {
       if (event.state.empty()) continue;
       const NodeId id = ids.emplace(event.node, identity(event)).first->second;
-      const json view = json::parse(event.state, nullptr, /*allow_exceptions=*/false);
-      span.role = role_in(status_in(view, id), id);
-      span.term = term_in(status_in(view, id));
+      const Fields status = status_in(event.state, id);
+      span.role = role_in(status, id);
+      span.term = term_in(status);
     }
 
     // A change of role or term ends the node's previous span.

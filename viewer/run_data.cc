@@ -1,5 +1,7 @@
 #include "viewer/run_data.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <span>
@@ -9,6 +11,7 @@
 #include "viewer/explain/narrator.h"
 #include "viewer/formats.h"
 #include "viewer/groups.h"
+#include "viewer/json_string.h"
 #include "viewer/outages.h"
 #include "viewer/roles.h"
 
@@ -27,17 +30,38 @@ constexpr std::size_t max_for_text = 100'000;
 constexpr std::size_t max_timers = 2'000;
 
 /// Since tours are checked in, we save space by including just the two formats that the page reads.
-ordered_json exports_of(const trace::Trace& trace, bool is_tour) {
-  ordered_json exports;
+bool is_offered(const Format& format, const trace::Trace& trace, bool is_tour) {
+  if (is_tour) return format.name == "jsonl" || format.name == "history";
+  if (format.name == "shiviz") return trace.events.size() <= max_for_shiviz;
+  return format.name != "text" || trace.events.size() <= max_for_text;
+}
+
+void append_exports(std::string& json, const trace::Trace& trace, bool is_tour) {
+  json += '{';
   for (const Format& format : formats) {
-    if (format.name == "shiviz" && trace.events.size() > max_for_shiviz) continue;
-    if (format.name == "text" && trace.events.size() > max_for_text) continue;
-    if (is_tour && format.name != "jsonl" && format.name != "history") continue;
+    if (!is_offered(format, trace, is_tour)) continue;
     std::ostringstream text;
     format.write(text, trace);
-    exports[std::string(format.name)] = {{"extension", format.extension}, {"text", text.str()}};
+
+    if (!json.ends_with('{')) json += ',';
+    json += fmt::format(R"("{}":{{"extension":"{}","text":)", format.name, format.extension);
+    append_json_string(json, text.view());
+    json += '}';
   }
-  return exports;
+  json += '}';
+}
+
+void append_clocks(std::string& json, const trace::Trace& trace) {
+  json += '[';
+  for (const std::vector<std::uint32_t>& clock : trace::vector_clocks(trace)) {
+    json += json.ends_with('[') ? "[" : ",[";
+    for (const std::uint32_t count : clock) {
+      if (!json.ends_with('[')) json += ',';
+      json += fmt::format_int(count).c_str();
+    }
+    json += ']';
+  }
+  json += ']';
 }
 
 ordered_json outages_of(const trace::Trace& trace) {
@@ -108,13 +132,9 @@ void add_explanation(const trace::Trace& trace, const Marks& marks, ordered_json
   data["debugger"] = explain::debugger_command(trace);
 }
 
-}  // namespace
-
-std::string run_data(const trace::Trace& trace, const Marks& marks) {
-  const bool is_tour = !marks.tour.empty();
-  ordered_json data = {{"exports", exports_of(trace, is_tour)},
-                       {"clocks", trace::vector_clocks(trace)},
-                       {"outages", outages_of(trace)},
+/// Returns an object with every field but the exports and the clocks.
+std::string small_fields_of(const trace::Trace& trace, const Marks& marks, bool is_tour) {
+  ordered_json data = {{"outages", outages_of(trace)},
                        {"roles", roles_of(trace)},
                        {"timers", timers_of(is_tour ? marks.timers : timer_spans(trace))},
                        {"internal", internal_events(trace)},
@@ -126,6 +146,22 @@ std::string run_data(const trace::Trace& trace, const Marks& marks) {
 
   return data.dump(/*indent=*/-1, ' ', /*ensure_ascii=*/false,
                    ordered_json::error_handler_t::replace);
+}
+
+}  // namespace
+
+std::string run_data(const trace::Trace& trace, const Marks& marks) {
+  const bool is_tour = !marks.tour.empty();
+
+  // The first two fields can take 100 MB, for which a tree of JSON values would be too slow.
+  std::string json = R"({"exports":)";
+  append_exports(json, trace, is_tour);
+  json += R"(,"clocks":)";
+  append_clocks(json, trace);
+
+  json += ',';
+  json += small_fields_of(trace, marks, is_tour).substr(1);  // without its opening brace
+  return json;
 }
 
 }  // namespace octet::view

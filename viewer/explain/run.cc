@@ -1,7 +1,7 @@
 #include "viewer/explain/run.h"
 
 #include <algorithm>
-#include <tuple>
+#include <unordered_map>
 
 #include "runtime/codec/json.h"
 #include "runtime/trace/json_text.h"
@@ -10,6 +10,8 @@ namespace octet::explain {
 namespace {
 
 std::span<const trace::Event> events_up_to_failure(const trace::Trace& trace) {
+  if (trace.violation.empty()) return {};
+
   Number end = trace.failed_after > 0 ? trace.failed_after : trace.events.size();
   for (const Number witness : trace.witnesses) end = std::max(end, witness);
   return std::span(trace.events).first(std::min<Number>(end, trace.events.size()));
@@ -57,7 +59,7 @@ Run::Run(const trace::Trace& trace, Extent extent)
 }
 
 void Run::link_messages() {
-  std::map<std::uint64_t, Number> sends;  // by the message's id
+  std::unordered_map<std::uint64_t, Number> sends;  // by the message's id
   for (Number number = 1; number <= size(); ++number) {
     const trace::Event& event = at(number);
     if (event.kind == Kind::send) sends[event.id] = number;
@@ -115,11 +117,11 @@ Number Run::original_of(Number step) const {
   const trace::Event& copy = at(step);
   if ((copy.kind != Kind::deliver && copy.kind != Kind::input) || copy.json == "{}") return 0;
 
-  const auto key = [](const trace::Event& event) {
-    return std::tie(event.kind, event.node, event.peer, event.name, event.json);
-  };
   for (Number number = 1; number < step; ++number) {
-    if (key(at(number)) == key(copy)) return number;
+    const trace::Event& event = at(number);
+    const bool has_same_route =
+        event.kind == copy.kind && event.node == copy.node && event.peer == copy.peer;
+    if (has_same_route && event.json == copy.json && event.name == copy.name) return number;
   }
   return 0;
 }

@@ -24,7 +24,8 @@ inline StepType step_type_of(const trace::Event& step) {
 /// come from anywhere, so we ignore any reference to an event that doesn't exist.
 class Run {
  public:
-  /// A test can run on after it has failed, but nothing from then on has caused the failure.
+  /// Which events to consider. `up_to_failure` keeps only those that can have caused a failure:
+  /// none of a run that has passed, and none that follow the failed check.
   enum class Extent { up_to_failure, whole };
 
   explicit Run(const trace::Trace& trace, Extent extent = Extent::up_to_failure);

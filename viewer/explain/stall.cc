@@ -160,8 +160,8 @@ class Stall {
     return count >= min_count ? count : 0;
   }
 
-  /// Prefers a recent step with a quoted value. The end of the run may have cut the last round
-  /// short.
+  /// Picks one of several alike steps to show, preferably a recent one with a value that the
+  /// violation quotes. We avoid the last step if the run ends with its messages still in flight.
   Number example_of(const Numbers& steps) const {
     const std::ptrdiff_t count = repetitions_in(steps);
     const auto oldest = count > 0 ? steps.rbegin() + count / 4 : steps.rend();

@@ -17,9 +17,8 @@
 namespace octet::view {
 namespace {
 
-constexpr double margin = 16;
-constexpr double title_size = 15;
-constexpr double bold_factor = 1.12;  // the width of bold text, relative to normal text
+constexpr double figure_margin = 16;
+constexpr double figure_title_size = 15;
 constexpr double words_size = 13;
 constexpr double words_width = 270;
 constexpr double line_height = 16;
@@ -128,23 +127,25 @@ Layout lay_out(const trace::Trace& run, const Figure& figure) {
 
 void write_figure(std::ostream& out, trace::Trace run, const Figure& figure) {
   run.groups.clear();  // figures don't fold groups
-  run.events.resize(figure.events.back().number);
+  while (run.events.size() > figure.events.back().number) run.events.pop_back();
   const Layout layout = lay_out(run, figure);
 
-  const double width = layout.width + words_width + margin;
-  const auto title = two_lines(figure.title, width - 2 * margin, title_size * bold_factor);
-  const double top = margin + line_height * static_cast<double>(title.size()) + room_for_names;
-  const double legend_y = layout.height + margin;
+  const double width = layout.width + words_width + figure_margin;
+  const auto title =
+      two_lines(figure.title, width - 2 * figure_margin, figure_title_size * bold_factor);
+  const double top =
+      figure_margin + line_height * static_cast<double>(title.size()) + room_for_names;
+  const double legend_y = layout.height + figure_margin;
 
   std::string description;
   for (std::size_t i = 0; i < layout.rows.size(); ++i)
     description += words_of(layout, figure, i) + '\n';
-  const DrawnLogs logs = draw_logs(run, log_panels(layout, figure), width - 2 * margin);
+  const DrawnLogs logs = draw_logs(run, log_panels(layout, figure), width - 2 * figure_margin);
 
-  begin_svg(out, {width, top + legend_y + margin + logs.height}, figure.title,
+  begin_svg(out, {width, top + legend_y + figure_margin + logs.height}, figure.title,
             description + logs.description);
-  fmt::print(out, "<g font-size='{}' font-weight='bold'>\n", title_size);
-  draw_lines(out, title, {margin, margin + title_size});
+  fmt::print(out, "<g font-size='{}' font-weight='bold'>\n", figure_title_size);
+  draw_lines(out, title, {figure_margin, figure_margin + figure_title_size});
   fmt::print(out, "</g>\n<g transform='translate(0 {:.0f})'>\n", top);
 
   draw_names(out, layout, figure);
@@ -157,8 +158,8 @@ void write_figure(std::ostream& out, trace::Trace run, const Figure& figure) {
   draw_marks(out, layout);
 
   if (!logs.svg.empty()) {
-    fmt::print(out, "<g transform='translate({} {:.0f})'>\n{}</g>\n", margin, legend_y + margin,
-               logs.svg);
+    fmt::print(out, "<g transform='translate({} {:.0f})'>\n{}</g>\n", figure_margin,
+               legend_y + figure_margin, logs.svg);
   }
   out << "</g>\n</svg>\n";
 }

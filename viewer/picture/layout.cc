@@ -81,26 +81,34 @@ void add_message(Layout& layout, std::uint64_t sent, std::uint64_t ended) {
 void add_call_or_result(Layout& layout, std::uint64_t number) {
   const Event& event = layout.event(number);
   if (event.cause == 0 || event.cause >= number) return;
-  if (layout.row_of(number) == nullptr && layout.row_of(event.cause) == nullptr) return;
   const Event& cause = layout.event(event.cause);
   if (event.is_client_event() == cause.is_client_event()) return;
+  if (layout.row_of(number) == nullptr && layout.row_of(event.cause) == nullptr) return;
   layout.arrows.push_back({event.cause, number, lane_of(cause), lane_of(event)});
 }
 
+bool ends_message(const Event& event) {
+  return event.kind == Kind::deliver || event.kind == Kind::undecodable || event.kind == Kind::lose;
+}
+
 void add_arrows(Layout& layout) {
-  std::map<std::uint64_t, std::uint64_t> sent;       // the last send of each id
+  // The last send of each message with a row, or 0. A long run has far more without one.
+  std::map<std::uint64_t, std::uint64_t> sent;
+  for (const Row& row : layout.rows) sent[layout.event(row.event.number).id] = 0;
+
   std::map<std::uint64_t, std::uint64_t> in_flight;  // undelivered sends in the summary
   for (std::uint64_t number = 1; number <= layout.trace.events.size(); ++number) {
     const Event& event = layout.event(number);
-    const bool is_shown = layout.row_of(number) != nullptr;
-    if (event.kind == Kind::send && event.id > 0) {
-      sent[event.id] = number;
-      if (is_shown) in_flight[event.id] = number;
-    }
-    if (event.kind == Kind::deliver || event.kind == Kind::undecodable ||
-        event.kind == Kind::lose) {
-      if (is_shown) add_message(layout, sent[event.id], number);
-      in_flight.erase(event.id);
+    if (const auto message = sent.find(event.id); message != sent.end()) {
+      const bool is_shown = layout.row_of(number) != nullptr;
+      if (event.kind == Kind::send && event.id > 0) {
+        message->second = number;
+        if (is_shown) in_flight[event.id] = number;
+      }
+      if (ends_message(event)) {
+        if (is_shown) add_message(layout, message->second, number);
+        in_flight.erase(event.id);
+      }
     }
     add_call_or_result(layout, number);
   }

@@ -22,7 +22,6 @@ constexpr double title_size = 17;
 constexpr double title_line = 34;
 constexpr double verdict_size = 13;
 constexpr double verdict_line = 18;
-constexpr double bold_factor = 1.12;  // the width of bold text, relative to normal text
 constexpr std::size_t max_verdict_lines = 8;
 constexpr double max_width_in_words = 2000;  // per event in the alternative text
 constexpr double gap_half_height = 10;
@@ -134,8 +133,8 @@ void draw_summary(std::ostream& out, const Layout& layout, bool has_rotated_name
 }  // namespace
 
 void write_picture(std::ostream& out, const trace::Trace& trace) {
-  const trace::Trace shown = folded(trace);
-  const Layout layout = layout_of(shown);
+  const std::optional<trace::Trace> excerpt = folded(trace);
+  const Layout layout = layout_of(excerpt ? *excerpt : trace);
 
   const double bottom_margin = layout.roles.empty() ? margin : 2 * margin;  // for the legend
   const std::vector<std::string> verdict =

@@ -12,6 +12,7 @@ namespace octet::view {
 constexpr double label_size = 12;      // font size
 constexpr double baseline_offset = 4;  // from the middle of a mark to its label's baseline
 constexpr double time_right = 76;      // right edge of the time column
+constexpr double bold_factor = 1.12;   // the width of bold text, relative to normal text
 
 /// Estimates the width of text in SVG units, assuming one of the wider fonts that browsers use.
 double width_of(std::string_view text, double size);

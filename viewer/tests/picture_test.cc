@@ -78,6 +78,9 @@ TEST(Roles, ComeFromTheNamesOfFields) {
            {R"({"status":"normal","leader":1})", {"leader"}},
            {R"({"members":{"1":{"status":"alive","incarnation":4}}})", {"alive, incarnation 4"}},
            {R"({"role":"<b>"})", {"&lt;b&gt;"}},
+           {R"({"role":"a \"b\"","view":-1})", {"a &quot;b&quot;, view -1"}},
+           {R"({"log":[{"role":"leader"}],"leader":null,"is_primary":true})", {"primary"}},
+           {R"({"terms":1,"roles":"leader"})", {}},
            {R"({"values":{"role":"leader"},"role":[],"term":""})", {}},
            {"7", {}}}) {
     EXPECT_EQ(texts({.events = {{.kind = Kind::fire, .node = 1, .state = state}}}, "role"),
@@ -128,11 +131,10 @@ TEST(Arrows, ALostMessageEndsHalfWayOrAtItsReceiver) {
   EXPECT_NEAR(layout_of(trace).arrows.at(0).tip.x, at_once.lanes.at(2).x, 20);
 }
 
-TEST(Arrows, AMessageWithoutAnEndIsInFlight) {
-  const Event crash{.kind = Kind::crash, .at = 1ms, .node = 1};
-  EXPECT_TRUE(shows(ping({crash}), "stroke-dasharray"));
-  EXPECT_EQ(texts(ping({crash}), "label").at(1), "sends Ping");
-  EXPECT_FALSE(shows(ping({crash, arrival(2ms)}), "stroke-dasharray"));
+TEST(Arrows, AShownSendWithoutAnEndIsInFlight) {
+  const std::vector<SummaryEvent> send = {{.number = 2}};
+  EXPECT_EQ(layout_of(ping(), send, {}).arrows.at(0).end, Arrow::End::in_flight);
+  EXPECT_TRUE(layout_of(ping({arrival(2ms)}), send, {}).arrows.empty());
 }
 
 TEST(Lanes, AreThoseOfTheSummaryInTheOrderOfTheTrace) {
@@ -159,7 +161,7 @@ TEST(Rows, ShowTimesThatAreNewAndHowManyEventsAreLeftOut) {
   EXPECT_EQ(texts(ping({arrival(1ms), arrival(1500us), arrival(1002ms)}), "time"),
             (Texts{"time", "1 ms", "1.5 ms", "1.0020 s"}));
   EXPECT_EQ(texts(many_nodes(25), "gap"), Texts());
-  EXPECT_EQ(texts(many_nodes(100), "gap"), Texts{"\u2026 88 left out"});
+  EXPECT_EQ(texts(many_nodes(100), "gap"), Texts{"\u2026 75 left out"});
 }
 
 TEST(Labels, SayWhatHappened) {

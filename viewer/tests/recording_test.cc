@@ -7,6 +7,7 @@
 
 #include "viewer/checked_run.h"
 #include "viewer/formats.h"
+#include "viewer/json_string.h"
 
 namespace octet::view {
 namespace {
@@ -45,6 +46,16 @@ TEST(RunData, HasTheRunInEachFormat) {
     std::ostringstream text;
     format.write(text, exchange);
     EXPECT_EQ(exports[std::string(format.name)]["text"], text.str()) << format.name;
+  }
+}
+
+TEST(JsonString, IsWhatTheLibraryWouldWrite) {
+  const std::string texts[] = {"",       "\"a\\b\"\n", "\n\n\t", {"\0\x7f", 2},
+                               "\u00e9", "\xc3\"",     "\xff\n", "a \xe2\x82"};
+  for (const std::string& text : texts) {
+    std::string written = "[";
+    append_json_string(written, text);
+    EXPECT_EQ(written, '[' + json(text).dump(-1, ' ', false, json::error_handler_t::replace));
   }
 }
 
