@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <set>
 #include <vector>
 
@@ -17,6 +16,7 @@
 #include "tools/shared/process/subprocess.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/project/sources.h"
+#include "tools/student/hints/compile_command.h"
 
 namespace octet::hints {
 namespace {
@@ -54,9 +54,11 @@ std::vector<fs::path> files_to_analyze(const lab::StageFolder& stage, const lab:
   return files;
 }
 
-lab::Captured run_analyzer(const char* analyzer, const fs::path& database, const fs::path& file) {
+lab::Captured run_analyzer(const char* analyzer, const fs::path& database, const fs::path& file,
+                           const std::optional<fs::path>& overlay = {}) {
   lab::Command command = {"timeout", seconds_for_a_file, analyzer, "--quiet", file};
   lab::add_words(command, {"-p", database, fmt::format("--config={}", configuration)});
+  if (overlay) lab::add_words(command, {"--vfsoverlay", *overlay});
   for (const char* word : {"-w", "-Xclang", "-analyzer-config", "-Xclang", analyzer_limit}) {
     command.push_back(fmt::format("--extra-arg={}", word));
   }
@@ -65,7 +67,7 @@ lab::Captured run_analyzer(const char* analyzer, const fs::path& database, const
 
 /// Analyzes the files as one, since parsing their shared headers takes most of the time. This fails
 /// if two of them define the same name.
-lab::Captured run_on_all(const char* analyzer, const fs::path& database,
+lab::Captured run_on_all(const char* analyzer, const CompileCommand& command,
                          const std::vector<fs::path>& files) {
   const TemporaryFolder folder;
   const fs::path unified = folder.path() / "UnifiedSource.cc";  // a name that the analyzer knows
@@ -74,12 +76,8 @@ lab::Captured run_on_all(const char* analyzer, const fs::path& database,
   lab::write_file(unified, includes);
 
   // For an unlisted file, clang-tidy adapts the command of the most similar one.
-  auto commands = nlohmann::json::parse(read_file(database / "compile_commands.json"));
-  std::erase_if(commands.get_ref<nlohmann::json::array_t&>(), [&](const nlohmann::json& entry) {
-    return entry.at("file") != files.front().string();
-  });
-  lab::write_file(folder.path() / "compile_commands.json", commands.dump());
-  return run_analyzer(analyzer, folder.path(), unified);
+  lab::write_file(folder.path() / "compile_commands.json", '[' + command.entry + ']');
+  return run_analyzer(analyzer, folder.path(), unified, command.overlay);
 }
 
 /// Returns the warnings in the analyzer's output that are about the student's own files.
@@ -106,12 +104,14 @@ Analysis analyze_files(const char* analyzer, const lab::Project& project,
   Analysis analysis;
   if (files.empty()) return analysis;
 
-  const fs::path database = project.root() / "build";
-  if (const lab::Captured all = run_on_all(analyzer, database, files); all.status == 0) {
-    analysis.findings.insert_range(findings_in(all.output, stage));
-    return analysis;
+  if (const auto command = compile_command_for(project.root(), files.front(), analyzer)) {
+    if (const lab::Captured all = run_on_all(analyzer, *command, files); all.status == 0) {
+      analysis.findings.insert_range(findings_in(all.output, stage));
+      return analysis;
+    }
   }
 
+  const fs::path database = project.root() / "build";
   std::vector<lab::Captured> runs(files.size());
   lab::parallel_for(files.size(),
                     [&](std::size_t i) { runs[i] = run_analyzer(analyzer, database, files[i]); });
