@@ -55,6 +55,59 @@ FailedSteps configure(const Project& project, const std::string& preset) {
   return {{"", cmake}};
 }
 
+/// Ninja prints a status line for each step. If the step fails, "FAILED:" and its output follow.
+class NinjaOutput {
+ public:
+  NinjaOutput(const std::filesystem::path& root, const std::filesystem::path& folder,
+              const std::string& activity)
+      : root_(root), folder_(folder), own_errors_(root, folder), progress_(activity) {}
+
+  void read(const std::string& line) {
+    int done = 0;
+    int total = 0;
+    if (std::sscanf(line.c_str(), "[%d/%d]", &done, &total) == 2) {
+      if (done > 0 && total > 1) progress_.at(done, total);
+      current_ = nullptr;
+    } else if (line.starts_with("FAILED: ")) {
+      begin_failed_step(line);
+    } else if (line.starts_with("compiling our code, because ")) {  // from cmake/precompiled
+      give_reason_once(line);
+    } else if (current_ != nullptr) {
+      current_->read(line);
+    } else if (line.starts_with("ninja: ") && !line.starts_with("ninja: Entering")) {
+      own_errors_.read(line);
+    }
+  }
+
+  const FailedSteps& failed_steps() const { return failed_steps_; }
+  const FailedStep& own_errors() const { return own_errors_; }
+
+ private:
+  /// The line lists the step's outputs, and we name the step after the last of them.
+  void begin_failed_step(const std::string& line) {
+    const std::string files = line.substr(0, line.find_last_not_of(' ') + 1);
+    const std::string last_file = files.substr(files.rfind(' ') + 1);
+
+    const std::filesystem::path output = folder_ / last_file;
+    current_ = &failed_steps_.try_emplace(last_file, root_, output.parent_path()).first->second;
+  }
+
+  void give_reason_once(const std::string& line) {
+    progress_.clear();
+    if (!std::exchange(has_given_reason_, true)) fmt::print(stderr, "lab: {}\n", line);
+  }
+
+  std::filesystem::path root_;
+  std::filesystem::path folder_;
+
+  FailedSteps failed_steps_;
+  FailedStep* current_ = nullptr;  // the step whose output we are reading
+  FailedStep own_errors_;
+
+  Progress progress_;
+  bool has_given_reason_ = false;
+};
+
 FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
   const std::filesystem::path folder = build_folder(project, request.preset);
   Command targets = request.files;
@@ -67,39 +120,14 @@ FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
   add_words(command, targets);
   setenv("NINJA_STATUS", "[%f/%t] ", 1);
 
-  // Ninja prints a status line for each step. If the step fails, "FAILED:" and its output follow.
-  FailedSteps steps;
-  FailedStep ninja(project.root(), folder);
-  FailedStep* current = nullptr;
-  Progress progress("building " + title_of(request));
-  bool has_given_reason = false;
-
-  const int status = run_logged(project, command, [&](std::string_view line) {
-    int done = 0;
-    int total = 0;
-    const std::string text(line);
-    if (std::sscanf(text.c_str(), "[%d/%d]", &done, &total) == 2) {
-      if (done > 0 && total > 1) progress.at(done, total);
-      current = nullptr;
-    } else if (text.starts_with("FAILED: ")) {
-      const std::string files = text.substr(0, text.find_last_not_of(' ') + 1);
-      const std::string last_file = files.substr(files.rfind(' ') + 1);
-      const std::filesystem::path output = folder / last_file;
-      current = &steps.try_emplace(last_file, project.root(), output.parent_path()).first->second;
-    } else if (text.starts_with("compiling our code, because ")) {  // from cmake/precompiled
-      progress.clear();
-      if (!std::exchange(has_given_reason, true)) fmt::print(stderr, "lab: {}\n", text);
-    } else if (current != nullptr) {
-      current->read(line);
-    } else if (text.starts_with("ninja: ") && !text.starts_with("ninja: Entering")) {
-      ninja.read(line);
-    }
-  });
+  NinjaOutput output(project.root(), folder, "building " + title_of(request));
+  const int status =
+      run_logged(project, command, [&](std::string_view line) { output.read(std::string(line)); });
 
   if (status == 0) return {};
-  if (!steps.empty()) return steps;
+  if (!output.failed_steps().empty()) return output.failed_steps();
   if (status == timed_out_status) throw Failure("the build ran out of time");
-  return {{"", ninja}};
+  return {{"", output.own_errors()}};
 }
 
 FailedSteps configure_and_build(const Project& project, const BuildRequest& request) {
