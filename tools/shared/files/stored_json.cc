@@ -5,6 +5,7 @@
 #include "runtime/read_file.h"
 #include "runtime/storage/replace_file.h"
 #include "runtime/text/json_limits.h"
+#include "tools/shared/files/parse_json.h"
 
 namespace octet::lab {
 
@@ -21,7 +22,7 @@ std::optional<nlohmann::json> read_stored_json(const std::filesystem::path& file
     throw RefusedFile(fmt::format("{} {}", file.string(), *excess));
   }
 
-  nlohmann::json contents = nlohmann::json::parse(text, nullptr, /*allow_exceptions=*/false);
+  nlohmann::json contents = parse_json(text);
   if (!contents.is_object()) return std::nullopt;
 
   const nlohmann::json version = contents.value("format_version", nlohmann::json(1));

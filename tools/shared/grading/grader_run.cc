@@ -10,6 +10,7 @@
 #include "runtime/terminal/screen.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/files.h"
+#include "tools/shared/files/parse_json.h"
 
 namespace octet::lab {
 namespace {
@@ -17,7 +18,7 @@ namespace {
 /// Describes any failure for which the solution isn't to blame, or returns "". Since graders write
 /// results incrementally, an abnormal exit leaves partial results that we must not use.
 std::string machine_fault_of(const GraderRun& ran, const std::optional<Grade>& results) {
-  const auto json = nlohmann::json::parse(ran.json, nullptr, /*allow_exceptions=*/false);
+  const nlohmann::json json = parse_json(ran.json);
   if (json.contains("machine_fault")) return json["machine_fault"];
 
   switch (ran.status) {

@@ -11,6 +11,7 @@
 #include "graders/harness/points.h"
 #include "runtime/read_file.h"
 #include "runtime/sim/work.h"
+#include "tools/shared/files/parse_json.h"
 #include "tools/shared/project/project.h"
 
 /// Grading results, with members named after the keys in a grader's --json output.
@@ -58,11 +59,12 @@ struct TestResult {
   bool is_withdrawn = false;  // it passed, but other tests of its part fail the audit
   std::uint64_t seeds_run = 1;
   bool passed_before = false;  // it fails, but has passed with this seed (see record_history())
-  bool is_outdated = false;    // it is `earlier`, and the student has edited her files since
+  bool is_outdated = false;    // from an earlier run, of files that have been edited since
 
   std::string first_message() const { return messages.empty() ? "" : messages.front(); }
 
-  /// Whether the test found an actual bug, as opposed to unwritten code or a compile error.
+  /// Whether the test has failed because of a bug in code that the student has written. It can also
+  /// fail because her code is missing or doesn't compile, or lose its pass to a failed audit.
   bool shows_mistake() const {
     return !passed && part_state == PartState::compiled && missing_code.empty() && !is_withdrawn;
   }
@@ -115,7 +117,7 @@ void from_json(const nlohmann::json& json, Grade& grade);
 /// Reads a Grade or a derived type, returning nullopt if the file is missing or lacks a verdict.
 template <class Result = Grade>
 std::optional<Result> read_grade(const std::filesystem::path& file) try {
-  return nlohmann::json::parse(try_read_file(file).value_or("")).get<Result>();
+  return parse_json(try_read_file(file).value_or("")).get<Result>();
 } catch (const nlohmann::json::exception&) {
   return std::nullopt;
 }

@@ -1,6 +1,7 @@
 #include "tools/shared/lessons/lesson.h"
 
 #include "runtime/read_file.h"
+#include "tools/shared/files/parse_once.h"
 
 namespace octet::lab {
 namespace {
@@ -8,6 +9,12 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr auto chapter = "README.md";
+
+std::string text_of_lesson(const fs::path& folder) {
+  std::string text;
+  for (const fs::path& page : lesson_pages(folder)) text += read_file(page) + "\n\n";
+  return text;
+}
 
 }  // namespace
 
@@ -18,9 +25,12 @@ std::vector<fs::path> lesson_pages(const fs::path& folder) {
 }
 
 Page load_lesson(const fs::path& folder) {
-  std::string text;
-  for (const fs::path& page : lesson_pages(folder)) text += read_file(page) + "\n\n";
-  return Page(text);
+  return Page(text_of_lesson(folder));
+}
+
+std::vector<Step> load_steps(const fs::path& folder) {
+  const std::string text = text_of_lesson(folder);
+  return parse_once(text, [&] { return Page(text).steps(); });
 }
 
 std::string page_with_section(const fs::path& folder, const std::string& heading) {

@@ -16,6 +16,9 @@ std::vector<std::filesystem::path> lesson_pages(const std::filesystem::path& fol
 /// Reads all pages as one. A missing lesson is empty.
 Page load_lesson(const std::filesystem::path& folder);
 
+/// Returns the steps of load_lesson(). Asking again is cheap.
+std::vector<Step> load_steps(const std::filesystem::path& folder);
+
 /// Returns the name of the page with this second-level heading, or the chapter's if none has it.
 std::string page_with_section(const std::filesystem::path& folder, const std::string& heading);
 

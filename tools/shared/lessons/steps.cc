@@ -67,7 +67,7 @@ std::string regression_note(const std::vector<Step>& steps, const Grade& grade) 
 }  // namespace
 
 std::vector<Step> steps_of(const StageFolder& stage, const Part& part) {
-  return load_lesson(stage.folder / part.lesson()).steps();
+  return load_steps(stage.folder / part.lesson());
 }
 
 std::vector<std::string> tests_through(const StageFolder& stage, const Part& part, int last) {

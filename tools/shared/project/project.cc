@@ -9,6 +9,7 @@
 
 #include "runtime/read_file.h"
 #include "tools/shared/console/errors.h"
+#include "tools/shared/files/parse_json.h"
 #include "tools/shared/files/parse_once.h"
 #include "tools/shared/project/plain.h"
 
@@ -47,7 +48,7 @@ std::vector<StageFolder> Project::stages() const {
 
 std::vector<StageFolder> Project::parse_stages(const fs::path& file,
                                                const std::string& text) const {
-  const auto json = nlohmann::json::parse(text, nullptr, /*allow_exceptions=*/false);
+  const nlohmann::json json = parse_json(text);
   if (!json.is_array()) {
     throw Failure(fmt::format("cannot read {}: remove build/ and run this again", file.string()));
   }

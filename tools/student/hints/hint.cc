@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 
 #include "graders/harness/results/frames.h"
 #include "runtime/read_file.h"
@@ -232,7 +233,10 @@ std::vector<std::string> hints_about_mistake(const lab::Grade& grade, const Test
                                              const Tests& mistakes, const LessonHints& lesson,
                                              const fs::path& stage) {
   const Evidence evidence = evidence_of(grade, mistakes);
-  const std::vector<Mistake> known = read_mistakes(stage);
+
+  // A mistake that shares no failure with the solution can't reach `min_loose_fit`.
+  const std::vector<Mistake> known =
+      read_mistakes(stage, std::ranges::to<std::vector>(std::views::keys(evidence.failed)));
 
   std::string heading = "your solution has failed " + shown.name;
   if (mistakes.size() > 1) heading += fmt::format(" and {} more", mistakes.size() - 1);

@@ -26,24 +26,19 @@ Scores votes_for_rules(const Evidence& evidence) {
   return votes;
 }
 
-bool fails(const Mistake& mistake, const std::string& test) {
-  const auto recorded = mistake.symptoms.find(test);
-  return mistake.must_fail.contains(test) ||
-         (recorded != mistake.symptoms.end() && recorded->second);
-}
-
 /// Computes the Jaccard index of the failed tests. A test that has never been run with the mistake
 /// counts as half a difference.
 double same_tests(const Evidence& evidence, const Mistake& mistake) {
   double both = 0;
   double either = 0;
   for (const auto& [test, rules] : evidence.failed) {
-    if (fails(mistake, test)) ++both;
-    const bool is_known = fails(mistake, test) || mistake.symptoms.contains(test);
+    const bool fails = mistake.fails(test);
+    if (fails) ++both;
+    const bool is_known = fails || mistake.symptoms.contains(test);
     either += is_known ? 1 : 0.5;
   }
 
-  for (const std::string& test : evidence.passed) either += fails(mistake, test) ? 1 : 0;
+  for (const std::string& test : evidence.passed) either += mistake.fails(test) ? 1 : 0;
   return both / either;
 }
 

@@ -70,6 +70,17 @@ TEST(Ranking, TestsAndRulesAreEnoughWithoutSymptoms) {
   EXPECT_EQ(likely_mistakes(evidence, mistakes, 2), (Texts{"c", "b"}));
 }
 
+TEST(Mistakes, CanBeSelectedByTheTestsThatTheyFail) {
+  const fs::path stage = fs::path(OCTET_ROOT) / "stage2-clocks-rpc";
+  std::vector<Mistake> expected = read_mistakes(stage);
+  const std::string test = *expected.front().must_fail.begin();
+  ASSERT_GT(std::erase_if(expected, [&](const Mistake& each) { return !each.fails(test); }), 0U);
+
+  const std::vector<Mistake> selected = read_mistakes(stage, {test});
+  EXPECT_TRUE(std::ranges::equal(selected, expected, {}, &Mistake::sentence, &Mistake::sentence));
+  EXPECT_TRUE(std::ranges::equal(selected, expected, {}, &Mistake::rules, &Mistake::rules));
+}
+
 TEST(Pages, HaveEachRuleThatAMistakeCites) {
   std::set<std::string> rules;
   for (const fs::directory_entry& stage : fs::directory_iterator(OCTET_ROOT)) {
