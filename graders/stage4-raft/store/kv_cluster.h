@@ -74,7 +74,7 @@ class KvCluster {
   /// Runs until the call completes with any outcome.
   const CallRecord& wait_for_end(std::size_t call);
 
-  /// Runs until the call is Done, failing the test on Failed, on Unknown, or after bound().
+  /// Runs until the call is Done, failing the test on Failed, on Unknown, or when time is up.
   Result wait_until_done(std::size_t call);
   Result execute(NodeId client, const Operation& operation) {
     return wait_until_done(call(client, operation));
@@ -104,6 +104,10 @@ class KvCluster {
   void expect_no_empty_values() const;
 
  private:
+  /// Adds time to bound() for the entries that some server has yet to commit. A store may log every
+  /// retry during an outage, and its leader may then back up by one entry per round trip.
+  Duration bound_with_backlog() const;
+
   void on_output(NodeId client, const ClientOutput& output);
   void end(std::size_t call, const ClientOutput& how);
   std::uint32_t free_lane(NodeId client) const;

@@ -91,6 +91,7 @@ GRADED_TEST(Store, RandomFaults, 4,
             "results are linearizable despite crashes, partitions and message loss, and any "
             "majority can complete calls" +
                 cite("4d.1", "4d.2", "4d.3", "4d.4", "4d.5", "4d.6")) {
+  if (ScopedAlgorithm::algorithm() == consensus::Algorithm::raft) grading::require_further_seeds(2);
   grading::expect_marks({"a call is done after a retry", "a call of a restarted client is done",
                          "a call ends as Unknown", "a Cas does not swap",
                          "two servers have applied the same index"});
