@@ -81,6 +81,29 @@ GRADED_TEST(Quorums, NoWaitingForAllReplicas, 1,
         << "without faults, a request must not wait for a retry" << cite("3e.6")
         << grading::about_messages({.from = store.nodes().front()});
   });
+
+  // Replies add up, even if the coordinator never reaches two replicas at the same time.
+  simulate({}, [](World& world) {
+    StoreCluster store(world, {.nodes = 4, .members = 3, .request_timeout = 1min});
+    const NodeId node = store.others("k").front();
+    const std::vector<NodeId> owners = store.owners("k");
+
+    for (const bool reads : {false, true}) {
+      world.isolate(node);
+      const std::size_t request = reads ? store.get(node, "k") : store.put(node, "k", "a");
+      for (const NodeId owner : {owners[0], owners[1]}) {
+        world.isolate(node).heal_one_way(node, owner).heal_one_way(owner, node);
+        world.run_for(20 * store.config().retry_interval);
+        world.isolate(node).run_for(5 * store.config().retry_interval);
+      }
+
+      if (reads) {
+        store.expect_got(request);
+      } else {
+        store.expect_stored(request);
+      }
+    }
+  });
 }
 
 /// Drops and counts all messages for twenty retry intervals.

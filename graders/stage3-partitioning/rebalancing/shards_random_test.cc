@@ -93,9 +93,10 @@ GRADED_TEST(
   grading::require_further_seeds(2);
   grading::expect_marks(
       {"a server restarts while it gives a slot away", "the faults end during a move"});
-  simulate({.options = limited, .runs = 370}, move_with_faults,
-           /*restarts_during_transfers=*/false);
-  simulate({.options = limited, .runs = 20}, move_with_faults, /*restarts_during_transfers=*/true);
+  simulate({.options = limited, .runs = 370},
+           [](World& world) { move_with_faults(world, /*restarts_during_transfers=*/false); });
+  simulate({.options = limited, .runs = 20},
+           [](World& world) { move_with_faults(world, /*restarts_during_transfers=*/true); });
 }
 
 }  // namespace

@@ -194,11 +194,10 @@ void expect_deletions_to_last(World& world, const ShardCluster& cluster, const S
   }
 }
 
-void move_drawn_data(World& world) {
+void move_drawn_data(World& world, const grading::Magnitudes& limits, std::uint64_t requests) {
   using enum FaultKind;
   Random draws(world.seed(), "configuration");
-  grading::DrawnWorkload workload(world.seed(),
-                                  {.age = 30, .burst = 4, .keys = 300, .bytes = 2'000});
+  grading::DrawnWorkload workload(world.seed(), limits);
   const auto servers = ids_of_size(2 + draws.below(3));
   SlotMap map = assigned_to(servers, static_cast<std::uint32_t>(log_uniform(draws, 7)));
   const Config config{map, one_of<Duration>(draws, {50ms, 130ms, 10min})};
@@ -212,7 +211,7 @@ void move_drawn_data(World& world) {
       });
   SequentialClients clients(world, cluster, workload, draws);
 
-  const std::uint64_t max_requests = log_uniform(draws, 255);
+  const std::uint64_t max_requests = log_uniform(draws, requests);
   const auto request_and_move = [&](NodeId at, Random& random) {
     clients.misroute(at, map, random);
     for (auto left = log_uniform(random, max_requests); left > 0; --left) clients.request(random);
@@ -319,7 +318,12 @@ GRADED_TEST(Shards, RandomWorkloads, 2,
             "crashes, whatever their number and size" +
                 cite("3b.1", "3b.2", "3b.3", "3b.4", "3b.5", "3b.6", "3b.7", "3b.8", "3b.9")) {
   grading::require_further_seeds(3);
-  simulate({.runs = 60}, move_drawn_data);
+  simulate({.runs = 60}, [](World& world) {
+    move_drawn_data(world, {.age = 30, .burst = 4, .keys = 300, .bytes = 2'000}, /*requests=*/255);
+  });
+  simulate({.runs = 8}, [](World& world) {
+    move_drawn_data(world, {.age = 7, .burst = 1, .keys = 3, .bytes = 200'000}, /*requests=*/3);
+  });
   simulate({.runs = 12}, move_under_load);
 }
 
