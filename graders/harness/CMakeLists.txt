@@ -50,6 +50,7 @@ add_library(octet_grading STATIC
   sandbox/shared_memory.cc
   sandbox/test_process.cc
   sandbox/worker/channel.cc
+  sandbox/worker/delta.cc
   sandbox/worker/worker_process.cc)
 # <linux/tcp.h> cannot be included beside <netinet/tcp.h>.
 set_source_files_properties(kernel/tcp_table.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

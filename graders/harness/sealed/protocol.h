@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "graders/harness/sandbox/worker/delta.h"
 #include "runtime/type_erasure/any_node.h"
 
 /// RPC protocol between the judge and the worker.
@@ -71,8 +72,7 @@ struct Query {
 };
 struct Observation {
   std::optional<Bytes> state = {};
-  std::optional<Bytes> view = {};
-  bool is_last_view = false;  // `view` is omitted because it hasn't changed
+  std::optional<Delta> view = {};  // relative to the last view that was sent for this object
   std::optional<std::string> view_json = {};
   std::optional<std::string> members_json = {};
 };

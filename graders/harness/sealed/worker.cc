@@ -79,9 +79,13 @@ Observation observe(WorkerNode& entry, const Query& query) {
   if (query.members_json) observation.members_json = entry.node->members_json();
   // Do this last, or an exception could leave last_view holding a view that we never sent.
   if (query.view) {
-    Bytes view = entry.encode_view(entry.node->view());
-    observation.is_last_view = entry.last_view == view;
-    if (!observation.is_last_view) observation.view = entry.last_view = std::move(view);
+    static Bytes view;  // reused, since growing a buffer would cost more than filling it
+    view.clear();
+    codec::Writer writer(view);
+    entry.write_view(entry.node->view(), writer);
+
+    observation.view = delta_between(entry.last_view, view);
+    entry.last_view.swap(view);
   }
   return observation;
 }
@@ -225,7 +229,7 @@ class Worker final : public Judge {
   }
 
   static std::unique_ptr<WorkerNode> copy_of(const WorkerNode& entry) {
-    return std::make_unique<WorkerNode>(WorkerNode{entry.node->clone(), entry.encode_view});
+    return std::make_unique<WorkerNode>(WorkerNode{entry.node->clone(), entry.write_view});
   }
 
   static CopyReply copy(const WorkerNode& entry, const Query& query) {

@@ -5,7 +5,6 @@
 #include <deque>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <span>
 #include <tuple>
 #include <type_traits>
@@ -55,8 +54,8 @@ std::span<const WorkerFunction> functions();
 
 struct WorkerNode {
   std::unique_ptr<AnyNode> node;
-  Bytes (*encode_view)(const std::any& view);
-  std::optional<Bytes> last_view = {};  // last view sent to the judge
+  void (*write_view)(const std::any& view, codec::Writer& writer);
+  Bytes last_view = {};  // last view sent to the judge
 };
 
 /// Decodes the next argument of a request.
@@ -171,11 +170,11 @@ void call_method(Result (Class::*function)(Parameters...) const, codec::Reader& 
 }
 
 template <class View>
-Bytes encode_view(const std::any& view) {
+void write_view(const std::any& view, codec::Writer& writer) {
   if constexpr (std::is_same_v<View, NoView>) {
-    return encode(NoView());
+    writer(NoView());
   } else {
-    return encode(std::any_cast<const View&>(view));
+    writer(std::any_cast<const View&>(view));
   }
 }
 
@@ -184,7 +183,7 @@ void call_maker(std::unique_ptr<AnyNode> (*make)(Parameters...), codec::Reader& 
                 codec::Writer& writer) {
   call<Parameters...>(reader, writer, [make](auto&&... arguments) {
     return std::make_unique<WorkerNode>(
-        WorkerNode{make(std::forward<decltype(arguments)>(arguments)...), &encode_view<View>});
+        WorkerNode{make(std::forward<decltype(arguments)>(arguments)...), &write_view<View>});
   });
 }
 

@@ -21,6 +21,7 @@ add_executable(harness_test
   registry_test.cc
   safety_cap_test.cc
   scorecard_test.cc
+  sealed/delta_test.cc
   sealed/sealed_test.cc
   short_report_test.cc
   silent_port_test.cc

@@ -68,7 +68,7 @@ class Replicas {
   explicit Replicas(const std::vector<ReplicaId>& ids) : history_{ids} {
     const std::vector<std::string> names = {"Ann", "Bob", "Cem"};
     for (std::size_t i = 0; i < ids.size(); ++i) sites_.push_back({names.at(i), ids[i]});
-    for (const Site& site : sites_) expect_convergence(site);
+    for (Site& site : sites_) observe(site);
   }
   /// Logs the trace only on failure, because a test runs thousands of histories.
   ~Replicas() {
@@ -121,6 +121,7 @@ class Replicas {
     history_.steps.push_back({.action = Action::restore, .site = site, .state = state, .id = id});
     Site& actor = sites_.at(site);
     actor.replica = Type::make(id);
+    actor.shown = Type::query(*actor.replica);
     actor.seen.clear();
     ++actor.version;
     has_restored_ = true;
@@ -139,8 +140,11 @@ class Replicas {
   }
 
   /// Checks that every site shows the expected value.
-  void expect(const Value& expected) const {
-    for (const Site& site : sites_) expect_one_of(site, {expected});
+  void expect(const Value& expected) {
+    for (Site& site : sites_) {
+      site.shown = Type::query(*site.replica);
+      expect_one_of(site, {expected});
+    }
   }
 
   /// Checks that the site shows exactly the effect of the updates that no later one has superseded.
@@ -196,6 +200,7 @@ class Replicas {
     std::string name;
     Replica replica;
     Updates seen = {};
+    Value shown = {};         // the latest query's result, since sealing makes queries costly
     std::size_t version = 0;  // counts the steps that may have changed the state
   };
   struct State {
@@ -211,7 +216,7 @@ class Replicas {
   };
 
   void narrate(const Site& actor, const std::string& action) {
-    const std::string value = codec::to_json(Type::query(*actor.replica));
+    const std::string value = codec::to_json(actor.shown);
     trace_.push_back({fmt::format("{} shows {}, and {}", actor.name, value, action)});
   }
 
@@ -247,7 +252,8 @@ class Replicas {
     return cited;
   }
 
-  void observe(const Site& site) {
+  void observe(Site& site) {
+    site.shown = Type::query(*site.replica);
     expect_latest_updates(site);
     expect_convergence(site);
   }
@@ -269,7 +275,7 @@ class Replicas {
   }
 
   void expect_one_of(const Site& site, const std::vector<Value>& expected) const {
-    const Value shown = Type::query(*site.replica);
+    const Value& shown = site.shown;
     if (std::ranges::find(expected, shown) != expected.end()) return;
 
     // We derive expectations from the initial value, so they mean nothing if that value is wrong.
@@ -288,7 +294,7 @@ class Replicas {
   }
 
   void expect_convergence(const Site& site) {
-    const Value shown = Type::query(*site.replica);
+    const Value& shown = site.shown;
     const auto& [name, before] = values_.try_emplace(site.seen, site.name, shown).first->second;
     if (before == shown) return;
 
