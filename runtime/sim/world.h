@@ -306,6 +306,7 @@ class World {
     std::uint64_t id = 0;           // id of the message, timer or action
     std::uint64_t incarnation = 0;  // host's incarnation when the timer or write began
     Time due = {};                  // timer deadline on the host's clock
+    bool is_immediate = false;      // a timer without a delay
     Bytes bytes = {};
   };
 
@@ -318,6 +319,8 @@ class World {
   void deliver_input(NodeId id, Bytes input, std::uint64_t cause);
 
   void begin_late_trace();
+  void end_livelock(const std::string& evidence);
+  void count_immediate_timer();
   void dispatch(Pending event);
   void dispatch_to(Host& host, Pending& event);
   void receive(Host& host, const Pending& message);
@@ -371,6 +374,8 @@ class World {
   std::set<trace::ClientId> clients_;
   std::vector<trace::Group> groups_;
   std::uint64_t events_ = 0;
+  Duration last_immediate_timer_{};
+  std::uint64_t immediate_timers_ = 0;  // that have fired at that instant
   std::uint64_t delivered_ = 0;
   std::uint64_t decode_errors_ = 0;
   std::uint64_t effects_hash_ = 0;  // hash of all effects so far, for fingerprint()

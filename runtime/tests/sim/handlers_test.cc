@@ -70,6 +70,29 @@ TEST(Simulator, ATimerMayTakeYears) {
   EXPECT_EQ(rang(world, 1).size(), 1U);
 }
 
+TEST(Simulator, TimersWithoutADelayCannotStopTheClock) {
+  World world(1, {.max_events = 1'000'000});
+  add_bells(world, 1);
+  const Input set = SetAlarm{1, 0s};
+  world.listen<BellProtocol::Output>(1, [&](const auto&) { world.input(1, set); });
+  world.input(1, set).run_for(1s);
+
+  EXPECT_EQ(std::string(world.failure()),
+            "the nodes never come to rest: 20000 timers without a delay fire at 0s, and no time "
+            "passes");
+}
+
+TEST(Simulator, AnyNumberOfTimersMayFireWhileTimePasses) {
+  World world(1);
+  add_bells(world, 1);
+  for (int i = 0; i < 30'000; ++i) world.input(1, Input(SetAlarm{1, 0s})).run_for(1ns);
+  for (int i = 0; i < 30'000; ++i) world.input(1, Input(SetAlarm{i, 1ns}));
+  world.run_for(1s);
+
+  EXPECT_EQ(world.outputs<BellProtocol::Output>(1).size(), 60'000U);
+  EXPECT_TRUE(world.failure().empty());
+}
+
 TEST(Simulator, NoTimerTurnsTimeBack) {
   World world(1);
   add_bells(world, 1);
