@@ -28,6 +28,7 @@ set(world_sources
 
 set(trace_sources
   trace/changes.cc
+  trace/compact_json.cc
   trace/content_limit.cc
   trace/digests.cc
   trace/event.cc

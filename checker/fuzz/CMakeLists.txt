@@ -22,7 +22,9 @@ set(readers
   runtime/text/utf8.cc
   runtime/trace/event.cc
   runtime/trace/history.cc
+  runtime/trace/compact_json.cc
   runtime/trace/json_lines.cc
+  runtime/trace/json_text.cc
   runtime/violation.cc)
 list(TRANSFORM readers PREPEND ../../ OUTPUT_VARIABLE inputs)
 

@@ -15,6 +15,9 @@ inline constexpr std::size_t max_json_depth = 500;
 /// An object that keeps its fields in order takes quadratic time to parse.
 inline constexpr std::size_t max_json_fields = 20'000;
 
+/// Parsing can take 30 times as much memory.
+inline constexpr std::size_t max_json_line_megabytes = 10;
+
 /// If `json` exceeds a limit, returns the rest of a sentence about it, such as "is nested too
 /// deeply; the limit is 500 levels". The text doesn't have to be valid.
 inline std::optional<std::string> exceeded_json_limit(std::string_view json) {
@@ -46,9 +49,8 @@ inline std::optional<std::string> exceeded_json_limit(std::string_view json) {
 
 /// Like exceeded_json_limit(), for one line of a trace or a history.
 inline std::optional<std::string> exceeded_json_line_limit(std::string_view line) {
-  constexpr std::size_t max_megabytes = 10;  // parsing can take 30 times as much memory
-  if (line.size() <= max_megabytes * 1'000'000) return exceeded_json_limit(line);
-  return "is too long; the limit is " + std::to_string(max_megabytes) + " MB";
+  if (line.size() <= max_json_line_megabytes * 1'000'000) return exceeded_json_limit(line);
+  return "is too long; the limit is " + std::to_string(max_json_line_megabytes) + " MB";
 }
 
 }  // namespace octet

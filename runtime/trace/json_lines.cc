@@ -5,12 +5,16 @@
 #include <iterator>
 #include <limits>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <utility>
 
 #include "runtime/codec/json.h"
+#include "runtime/parse.h"
 #include "runtime/text/count_of.h"
 #include "runtime/text/json_limits.h"
 #include "runtime/text/untrusted_text.h"
+#include "runtime/trace/compact_json.h"
+#include "runtime/trace/json_text.h"
 #include "runtime/trace/whole_number.h"
 
 namespace octet::trace {
@@ -19,18 +23,24 @@ namespace {
 /// Preserves the order of fields, which nlohmann::json would sort by name.
 using json = nlohmann::ordered_json;
 
+void append_key(std::string& line, std::string_view field) {
+  line.append(",\"").append(field).append("\":");
+}
+
 void append_text(std::string& line, std::string_view field, std::string_view text) {
   if (text.empty()) return;
-  fmt::format_to(std::back_inserter(line), ",\"{}\":", field);
+  append_key(line, field);
   codec::write_json_string(line, text);
 }
 
-void append_number(std::string& line, std::string_view field, std::uint64_t number) {
-  if (number > 0) fmt::format_to(std::back_inserter(line), ",\"{}\":{}", field, number);
+void append_json(std::string& line, std::string_view field, std::string_view value) {
+  if (value.empty()) return;
+  append_key(line, field);
+  line += value;
 }
 
-void append_json(std::string& line, std::string_view field, std::string_view value) {
-  if (!value.empty()) fmt::format_to(std::back_inserter(line), ",\"{}\":{}", field, value);
+void append_number(std::string& line, std::string_view field, std::uint64_t number) {
+  if (number > 0) append_json(line, field, fmt::format_int(number).c_str());
 }
 
 /// Converts ids to plain integers, since to_json() would format a large NodeId as a hex string.
@@ -115,7 +125,8 @@ std::string event_line(const Event& event, std::size_t number) {
   append_json(line, "members", event.members);
   append_text(line, "text", event.text);
   append_text(line, "printed", event.printed);
-  return line + '}';
+  line += '}';
+  return line;
 }
 
 /// Reads the next line that isn't blank, counting all lines in `number`.
@@ -127,16 +138,12 @@ bool next_line(std::istream& in, std::string& line, std::size_t& number) {
   return false;
 }
 
-json parse(const std::string& line, std::size_t number) {
-  if (const auto excess = exceeded_json_line_limit(line)) {
-    throw ParseError(fmt::format("line {} of the trace {}", number, *excess));
-  }
-  try {
-    return json::parse(line);
-  } catch (const json::exception&) {
-    throw ParseError(
-        fmt::format("line {} of the trace is not valid JSON; was the file cut off?", number));
-  }
+std::string compact_line(std::string_view line, std::size_t number) {
+  if (std::optional<std::string> compact = compact_json(line)) return std::move(*compact);
+
+  const std::string problem =
+      exceeded_json_line_limit(line).value_or("is not valid JSON; was the file cut off?");
+  throw ParseError(fmt::format("line {} of the trace {}", number, problem));
 }
 
 /// Converts a value of the field `name`. The library would round or wrap an invalid number.
@@ -169,32 +176,74 @@ std::vector<Id> ids_of(const json& head, const char* field) {
   return std::vector<Id>(numbers.begin(), numbers.end());
 }
 
-Event::Kind kind_in(const json& fields) {
-  const auto name = fields.at("kind").get<std::string>();
-  if (name == name_of(kind_of(name))) return kind_of(name);
+/// The fields of a line after the first. They stay text, since a trace can have a million lines.
+class LineFields {
+ public:
+  explicit LineFields(std::string_view compact) : items_(items_of(compact)) {}
+
+  /// Returns "" for a missing field.
+  std::string_view json_of(std::string_view name) const {
+    for (const auto& [key, value] : items_ | std::views::reverse) {
+      if (key.size() == name.size() + 2 && key.substr(1).starts_with(name)) return value;
+    }
+    return {};
+  }
+
+  /// Returns 0 for a missing field.
+  template <class Number>
+  Number number(const char* name) const {
+    const std::string_view value = json_of(name);
+    if (value.empty()) return 0;
+
+    const std::optional<Number> integer = to_integer<Number>(value);
+    if (integer && !value.starts_with('-')) return *integer;
+    return to_number<Number>(json::parse(value), name);
+  }
+
+  /// Returns "" for a missing field.
+  std::string text(const char* name) const {
+    const std::string_view value = json_of(name);
+    if (value.empty()) return {};
+
+    if (!value.starts_with('"')) {
+      throw std::invalid_argument(fmt::format("\"{}\" must be a string", name));
+    }
+    if (value.contains('\\')) return json::parse(value).get<std::string>();
+    return std::string(value.substr(1, value.size() - 2));
+  }
+
+ private:
+  std::vector<JsonItem> items_;
+};
+
+Event::Kind kind_in(const LineFields& fields) {
+  const std::string name = fields.text("kind");
+  if (const Event::Kind kind = kind_of(name); name == name_of(kind)) return kind;
   throw std::invalid_argument(fmt::format("{:?} is not a kind of event", name.substr(0, 40)));
 }
 
 /// Events refer to each other by position, so event `number` must still be in its place.
-Event read_event(const json& fields, std::uint64_t number) {
-  if (const auto n = number_in<std::uint64_t>(fields, "n"); n != 0 && n != number) {
+Event read_event(const LineFields& fields, std::uint64_t number) {
+  if (const auto n = fields.number<std::uint64_t>("n"); n != 0 && n != number) {
     throw std::invalid_argument(fmt::format("expected event {}, but found event {}", number, n));
   }
-  if (!fields.contains("at")) throw std::invalid_argument("the field \"at\" is missing");
+  for (const char* const name : {"at", "kind"}) {
+    if (!fields.json_of(name).empty()) continue;
+    throw std::invalid_argument(fmt::format("the field \"{}\" is missing", name));
+  }
 
-  Event event{.kind = kind_in(fields),
-              .at = Duration(number_in<std::int64_t>(fields, "at")),
-              .node = number_in<std::uint32_t>(fields, "node"),
-              .peer = number_in<std::uint32_t>(fields, "peer"),
-              .id = number_in<std::uint64_t>(fields, "id"),
-              .cause = number_in<std::uint64_t>(fields, "cause"),
-              .name = fields.value("name", ""),
-              .text = fields.value("text", ""),
-              .printed = fields.value("printed", "")};
-  if (fields.contains("content")) event.json = fields["content"].dump();
-  if (fields.contains("state")) event.state = fields["state"].dump();
-  if (fields.contains("members")) event.members = fields["members"].dump();
-  return event;
+  return {.kind = kind_in(fields),
+          .at = Duration(fields.number<std::int64_t>("at")),
+          .node = fields.number<std::uint32_t>("node"),
+          .peer = fields.number<std::uint32_t>("peer"),
+          .id = fields.number<std::uint64_t>("id"),
+          .cause = fields.number<std::uint64_t>("cause"),
+          .name = fields.text("name"),
+          .json = std::string(fields.json_of("content")),
+          .state = std::string(fields.json_of("state")),
+          .text = fields.text("text"),
+          .printed = fields.text("printed"),
+          .members = std::string(fields.json_of("members"))};
 }
 
 std::optional<NodeId> optional_node(const json& fields, const char* name) {
@@ -269,18 +318,19 @@ Trace read_json_lines(std::istream& in) {
 
   Trace trace;
   try {
-    trace = read_head(parse(line, number));
+    trace = read_head(json::parse(compact_line(line, number)));
     while (next_line(in, line, number)) {
-      const json fields = parse(line, number);
-      if (!fields.contains("events")) {
+      const std::string compact = compact_line(line, number);
+      const LineFields fields(compact);
+      const std::string_view count = fields.json_of("events");
+      if (count.empty()) {
         trace.events.push_back(read_event(fields, trace.events.size() + 1));
         continue;
       }
 
-      if (fields["events"] != trace.events.size()) {
+      if (json::parse(count) != trace.events.size()) {
         throw ParseError(fmt::format("the trace has {}, not {:.20} as its last line says",
-                                     count_of(trace.events.size(), "event"),
-                                     fields["events"].dump()));
+                                     count_of(trace.events.size(), "event"), count));
       }
       if (!next_line(in, line, number)) return trace;
       throw ParseError(fmt::format("line {} follows the end of the trace", number));

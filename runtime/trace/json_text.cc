@@ -5,17 +5,23 @@
 namespace octet::trace {
 namespace {
 
+/// Returns the position of the quotation mark that closes the one at `begin`.
+std::size_t end_of_string(std::string_view json, std::size_t begin) {
+  for (std::size_t at = json.find('"', begin + 1); at != json.npos; at = json.find('"', at + 1)) {
+    std::size_t backslashes = 0;
+    while (json[at - backslashes - 1] == '\\') ++backslashes;
+    if (backslashes % 2 == 0) return at;
+  }
+  return json.size();
+}
+
 /// Returns the length of the key or value with which `json` begins.
 std::size_t first_length(std::string_view json) {
   std::size_t depth = 0;
-  bool is_in_string = false;
   for (std::size_t i = 0; i < json.size(); ++i) {
     const char byte = json[i];
-    if (is_in_string) {
-      if (byte == '\\') ++i;
-      is_in_string = byte != '"';
-    } else if (byte == '"') {
-      is_in_string = true;
+    if (byte == '"') {
+      i = end_of_string(json, i);
     } else if (byte == '[' || byte == '{') {
       ++depth;
     } else if (depth > 0) {

@@ -4,6 +4,8 @@
 
 #include "runtime/examples/simulations.h"
 #include "runtime/tests/error_of.h"
+#include "runtime/text/json_limits.h"
+#include "runtime/trace/compact_json.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/shiviz.h"
 #include "runtime/trace/text.h"
@@ -77,6 +79,9 @@ TEST(Trace, RejectsWhatItWouldMisread) {
   EXPECT_EQ(problem_with("\r\n{\"n\": 1, \"at\": 0, \"kind\": \"call\"}\r\n"), "");
   EXPECT_EQ(problem_with(R"({"at":0,"kind":"Call"})"),
             "line 2 of the trace: \"Call\" is not a kind of event");
+  EXPECT_EQ(problem_with(R"({"at":0})"), "line 2 of the trace: the field \"kind\" is missing");
+  EXPECT_EQ(problem_with(R"({"at":0,"kind":"call","name":5})"),
+            "line 2 of the trace: \"name\" must be a string");
   EXPECT_EQ(problem_with(R"({"n":2,"at":0,"kind":"call"})"),
             "line 2 of the trace: expected event 1, but found event 2");
   EXPECT_EQ(problem_with(R"({"at":0,"kind":"call","node":-1})"),
@@ -84,6 +89,42 @@ TEST(Trace, RejectsWhatItWouldMisread) {
   EXPECT_EQ(problem_of("{\"octet_trace\":4294967297}\n"),
             "line 1 of the trace: \"octet_trace\" must be a whole number from 0 to 2147483647");
   EXPECT_EQ(problem_of(file_of(Trace()) + file_of(Trace())), "line 3 follows the end of the trace");
+}
+
+TEST(Trace, ReadsAnySpellingOfAnEvent) {
+  const std::string event =
+      R"({ "at": 7.0, "kind": "c\u0061ll", "text": "\"a\\", "content": [ 1e2, "\u0041\\", { } ] })";
+  const Event expected{.kind = Event::Kind::call,
+                       .at = Duration(7),
+                       .json = R"([100.0,"A\\",{}])",
+                       .text = R"("a\)"};
+  EXPECT_EQ(trace_of("{\"octet_trace\":1}\n" + event + "\n{\"events\":1}\n").events.at(0),
+            expected);
+}
+
+TEST(CompactJson, RejectsInvalidJson) {
+  for (const char* const json : {"", "{", "[1,]", "[1 2]", "[1}", "{1:2}", R"({"a"})", R"({"a":})",
+                                 "1 2", "01", "-", "1e999", "tru", R"("a)", R"("a\")", R"("\x")",
+                                 "\"\t\"", "\"\xff\"", "[\xef\xbb\xbfnull]"}) {
+    EXPECT_EQ(compact_json(json), std::nullopt) << json;
+  }
+}
+
+TEST(CompactJson, AcceptsUpToEachLimit) {
+  const auto nested = [](std::size_t depth) {
+    return std::string(depth, '[') + std::string(depth, ']');
+  };
+  EXPECT_TRUE(compact_json(nested(max_json_depth)));
+  EXPECT_FALSE(compact_json(nested(max_json_depth + 1)));
+
+  std::string fields = R"("a":0)";
+  for (std::size_t count = 1; count < max_json_fields; ++count) fields += R"(,"a":0)";
+  EXPECT_TRUE(compact_json('{' + fields + '}'));
+  EXPECT_FALSE(compact_json('{' + fields + R"(,"a":0})"));
+
+  const std::string line = '0' + std::string(max_json_line_megabytes * 1'000'000 - 1, ' ');
+  EXPECT_TRUE(compact_json(line));
+  EXPECT_FALSE(compact_json(line + ' '));
 }
 
 TEST(Trace, EveryMessageThatArrivesWasSent) {

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace octet::trace {
+
+/// Returns a line of `json` in the compact form that a Trace holds, or nullopt if it isn't valid or
+/// exceeds a limit in text/json_limits.h. This is several times faster than parsing and printing it
+/// with nlohmann::json, and has the same result except that a repeated key stays.
+std::optional<std::string> compact_json(std::string_view json);
+
+}  // namespace octet::trace
