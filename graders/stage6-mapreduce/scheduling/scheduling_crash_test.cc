@@ -21,7 +21,7 @@ GRADED_TEST(Scheduling, ACrashBeforeAnyOutput, 1,
                 cite("6b.5")) {
   const Workload load{.workers = 3, .maps = 12, .reduces = 9};
 
-  // The worker is in the middle of its first task.
+  // Crash a worker while it runs its first task.
   for (const auto& downtime : downtimes) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, load);
