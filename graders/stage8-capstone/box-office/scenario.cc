@@ -42,7 +42,10 @@ class ScenarioBuilder {
     // The time that rule 8k.8 allows for recovery.
     constexpr Duration usual_recovery = 5s;
     constexpr Duration long_recovery = 10s;
-    day_.recovery_time = day_.has(long_outage, opening_night) ? long_recovery : usual_recovery;
+    const bool is_severe = std::ranges::any_of(day_.rounds, [](const Round& round) {
+      return round.has(long_outage, opening_night) || (round.has(spike) && round.has(slow_server));
+    });
+    day_.recovery_time = is_severe ? long_recovery : usual_recovery;
 
     Duration begin = first_round_;
     for (Round& round : day_.rounds) {
