@@ -26,7 +26,7 @@ constexpr std::int64_t min_sales_percent = 80;
 constexpr std::int64_t incident_served_percent = 95;
 constexpr std::int64_t severe_incident_served_percent = 90;
 constexpr std::int64_t overload_goodput_percent = 75;
-constexpr std::int64_t overload_without_store_goodput_percent = 65;
+constexpr std::int64_t impaired_overload_goodput_percent = 65;
 
 // Sales must be served at least a third as often as requests in general (8k.9).
 constexpr std::int64_t max_sales_disadvantage = 3;
@@ -122,8 +122,8 @@ void expect_coping(const Day& day, const Round& planned) {
   Objective coping = {day, round, "during the incident",
                       cite(planned.has(flood) ? "8k.9" : "8k.7")};
   if (planned.has(spike, expensive_requests)) {
-    coping.expect_goodput(planned.has(store_outage) ? overload_without_store_goodput_percent
-                                                    : overload_goodput_percent);
+    coping.expect_goodput(planned.has(store_outage, slow_server) ? impaired_overload_goodput_percent
+                                                                 : overload_goodput_percent);
   } else {
     const Kind kind = planned.has(store_outage) ? Kind::browsing : Kind::any;
     const bool is_severe = planned.has(slow_server, flood, lost_payments);
