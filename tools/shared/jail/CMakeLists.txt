@@ -4,7 +4,7 @@ import_library(Seccomp::seccomp seccomp.h libseccomp.a seccomp)
 add_executable(octet_jail
   entrance.cc guard.cc jail.cc landlock.cc main.cc permissions.cc syscall_filter.cc stream.cc isolation.cc)
 target_link_libraries(octet_jail
-  PRIVATE octet_process octet_strict CLI11::CLI11 fmt::fmt-header-only Seccomp::seccomp)
+  PRIVATE octet_process octet_strict CLI11::CLI11 Seccomp::seccomp)
 if(SECCOMP_LIBRARY MATCHES "[.]a$")
   target_link_options(octet_jail PRIVATE -static)
 endif()

@@ -1,7 +1,6 @@
 #include "tools/shared/jail/entrance.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <grp.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -14,6 +13,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
+#include <print>
 #include <system_error>
 
 #include "tools/shared/jail/landlock.h"
@@ -120,7 +120,7 @@ void exec_jailed(const ChildOptions& child, const Jail& jail, const Command& com
 
   execvp(argv[0], argv.data());
   if (program.is_open()) execveat(program.number(), "", argv.data(), environ, AT_EMPTY_PATH);
-  fmt::print(stderr, "jail: cannot run {}: {}\n", command.front(), std::strerror(errno));
+  std::print(stderr, "jail: cannot run {}: {}\n", command.front(), std::strerror(errno));
   _exit(127);
 }
 

@@ -1,7 +1,6 @@
 #include "tools/shared/jail/guard.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <poll.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
@@ -16,8 +15,10 @@
 #include <chrono>
 #include <csignal>
 #include <cstdio>
+#include <format>
 #include <fstream>
 #include <optional>
+#include <print>
 #include <string>
 #include <system_error>
 #include <thread>
@@ -100,7 +101,7 @@ Command child_command(const Command& command, Jail jail, Isolation isolation, in
 
   Command words = jailed(command, jail);
   words.insert(words.begin() + 1,
-               {fmt::format("--guard={}", socket), fmt::format("--user={}", user)});
+               {std::format("--guard={}", socket), std::format("--user={}", user)});
   if (isolation == Isolation::none && has_landlock()) words.insert(words.begin() + 1, "--landlock");
   return words;
 }
@@ -108,7 +109,7 @@ Command child_command(const Command& command, Jail jail, Isolation isolation, in
 /// Returns the bytes written by a process and its reaped children. We include deleted files because
 /// a program might still hold them open.
 std::size_t bytes_written_by(pid_t process) {
-  std::ifstream counters(fmt::format("/proc/{}/io", process));
+  std::ifstream counters(std::format("/proc/{}/io", process));
   std::size_t max = 0;  // remains 0 if the process has exited
   std::size_t bytes = 0;
   for (std::string name; counters >> name >> bytes;) {
@@ -198,7 +199,7 @@ class Supervisor {
     const int ready = poll(sources.data(), sources.size(), poll_interval.count());
     if (ready < 0) return;  // interrupted by a signal
 
-    if (SteadyClock::now() > deadline_) stop(fmt::format("{} seconds", jail_.max_wall_seconds));
+    if (SteadyClock::now() > deadline_) stop(std::format("{} seconds", jail_.max_wall_seconds));
     if (signals.revents != 0 && next_signal() == SIGTERM) kill_program();
 
     if ((denied_calls.revents & POLLIN) != 0) {
@@ -217,19 +218,19 @@ class Supervisor {
   }
 
   void stop_if_over_limits() {
-    if (monitor_->count() >= max_refusals) stop(fmt::format("{} refused calls", max_refusals));
+    if (monitor_->count() >= max_refusals) stop(std::format("{} refused calls", max_refusals));
     if (relayed_bytes_ > static_cast<std::size_t>(jail_.max_output_mb) << 20) {
-      stop(fmt::format("{} MB of output", jail_.max_output_mb));
+      stop(std::format("{} MB of output", jail_.max_output_mb));
     }
     if (bytes_written_by(pid_) > static_cast<std::size_t>(jail_.max_written_mb) << 20) {
-      stop(fmt::format("{} MB of files", jail_.max_written_mb));
+      stop(std::format("{} MB of files", jail_.max_written_mb));
     }
   }
 
   void stop(const std::string& limit) {
     if (!std::exchange(is_stopped_, true)) {
       errors_.end_line();
-      fmt::print(stderr, "{}was stopped after {}\n", incident_prefix, limit);
+      std::print(stderr, "{}was stopped after {}\n", incident_prefix, limit);
     }
     kill_program();
   }
@@ -277,7 +278,7 @@ int supervise(const Command& command, const Jail& jail) {
       Supervisor supervisor(command, jail, isolation);
       if (supervisor.has_started()) {
         if (isolation != Isolation::complete && !jail.quiet) {
-          fmt::print(stderr, "jail: on this machine {} ({})\n", weakness_of(isolation),
+          std::print(stderr, "jail: on this machine {} ({})\n", weakness_of(isolation),
                      setup_error);
         }
         return supervisor.wait();
@@ -289,7 +290,7 @@ int supervise(const Command& command, const Jail& jail) {
     }
   }
 
-  fmt::print(stderr, "jail: this machine cannot make a complete jail: {}\n", setup_error);
+  std::print(stderr, "jail: this machine cannot make a complete jail: {}\n", setup_error);
   return setup_failed_status;
 }
 

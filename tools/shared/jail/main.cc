@@ -1,7 +1,6 @@
-#include <fmt/format.h>
-
 #include <CLI/CLI.hpp>
 #include <exception>
+#include <print>
 #include <type_traits>
 
 #include "tools/shared/jail/entrance.h"
@@ -36,7 +35,7 @@ int main(int argc, char** argv) {
     if (child.supervisor_socket >= 0) exec_jailed(child, jail, command);
     return supervise(command, jail);
   } catch (const std::exception& problem) {
-    fmt::print(stderr, "jail: {}\n", problem.what());
+    std::print(stderr, "jail: {}\n", problem.what());
     return 125;
   }
 }

@@ -1,6 +1,5 @@
 #include "tools/shared/jail/syscall_filter.h"
 
-#include <fmt/format.h>
 #include <sched.h>
 #include <seccomp.h>
 #include <sys/mman.h>
@@ -10,8 +9,10 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdlib>
+#include <format>
 #include <memory>
 #include <new>
+#include <print>
 #include <system_error>
 #include <vector>
 
@@ -70,7 +71,7 @@ std::string describe(int call) {
       seccomp_syscall_resolve_num_arch(SCMP_ARCH_NATIVE, call), std::free);
   const auto found = std::ranges::find_if(
       all, [&](const SyscallGroup& refused) { return std::ranges::contains(refused.calls, call); });
-  return fmt::format("{}tried to {} ({})", incident_prefix, found->what, name ? name.get() : "?");
+  return std::format("{}tried to {} ({})", incident_prefix, found->what, name ? name.get() : "?");
 }
 
 /// Builder for a seccomp filter.
@@ -152,7 +153,7 @@ Descriptor install_filter(const Jail& jail) {
 }
 
 void SeccompMonitor::print_denied() const {
-  for (const int call : reported_) fmt::print(stderr, "{}\n", describe(call));
+  for (const int call : reported_) std::print(stderr, "{}\n", describe(call));
 }
 
 void SeccompMonitor::deny_next() {
@@ -164,7 +165,7 @@ void SeccompMonitor::deny_next() {
   if (seccomp_notify_receive(listener_.number(), call) == 0) {
     ++count_;
     if (reported_.insert(call->data.nr).second) {
-      fmt::print(stderr, "{}\n", describe(call->data.nr));
+      std::print(stderr, "{}\n", describe(call->data.nr));
     }
 
     reply->id = call->id;
