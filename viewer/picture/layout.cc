@@ -26,7 +26,7 @@ constexpr double max_lane_spacing = 240;
 constexpr double max_width = 1000;
 constexpr double min_width = 560;
 constexpr double right_margin = 330;      // for labels on the right of the last lane
-constexpr double min_right_margin = 215;  // if there are many lanes
+constexpr double min_right_margin = 215;  // that margin shrinks to this if there are many lanes
 constexpr double left_margin = 290;       // for labels on the left, if there are few lanes
 
 /// The row of this event, or the next one.

@@ -5,7 +5,8 @@
 
 namespace octet::lab {
 
-/// Returns a discarded value if `text` isn't JSON. Unlike the rest of the tools, this is optimized.
+/// If `text` isn't JSON, the result's is_discarded() is true. Use this for large files, since it is
+/// compiled with optimization and most of the tools are not.
 nlohmann::json parse_json(std::string_view text);
 
 }  // namespace octet::lab
