@@ -41,7 +41,7 @@ class CheckedCluster : public Cluster {
 /// Checks rules that a single step can violate, in order to catch a bug long before two servers
 /// disagree. Because students design their own messages, we never decode a message, but infer its
 /// purpose from the sender's state and the event being handled. The bookkeeping is in
-/// invariant_checker.cc and the checks are in invariants.cc.
+/// invariant_checker.cc and the checks are in the files *invariants.cc.
 class InvariantChecker {
  public:
   InvariantChecker(World& world, Config config, ExtraRules extra)
