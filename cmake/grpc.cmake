@@ -45,5 +45,6 @@ function(add_grpc_interface target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
   compile_alone(${target})
   target_include_directories(${target} SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
+  target_compile_options(${target} PUBLIC -Wno-cpp)  # Debian 12's Abseil includes <ciso646>, which warns
   target_link_libraries(${target} PUBLIC gRPC::grpc++_unsecure protobuf::libprotobuf)
 endfunction()
