@@ -217,8 +217,10 @@ std::string explain(const CompilerErrors& errors, const BuildRequest& request) {
   if (first.location.empty()) {
     return fmt::format("{} does not link: {}", request.owner, first.message);
   }
-  // Code outside of the solution uses something that the solution lacks.
-  return fmt::format("{} is incompatible with {}, which uses it", request.owner, first.location);
+  if (first.location.contains("/api/adapters/")) {
+    return fmt::format("{} is incompatible with {}, which uses it", request.owner, first.location);
+  }
+  return fmt::format("building {} failed at {}", request.owner, first.location);
 }
 
 }  // namespace
