@@ -54,12 +54,14 @@ printf '%s\n' student,points ann,10.5 >scores.csv
 # Her work, as folders and as an archive.
 mkdir -p submissions/ann
 cp -r stage{2,4}-*/starter submissions/ann
-for folder in monday wednesday friday ../remotes; do
+for folder in monday wednesday friday; do
   cp -r submissions "$folder"
 done
 env -C submissions cmake -E tar cf ../submissions.zip --format=zip ann
 
-# The same work as a repository.
+# Her first two stages, as a repository.
+mkdir -p ../remotes/ann
+cp -r --parents stage{1,2}-*/starter ../remotes/ann
 git -C ../remotes/ann init --quiet
 git -C ../remotes/ann add --all
 GIT_COMMITTER_DATE=2021-02-02T12:00Z git -C ../remotes/ann commit --quiet --message "Done" --date 2021-02-02T12:00Z
