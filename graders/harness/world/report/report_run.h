@@ -6,8 +6,9 @@
 
 namespace octet::grading {
 
-/// Traces of longer failing runs are truncated to this many final events.
-inline constexpr std::uint64_t max_trace_events = 20'000;
+/// Traces of longer failing runs are truncated to this many final events. That leaves room for a
+/// sharded store to wait out its 30 s deadline without losing the cause.
+inline constexpr std::uint64_t max_trace_events = 25'000;
 
 /// Limits the total number of events that we simulate while shrinking a failing run. A time limit
 /// would make the resulting counterexample depend on the speed of the machine.
