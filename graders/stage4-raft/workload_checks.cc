@@ -244,12 +244,14 @@ void expect_few_requests(World& world, Cluster& cluster, LinkFault fault, std::u
     cluster.propose(leader, std::string(command_bytes, 'x') + std::to_string(i));
 
   // 4b.7 allows three requests per command and per heartbeat, which we double to allow for the
-  // fault.
+  // fault. If requests overtake each other, a leader that pipelines them may also resend all the
+  // others after each success (go-back-N), as etcd does.
+  const std::uint64_t resent = commands * (commands - 1) / 2;
   const auto intervals = [&] {
     return static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1)) + 1;
   };
   const auto is_too_much = [&] {
-    return requests > 2 * max_traffic_factor * (commands + intervals());
+    return requests > 2 * max_traffic_factor * (commands + intervals()) + resent;
   };
   if (!world.run_until(is_too_much, cluster.heartbeats(30))) return;
 
