@@ -20,10 +20,9 @@ drills:
   - mutant: 1001_two_tasks_at_a_time
     difficulty: hard
     test: Scheduling.RandomFaults
-    rule: 6b.3
+    rule: 6b.2
     report: >-
-      After some trouble in the cluster, one of our workers was running two tasks at once. The coordinator knew about
-      only one of them.
+      The job has finished, but its record count is slightly off. One of our workers had been paused for a while.
     explanation: >-
       Workers accepted any assignment with a higher number, even while busy. The coordinator can send one after it has
-      given up on the earlier attempt.
+      given up on the earlier attempt, whose result was then credited to the new task.
