@@ -185,7 +185,8 @@ function drawingRows(subject, drawn, display) {
     if (!row) return [];
     if (row.words === 'empty' || row.words === 'none') return stateRow(title, row.words);
 
-    if (display.page === 'trace') row.picture.dataset.field = name;
+    const source = display.part.fields[name].encoded_in ?? name;
+    if (display.page === 'trace') row.picture.dataset.field = source;
     if (!ruler) return stateRow(title, row.picture);
 
     const headings = ruler.map((heading) => heading.cloneNode(true));
