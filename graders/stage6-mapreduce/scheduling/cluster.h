@@ -94,7 +94,7 @@ class Cluster {
   /// Ends the stalled attempts with Unreachable, and returns how many there were.
   std::size_t time_out_stalled_fetches();
 
-  /// Runs until the output of every map task is stored on a live worker.
+  /// Runs until the output of every map task is stored on a live worker, or the job has ended.
   void wait_for_maps();
   /// Runs until a worker is executing this task, and returns that worker.
   NodeId wait_for_attempt(const Task& task);

@@ -36,6 +36,7 @@ Duration Cluster::time_without_faults() const {
 
 void Cluster::wait_for_maps() {
   const auto is_over = [this] {
+    if (outcome_) return true;  // a job that has ended needs no more outputs
     for (std::uint32_t map = 0; map < load_.maps; ++map) {
       if (!is_done({Phase::map, map})) return false;
     }
