@@ -1,8 +1,8 @@
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tools)
 
 # The command line and `grade`. Every program includes these, since a student has already built them for her first verdict.
-add_library(lab_first OBJECT main.cc giving_up.cc grade.cc grade_submission.cc gradescope.cc grading_job.cc janitor.cc
-            moves.cc status.cc warnings.cc)
+add_library(lab_first OBJECT main.cc advice.cc giving_up.cc grade.cc grade_submission.cc gradescope.cc grading_job.cc
+            janitor.cc moves.cc status.cc warnings.cc)
 target_link_libraries(lab_first PUBLIC octet_progress PRIVATE octet_runtime octet_source octet_strict)
 set_target_properties(lab_first PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 link_program(lab_grade lab_first)
