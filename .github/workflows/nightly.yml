@@ -19,8 +19,8 @@ jobs:
       matrix:
         # A test compares this list with .ci/shards.txt.
         shard: [lint-graders, lint-stages, lint-rest, commands-1-4, commands-5-8, commands-rest, browser, sandboxes,
-                service, term, programs, checkpoints, plain, stage1, stage2, stage3, stage4, stage5, stage6, stage7, stage8,
-                runtime, tools]
+                service, term, programs, checkpoints, plain, mutants-4, stage1, stage2, stage3, stage4, stage5, stage6,
+                stage7, stage8, runtime, tools]
     runs-on: ubuntu-latest
     container:
       # The sandboxes are built with Debian 13's Emscripten.
