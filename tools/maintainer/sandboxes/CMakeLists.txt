@@ -1,5 +1,13 @@
 # The preset `browser` compiles the book's sandboxes to WebAssembly (docs/maintain/sandboxes.md). Each stage in which a lesson has
 # a sandbox.json becomes one self-contained script, such as build/browser/sandboxes/stage4.js.
+
+# The other presets only declare this folder's own sources, so that clang-tidy has a command for each.
+if(NOT EMSCRIPTEN)
+  add_library(sandbox_sources OBJECT EXCLUDE_FROM_ALL exports.cc utf8proc.cc)
+  target_link_libraries(sandbox_sources PRIVATE octet_play octet_strict Utf8proc::Utf8proc)
+  return()
+endif()
+
 include(part)
 include(solution)
 include(grader)
