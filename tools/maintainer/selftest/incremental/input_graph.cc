@@ -37,6 +37,10 @@ constexpr std::string_view version_header = "./runtime/version.h";
 /// others.
 constexpr std::string_view list_of_tests = "graded_tests.inc";
 
+/// Programs with this suffix only combine the sources of others. They are declared on demand, so a
+/// prefix that matched them would make a task's inputs depend on which commands have run before.
+constexpr std::string_view borrows_reference = "_on_reference";
+
 bool is_product(const std::string& file) {
   const bool is_code = file.ends_with(".cc") || file.ends_with(".h");
   const bool is_unit_test = is_code && file.find("/tests/") != file.npos;
@@ -174,6 +178,7 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
   } else if (name.ends_with('%')) {
     const std::string prefix = name.substr(0, name.size() - 1);
     for (const auto& [target, statement] : statements_) {
+      if (target.ends_with(borrows_reference)) continue;
       if (target.starts_with(prefix)) next.push_back(target);
     }
   } else if (name.ends_with(only_product)) {

@@ -69,6 +69,19 @@ TEST_F(Schedule, APassSurvivesConfiguringAgain) {
   EXPECT_FALSE(runs_again_after(configure));
 }
 
+TEST_F(Schedule, APassSurvivesTheRequestForABorrowingDemo) {
+  pages = "demo_3_%";
+  const auto declare = [&](const std::string& target) {
+    const std::filesystem::path ninja = root / "build/dev/build.ninja";
+    lab::write_file(ninja, read_file(ninja) + "\n\nbuild " + target + ": CXX a.cc\n\n");
+  };
+  declare("demo_3_cart_starter");
+
+  EXPECT_FALSE(runs_again_after([&] { declare("demo_3_cart_starter_on_reference"); }));
+  EXPECT_FALSE(runs_again_after([&] { declare("demo_3_cart_starter_with_3a_on_reference"); }));
+  EXPECT_TRUE(runs_again_after([&] { declare("demo_3_cart_reference"); }));
+}
+
 TEST_F(Schedule, EveryKindOfInputInvalidatesAPass) {
   EXPECT_TRUE(runs_again_after([&] { clone("first", "-O2"); }));
   EXPECT_TRUE(runs_again_after([&] { lab::write_file(root / "b.h", "int b;"); }));
