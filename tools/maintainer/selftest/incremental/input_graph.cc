@@ -37,8 +37,9 @@ constexpr std::string_view version_header = "./runtime/version.h";
 /// others.
 constexpr std::string_view list_of_tests = "graded_tests.inc";
 
-/// Programs with this suffix only combine the sources of others. They are declared on demand, so a
-/// prefix that matched them would make a task's inputs depend on which commands have run before.
+/// Suffix of a demo that links the starter with our solutions to earlier stages. CMake declares
+/// such a target only once a command asks for it, so matching it would invalidate recorded passes.
+/// The starter's and the reference's own demos already depend on its sources.
 constexpr std::string_view borrows_reference = "_on_reference";
 
 bool is_product(const std::string& file) {
@@ -165,6 +166,7 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
   const std::string filter(name.ends_with(only_structure) ? only_structure : "");
   const std::string bare = name.substr(0, name.size() - filter.size());
   const fs::path path = name.starts_with(in_tree) ? root_ / bare : root_ / in_build / bare;
+
   std::string contents;
   std::vector<std::string> next;
 
