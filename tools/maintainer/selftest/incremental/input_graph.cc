@@ -158,6 +158,14 @@ std::vector<std::string> InputGraph::included_by(const std::string& code) const 
   return names;
 }
 
+std::vector<std::string> InputGraph::targets_starting_with(const std::string& prefix) const {
+  std::vector<std::string> names;
+  for (const auto& [target, statement] : statements_) {
+    if (target.starts_with(prefix) && !target.ends_with(borrows_reference)) names.push_back(target);
+  }
+  return names;
+}
+
 const InputGraph::Input* InputGraph::find(const std::string& name) {
   const auto [entry, is_new] = inputs_.try_emplace(name);
   Input& input = entry->second;
@@ -178,11 +186,7 @@ const InputGraph::Input* InputGraph::find(const std::string& name) {
     next = named_in(contents);
     if (name.ends_with(".o") && !exists(path)) input.missing_object = name;
   } else if (name.ends_with('%')) {
-    const std::string prefix = name.substr(0, name.size() - 1);
-    for (const auto& [target, statement] : statements_) {
-      if (target.ends_with(borrows_reference)) continue;
-      if (target.starts_with(prefix)) next.push_back(target);
-    }
+    next = targets_starting_with(name.substr(0, name.size() - 1));
   } else if (name.ends_with(only_product)) {
     for (const Input* match : find(name.substr(0, name.size() - only_product.size()))->edges) {
       if (is_product(match->file)) input.edges.push_back(match);

@@ -45,6 +45,7 @@ class InputGraph {
   const Input* find(const std::string& name);
   std::vector<std::string> named_in(const std::string& statement) const;
   std::vector<std::string> included_by(const std::string& code) const;
+  std::vector<std::string> targets_starting_with(const std::string& prefix) const;
 
   std::filesystem::path root_;
   std::map<std::string, std::string> statements_;  // build.ninja's statements, by output
