@@ -29,7 +29,7 @@ model_checker::Model model_of(const std::string& part, const lab::Puzzle& puzzle
 void play_at_random(const grading::NamedModel& named, std::uint64_t seed) {
   constexpr int max_moves = 150;
   const model_checker::Model model = named.make();
-  LiveGame game(model, /*death=*/{}, /*starts=*/{}, input_order_of(named.name));
+  LiveGame game(model, /*death=*/{}, /*opening=*/{}, input_order_of(named.name));
   Random random(seed, "player");
   // For each move, we draw up to `calm` times in the hope of a delivery, an input or a restart.
   const std::uint64_t calm = 1 + random.below(12);

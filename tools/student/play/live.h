@@ -14,6 +14,12 @@
 
 namespace octet::play {
 
+/// Moves that replay a trace from the model checker.
+struct Opening {
+  std::vector<std::string> starts = {};
+  std::vector<std::string> moves = {};
+};
+
 /// An unbounded game that runs each handler on demand.
 ///
 /// All nodes share one clock, which advances to a timer's deadline when that timer fires, or by 100
@@ -30,10 +36,10 @@ namespace octet::play {
 /// "reconnect.4". Between "pause.4" and "resume.4", it receives nothing and its timers wait.
 class LiveGame {
  public:
-  /// Starts the nodes, using the moves in `starts` if given. `death` describes the handler, if any,
+  /// Starts the nodes, as in `opening` if it is given. `death` describes the handler, if any,
   /// that killed the previous child process (child.h).
-  explicit LiveGame(const model_checker::Model& model, Death death = {},
-                    std::vector<std::string> starts = {}, InputOrder order = InputOrder::as_listed);
+  explicit LiveGame(const model_checker::Model& model, Death death = {}, Opening opening = {},
+                    InputOrder order = InputOrder::as_listed);
 
   /// Makes a move, or returns false if the game is over or the move is impossible.
   bool play(const std::string& move);
@@ -81,6 +87,7 @@ class LiveGame {
     std::vector<Id> unlost = {};
     std::string pruned_by = {};  // the pruning condition met, if any; it stops invariant checks
     std::string verdict = {};
+    bool is_in_opening = false;  // all moves so far are those of the counterexample
   };
 
   void run_until(std::uint32_t end);
@@ -102,17 +109,13 @@ class LiveGame {
   Table table_;
   State state_;
   Death death_;
+  Opening opening_;
   std::vector<std::string> starts_;
   std::vector<std::string> made_;
   std::vector<State> history_;  // the state after the starts, and after each move in made_
   std::vector<Turn> turns_;     // the moves that changed a host
 };
 
-/// Moves that replay a trace from the model checker.
-struct Opening {
-  std::vector<std::string> starts = {};
-  std::vector<std::string> moves = {};
-};
 Opening opening_of(const model_checker::Model& model,
                    const std::vector<model_checker::Event>& trace);
 

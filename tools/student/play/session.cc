@@ -57,7 +57,7 @@ void Session::start(const std::string& name, const Supervision& supervision) {
   game_.reset();
   model_ = named_->make();
   model_.progress = supervision.progress;
-  game_ = std::make_unique<LiveGame>(model_, supervision.death, games_.opening.starts,
+  game_ = std::make_unique<LiveGame>(model_, supervision.death, games_.opening,
                                      input_order_of(named_->name));
 }
 

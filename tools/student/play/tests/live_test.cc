@@ -114,5 +114,18 @@ TEST(Live, RepeatsACounterexample) {
   EXPECT_EQ(table["verdict"], "three greetings");
 }
 
+TEST(Live, DoesNotPruneThePrefixOfACounterexample) {
+  model_checker::Model model = greeters();
+  const std::vector<model_checker::Event> trace = explore(model).trace;
+  model.prefix.assign(trace.begin(), trace.end() - 1);
+  model.prune("silence", [](const model_checker::Snapshot& at) { return at.messages().empty(); });
+
+  const Opening opening = opening_of(model, explore(model).trace);
+  LiveGame game(model, /*death=*/{}, opening);
+  for (const std::string& move : opening.moves) EXPECT_TRUE(game.play(move));
+
+  EXPECT_EQ(game.verdict(), "three greetings");
+}
+
 }  // namespace
 }  // namespace octet::play
