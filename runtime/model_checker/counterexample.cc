@@ -158,10 +158,7 @@ trace::Event entry_of(const Event& event, const AnyNode* node) {
     case Event::Kind::input:
       return with_content(Kind::input, List::input);
     case Event::Kind::lose:  // the content appears in the send event
-      return {.kind = Kind::lose,
-              .node = event.from,
-              .peer = event.node,
-              .text = "the network loses it"};
+      return {.kind = Kind::lose, .node = event.from, .peer = event.node};
     case Event::Kind::crash:
       entry.kind = Kind::crash;
       return entry;

@@ -233,8 +233,7 @@ trace::Trace trace_of(const Model& model, const Result& result) {
   trace::Trace trace{.world = "search", .nodes = model.nodes};
   trace.set_violation(result.violation);
   for (const std::uint64_t fault : run.faults()) {
-    const trace::Event& entry = run.entries()[fault - 1];
-    trace.plan.push_back(trace::actor_of(entry) + " " + trace::to_sentence(entry));
+    trace.plan.push_back(trace::with_actor(run.entries()[fault - 1]));
   }
 
   if (!result.ok()) {

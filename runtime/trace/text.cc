@@ -28,7 +28,7 @@ constexpr std::array<std::string_view, 25> words = {
     "tells its application {name}",
     "calls node {peer}: {name}",
     "gets {outcome}",
-    "its message to node {peer} is lost: {text}",
+    "its message to node {peer} is lost",
     "its message to node {peer} is duplicated",
     "gets {name} from node {peer} and drops it",
     "crashes",
@@ -94,6 +94,18 @@ std::string actor_of(const Event& event) {
   return event.node == NodeId() ? "network" : "node " + codec::id_text(event.node);
 }
 
+std::string with_actor(const Event& event) {
+  constexpr std::string_view pronoun = "its ";
+  const std::string sentence = to_sentence(event);
+  if (!sentence.starts_with(pronoun)) return actor_of(event) + " " + sentence;
+  return actor_of(event) + "'s " + sentence.substr(pronoun.size());
+}
+
+std::string seed_text(const Trace& trace) {
+  const bool is_needed = trace.world != "search" && trace.replay.empty();
+  return is_needed ? fmt::format("seed {}, ", trace.seed) : "";
+}
+
 std::string time_text(Duration at) {
   const auto microseconds = std::chrono::duration_cast<std::chrono::microseconds>(at).count();
   return fmt::format("{}.{:06} s", microseconds / 1'000'000, microseconds % 1'000'000);
@@ -112,7 +124,7 @@ void write_head(std::ostream& out, const Trace& trace) {
   }
   for (const std::string& fault : trace.plan) out << "plan: " << on_one_line(fault) << '\n';
 
-  out << fmt::format("world: {}, seed {}, {}, {}{}, {}\n", on_one_line(trace.world), trace.seed,
+  out << fmt::format("world: {}, {}{}, {}{}, {}\n", on_one_line(trace.world), seed_text(trace),
                      count_of(trace.nodes.size(), "node"), clients_text(trace),
                      count_of(trace.events.size(), "event"), time_text(trace.end));
   if (!trace.replay.empty()) out << "replay: " << on_one_line(trace.replay) << '\n';

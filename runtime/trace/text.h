@@ -18,6 +18,13 @@ std::vector<std::string> lines_printed_in(const Event& event);
 /// Returns, for example, "node 3" or "client 1", or "network" if the event belongs to neither.
 std::string actor_of(const Event& event);
 
+/// Describes an event with its actor, as in "node 1's message to node 2 is lost".
+std::string with_actor(const Event& event);
+
+/// Returns text such as "seed 7, ", or "" if the run's own seed would mislead: a search has none,
+/// and a test derives it from the --seed in its replay command.
+std::string seed_text(const Trace& trace);
+
 /// Formats a time in seconds, as in "0.001500 s".
 std::string time_text(Duration at);
 

@@ -85,9 +85,11 @@ std::string action_of(const trace::Event& event) {
     case Kind::emit:
       return actor + " outputs " + event.name;
     default:
-      const std::string words = to_sentence(trace::Event{
-          .kind = event.kind, .peer = event.peer, .name = event.name, .text = event.text});
-      return actor + (words.starts_with("its ") ? "'s" + words.substr(3) : " " + words);
+      return with_actor(trace::Event{.kind = event.kind,
+                                     .node = event.node,
+                                     .peer = event.peer,
+                                     .name = event.name,
+                                     .text = event.text});
   }
 }
 

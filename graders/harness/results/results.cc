@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "runtime/support/builtin_properties.h"
+
 namespace octet::grading {
 namespace {
 
@@ -114,6 +116,8 @@ std::string why_capped(const Results& results, const Part& part) {
   const bool has_crashed = unsafe->outcome.harm()->kind == FailureKind::crash;
   const char* reason = has_crashed ? "crashes" : "violates a safety rule";
   if (!unsafe->outcome.missing_code.empty()) reason = "is unfinished";
+  if (unsafe->outcome.harm()->property == serialize_property)
+    reason = "leaves a member out of serialize()";
   if (unsafe->has_finding()) reason = "fails the audit";
   return fmt::format("Part {} earns at most {}% because the solution {} in {}.", part.id,
                      results.safety_cap, reason, unsafe->registered.name());

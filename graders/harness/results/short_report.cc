@@ -122,6 +122,14 @@ std::string explanation_of(const Outcome& outcome) {
   return text;
 }
 
+/// Returns the location of the first expectation that has failed, or "".
+std::string failed_line(const Outcome& outcome) {
+  for (const FailureMessage& message : outcome.messages) {
+    if (!message.location.empty()) return message.location;
+  }
+  return "";
+}
+
 std::set<std::string> words_of(std::string text) {
   std::ranges::replace_if(text, [](unsigned char c) { return std::isalnum(c) == 0; }, ' ');
   std::istringstream words(text);
@@ -245,6 +253,9 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
       rows_of(fmt::format("{}  {}seed {}", palette.bad("FAILED " + failure.registered.name()), part,
                           failure.seed),
               "", room.columns);
+  if (const std::string line = failed_line(failure.outcome);
+      !results.stage->is_graded && !line.empty())
+    rows.push_back("  at " + line);  // the test is the student's own
 
   const Rows commands = command_rows(results, failure);
   // The heading and the commands are always shown, and the body gets the remaining rows.

@@ -3,6 +3,7 @@
 #include <bitset>
 
 #include "graders/harness/results/scorecard.h"
+#include "runtime/support/builtin_properties.h"
 
 namespace octet::grading {
 namespace {
@@ -56,6 +57,13 @@ TEST(SafetyCap, AViolationCapsThePartAndTheScorecardSaysSo) {
       "Part 7a earns at most 70% because the solution violates a safety rule in A.SafeReads.\n"
       "score: 7/10\n",
       scorecard(failing_with(safety_test), {}));
+}
+
+TEST(SafetyCap, AnUnlistedMemberIsCalledWhatItIs) {
+  Violation unlisted("wrong");
+  unlisted.property = serialize_property;
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "leaves a member out of serialize() in A.SafeReads.",
+                      scorecard(failing_with(safety_test, {unlisted}), {}));
 }
 
 TEST(SafetyCap, ALowerScoreStaysAsItIs) {

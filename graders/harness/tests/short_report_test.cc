@@ -7,8 +7,9 @@
 namespace octet::grading {
 namespace {
 
-std::string on_screen(const Outcome& outcome, Screen screen = {}) {
-  const Stage stage{7, "demo", {{.id = "7a", .title = "First", .points = 1, .suites = {"A"}}}};
+std::string on_screen(const Outcome& outcome, Screen screen = {}, bool is_graded = true) {
+  const Stage stage{
+      7, "demo", {{.id = "7a", .title = "First", .points = 1, .suites = {"A"}}}, is_graded};
   return scorecard(
       {&stage,
        {},
@@ -38,6 +39,14 @@ TEST(ShortReport, StepsEndAtTheFailureThatItExplains) {
   const std::string text =
       on_screen({.messages = {"wrong"}, .steps = {"before", "after"}, .steps_after_failure = 1});
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "1 of 2 events ---\n  1  before\n\n", text);
+}
+
+TEST(ShortReport, NamesTheLineOfAStudentsOwnTest) {
+  Outcome outcome{.messages = {"wrong"}};
+  outcome.messages[0].location = "my-tests/a_test.cc:14";
+
+  EXPECT_TRUE(on_screen(outcome, {}, /*is_graded=*/false).contains("  at my-tests/a_test.cc:14\n"));
+  EXPECT_FALSE(on_screen(outcome).contains("a_test.cc"));
 }
 
 TEST(ShortReport, BytesAreQuotedOnce) {

@@ -49,7 +49,7 @@ TEST(SearchTrace, AnEarlyAcknowledgmentIsShown) {
 VIOLATED: "what is counted is stored" does not hold: the primary counts 1, the backup's disk has 0
 witnesses: #10 #11
 plan: node 2 crashes: before it writes Entry{"entry":"x"} to its disk
-world: search, seed 0, 2 nodes, 15 events, 6.000000 s
+world: search, 2 nodes, 15 events, 6.000000 s
 
  number           time  node      what happened
      1      1.000000 s  node 1    starts
@@ -97,7 +97,7 @@ TEST(SearchTrace, ADuplicateIsOneMessageThatArrivesTwice) {
                                     "node 2 gets Say{\"number\":1} from node 1",
                                     "node 2 gets Say{\"number\":1} from node 1"}));
   for (std::size_t i = 1; i < 5; ++i) EXPECT_EQ(trace.events[i].id, 1U);
-  EXPECT_EQ(trace.plan, Lines{"node 1 its message to node 2 is duplicated"});
+  EXPECT_EQ(trace.plan, Lines{"node 1's message to node 2 is duplicated"});
 }
 
 TEST(SearchTrace, LossesSayWhy) {
@@ -120,7 +120,7 @@ TEST(SearchTrace, LossesSayWhy) {
   EXPECT_EQ(lines_of(trace),
             (Lines{"node 1 is asked Do{\"number\":1} by its application", sends + "2", sends + "2",
                    lost + "2 is lost: the model has no more copies in flight", sends + "9",
-                   lost + "9 is lost: no such node", lost + "2 is lost: the network loses it"}));
+                   lost + "9 is lost: no such node", lost + "2 is lost"}));
 
   EXPECT_EQ(trace.events[3].id, trace.events[2].id);
   EXPECT_EQ(trace.events[6].id, trace.events[1].id);

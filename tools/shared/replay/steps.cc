@@ -53,7 +53,7 @@ class Listing {
 
   void write_head() {
     const trace::Trace& trace = run_.trace();
-    write("", fmt::format("{}, seed {}, {}", trace.title, trace.seed,
+    write("", fmt::format("{}, {}{}", trace.title, trace::seed_text(trace),
                           count_of(trace.events.size(), "event")));
     out_ << wrap_text(trace.violation.empty() ? "no property was violated\n"
                                               : "VIOLATED: " + trace.violation + "\n",

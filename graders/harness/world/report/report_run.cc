@@ -108,7 +108,7 @@ std::string first_poison(const trace::Trace& trace) {
     const trace::Event& event = trace.events[i];
     if (!poison::find_in(event.json, poison::freed).empty() ||
         !poison::find_in(event.json, poison::uninitialized).empty()) {
-      return fmt::format("\nevent {}: {} {}", i + 1, actor_of(event), to_sentence(event));
+      return fmt::format("\nevent {}: {}", i + 1, with_actor(event));
     }
   }
   return {};
