@@ -45,7 +45,7 @@ function(add_stage)
   find_files(catalogs ${grader_folder}/*/mutants.md ${grader_folder}/*/alternatives.md)  # a released tree has none
 
   set(header sockets)
-  set(world octet_runtime ${STAGE_LIBRARIES})
+  set(world octet_runtime octet_backports ${STAGE_LIBRARIES})
   set(harness octet_grading)
   if(STAGE_NODES)
     set(header nodes)

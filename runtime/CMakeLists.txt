@@ -3,9 +3,13 @@ add_library(octet_asio STATIC support/asio.cc)
 target_link_libraries(octet_asio PUBLIC Asio::Asio)
 compile_alone(octet_asio)
 
+# Lets solutions use names from newer versions of Asio.
+add_library(octet_backports INTERFACE)
+target_include_directories(octet_backports INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/backports>)
+
 add_library(octet_runtime STATIC
-  check.cc codec/id_text.cc random.cc resp/words.cc support/print_buffer.cc support/undefined_behavior.cc
-  terminal/screen.cc text/description.cc text/untrusted_text.cc text/utf8.cc violation.cc)
+  check.cc codec/id_text.cc codec/json.cc codec/names.cc random.cc resp/words.cc support/print_buffer.cc
+  support/undefined_behavior.cc terminal/screen.cc text/description.cc text/untrusted_text.cc text/utf8.cc violation.cc)
 target_include_directories(octet_runtime PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimize(octet_runtime)  # hot: traces format every state as text
@@ -28,10 +32,9 @@ target_link_libraries(octet_fleet PUBLIC octet_asio octet_process PRIVATE octet_
 
 add_subdirectory(crash)
 
-# Serializes plain structs as bytes and as JSON.
+# Serializes plain structs as bytes.
 add_library(octet_codec STATIC
-  codec/bytes.cc codec/json.cc codec/member_names.cc codec/members.cc codec/names.cc codec/schema.cc
-  type_erasure/invalid_record.cc)
+  codec/bytes.cc codec/member_names.cc codec/members.cc codec/schema.cc type_erasure/invalid_record.cc)
 target_link_libraries(octet_codec PUBLIC octet_runtime cereal::cereal PRIVATE octet_strict fmt::fmt)
 optimize(octet_codec)
 

@@ -97,7 +97,7 @@ auto inside(Node& node, Context<Outer>& ctx, const std::variant<Alternatives...>
     if constexpr (type_erasure::Handles<Node, Content, From...>) {
       node.on(content, from..., inner);
     } else {
-      static_cast<void>(sizeof(type_erasure::MissingHandler<Node, Content, From...>));
+      codec::report<type_erasure::MissingHandler<Node, Content, From...>>();
     }
   };
   codec::visit_one(event, handle);

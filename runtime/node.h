@@ -2,12 +2,17 @@
 
 #include <chrono>
 #include <compare>
+#include <concepts>
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <string>
 #include <utility>
 #include <variant>
 #include <vector>
+
+#include "runtime/formatter.h"
 
 namespace octet {
 
@@ -207,3 +212,9 @@ class Context {
 };
 
 }  // namespace octet
+
+/// Lets an id be the key of a hash table. As a partial specialization, it yields to your own.
+template <std::same_as<octet::NodeId> Id>
+struct std::hash<Id> {
+  std::size_t operator()(Id id) const noexcept { return id.value; }
+};

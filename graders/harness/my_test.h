@@ -5,6 +5,7 @@
 #endif
 
 #include "graders/harness/graded_test.h"
+#include "runtime/print.h"
 
 /// Defines a student's own test, My.Name. It runs like a graded test, but in another program, which
 /// only counts the tests that pass. docs/learn/testing.md explains how to write one.

@@ -1,23 +1,26 @@
 #pragma once
 
+#include <algorithm>
 #include <bit>
 #include <cereal/cereal.hpp>
-#include <cereal/types/array.hpp>
-#include <cereal/types/tuple.hpp>
-#include <chrono>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
+#include <memory>
 #include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
 
+#include "runtime/codec/encodable.h"
 #include "runtime/codec/fields.h"
+#include "runtime/codec/stand_ins.h"
 #include "runtime/codec/traits.h"
 #include "runtime/node.h"
 
@@ -36,11 +39,6 @@ namespace codec {
 
 static_assert(std::endian::native == std::endian::little, "the encoding is little-endian");
 
-/// Types that are encoded by copying their in-memory representation.
-template <class T>
-concept Number = std::is_arithmetic_v<T> || std::is_enum_v<T> || is_a<T, std::chrono::duration> ||
-                 is_a<T, std::chrono::time_point>;
-
 /// Contiguous containers of numbers, including std::string, which we can copy in bulk. This
 /// excludes std::vector<bool>, whose elements are not addressable.
 template <class T>
@@ -48,17 +46,17 @@ concept Packed = Container<T> && Number<typename T::value_type> && requires(cons
   { *value.data() } -> std::same_as<const typename T::value_type&>;
 };
 
-template <class T, class Archive>
-concept SerializesItself = requires(T& value, Archive& archive) { value.serialize(archive); };
+/// Stands for a type that check_encodable() has already rejected, or that only cereal has seen.
+[[gnu::error("a value that cannot be encoded was passed to an archive")]] void reject_value();
 
-template <class T>
-concept EncodedByFields = PlainStruct<T> && !requires { std::tuple_size<T>::value; };
+template <class Class>
+class MemberCheck;
 
 /// Output archive for cereal that appends to a byte string. The encoding is canonical: numbers are
 /// fixed-width and little-endian, sizes take four bytes, and unordered containers are sorted.
 ///
 /// We encode common types directly because cereal's traits are slow to compile, falling back on
-/// cereal for others such as std::tuple and classes with save() and load().
+/// cereal for others such as classes with save() and load().
 class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElision> {
  public:
   explicit Writer(Bytes& out);
@@ -70,6 +68,9 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
     return *this;
   }
 
+  Writer& operator&(const auto& value) { return (*this)(value); }
+  Writer& operator<<(const auto& value) { return (*this)(value); }
+
   void write(const void* data, std::size_t size);
   void write_size(std::size_t size);
 
@@ -79,8 +80,10 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
     if constexpr (Number<T>) {
       write(&value, sizeof(value));
     } else if constexpr (SerializesItself<T, Writer>) {
+      check_members<T, MemberCheck<T>>();
       const_cast<T&>(value).serialize(*this);  // serialize() is non-const but only reads here
     } else if constexpr (EncodedByFields<T>) {
+      check_fields<T>();
       with_fields(value, [this](const auto&... fields) { this->encode_fields(fields...); });
     } else if constexpr (Packed<T>) {
       write_size(value.size());
@@ -90,19 +93,51 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
     } else if constexpr (Adapter<T>) {
       encode_value(container_of(value));
     } else if constexpr (Container<T>) {
-      write_size(value.size());
-      for (const auto& element : value) encode_value<typename T::value_type>(element);
+      write_size(static_cast<std::size_t>(std::ranges::distance(value)));
+      for (const auto& element : value) encode_element<T>(element);
+    } else if constexpr (is_array<T>) {
+      for (const auto& element : value) encode_value(element);
     } else if constexpr (is_a<T, std::pair>) {
       encode_value(value.first);
       encode_value(value.second);
-    } else if constexpr (is_a<T, std::optional>) {
-      encode_value(!value.has_value());
-      if (value.has_value()) encode_value(*value);
+    } else if constexpr (is_a<T, std::tuple>) {
+      std::apply(*this, value);
+    } else if constexpr (Nullable<T>) {
+      encode_value(!value);
+      if (value) encode_value(*value);
     } else if constexpr (is_a<T, std::variant>) {
       encode_value(static_cast<std::uint8_t>(value.index()));
       visit_one(value, [this](const auto& content) { this->encode_value(content); });
-    } else {
+    } else if constexpr (Expected<T>) {
+      encode_expected(value);
+    } else if constexpr (HasStandIn<T>) {
+      encode_value(codec::stand_in(value));
+    } else if constexpr (EncodedByCereal<T>) {
       OutputArchive::operator()(value);
+    } else {
+      reject_value();
+    }
+  }
+
+  /// The elements of a std::flat_map and a std::vector<bool> are proxies.
+  template <class T>
+  void encode_element(const auto& element) {
+    if constexpr (Map<T>) {
+      encode_value(element.first);
+      encode_value(element.second);
+    } else {
+      encode_value<typename T::value_type>(element);
+    }
+  }
+
+  /// Uses the same bytes as a variant of the value and the error.
+  template <class T>
+  void encode_expected(const T& expected) {
+    encode_value(!expected.has_value());
+    if (expected.has_value()) {
+      encode_value(value_of(expected));
+    } else {
+      encode_value(expected.error());
     }
   }
 
@@ -128,6 +163,17 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
   Bytes& out_;
 };
 
+/// An archive that is only compiled, in order to report the members that can't be encoded.
+template <class Class>
+class MemberCheck : public Writer {
+ public:
+  template <class... T>
+  MemberCheck& operator()(const T&...) {
+    (..., check_member<Class, T>());
+    return *this;
+  }
+};
+
 /// Input archive matching Writer. Reads are bounds-checked, and container sizes are validated
 /// against the remaining input before allocating memory.
 class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElision> {
@@ -140,6 +186,9 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
     (decode_value(values), ...);
     return *this;
   }
+
+  Reader& operator&(auto&& value) { return (*this)(value); }
+  Reader& operator>>(auto&& value) { return (*this)(value); }
 
   void read(void* data, std::size_t size);
   bool read_bool();
@@ -159,6 +208,7 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
     } else if constexpr (SerializesItself<T, Reader>) {
       value.serialize(*this);
     } else if constexpr (EncodedByFields<T>) {
+      check_fields<T>();
       with_fields(value, [this](auto&... fields) { this->decode_fields(fields...); });
     } else if constexpr (Packed<T>) {
       value.resize(read_size());
@@ -166,17 +216,40 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
     } else if constexpr (Container<T>) {
       decode_elements(value);
     } else if constexpr (Adapter<T>) {
-      decode_value(const_cast<typename T::container_type&>(container_of(value)));
+      decode_adapter(value);
+    } else if constexpr (is_array<T>) {
+      for (auto& element : value) decode_value(element);
     } else if constexpr (is_a<T, std::pair>) {
       decode_value(value.first);
       decode_value(value.second);
+    } else if constexpr (is_a<T, std::tuple>) {
+      std::apply(*this, value);
     } else if constexpr (is_a<T, std::optional>) {
       value.reset();
-      if (!read_bool()) decode_value(value.emplace());
+      if (!read_bool()) value.emplace(decoded<ContentOf<T>>());
+    } else if constexpr (Box<T>) {
+      value = read_bool() ? nullptr : std::make_unique<ContentOf<T>>(decoded<ContentOf<T>>());
     } else if constexpr (is_a<T, std::variant>) {
       decode_variant(value);
-    } else {
+    } else if constexpr (Expected<T>) {
+      decode_expected(value);
+    } else if constexpr (HasStandIn<T>) {
+      if (!codec::restore(decoded<StandIn<T>>(), value)) throw DecodeError("malformed value");
+    } else if constexpr (EncodedByCereal<T>) {
       InputArchive::operator()(value);
+    } else {
+      reject_value();
+    }
+  }
+
+  template <class T>
+  T decoded() {
+    if constexpr (check_constructible<T>()) {
+      T value = T();
+      decode_value(value);
+      return value;
+    } else {
+      std::unreachable();
     }
   }
 
@@ -194,16 +267,39 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
     container.clear();
     for (std::size_t left = read_size(); left > 0; --left) {
       if constexpr (Map<T>) {
-        typename T::key_type key;
-        typename T::mapped_type mapped;
-        decode_value(key);
-        decode_value(mapped);
-        container.emplace_hint(container.end(), std::move(key), std::move(mapped));
+        auto key = decoded<typename T::key_type>();
+        container.emplace_hint(container.end(), std::move(key), decoded<typename T::mapped_type>());
+      } else if constexpr (ForwardList<T>) {
+        container.push_front(decoded<typename T::value_type>());
       } else {
-        typename T::value_type element;
-        decode_value(element);
-        container.insert(container.end(), std::move(element));
+        container.insert(container.end(), decoded<typename T::value_type>());
       }
+    }
+    if constexpr (ForwardList<T>) container.reverse();
+  }
+
+  template <class T>
+  void decode_adapter(T& adapter) {
+    auto& container = adapter.*AdapterMembers<T>::container();
+    decode_value(container);
+
+    if constexpr (is_a<T, std::priority_queue>) {
+      const auto& comparison = adapter.*AdapterMembers<T>::comparison();
+      if (!std::is_heap(container.begin(), container.end(), comparison)) {
+        throw DecodeError("a priority queue is out of order");
+      }
+    }
+  }
+
+  template <class T>
+  void decode_expected(T& expected) {
+    if (read_bool()) {
+      expected = typename T::unexpected_type(decoded<typename T::error_type>());
+    } else if constexpr (std::is_void_v<typename T::value_type>) {
+      decoded<std::monostate>();
+      expected.emplace();
+    } else {
+      expected = T(std::in_place, decoded<typename T::value_type>());
     }
   }
 
@@ -225,9 +321,7 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
     if constexpr (std::is_same_v<T, Never>) {
       throw DecodeError("the protocol declares no type of this kind");
     } else {
-      static_assert(std::is_default_constructible_v<T>,
-                    "messages, timers, inputs, outputs and records must be default-constructible");
-      decode_value(value.template emplace<I>());
+      value.template emplace<I>(decoded<T>());
       return true;
     }
   }
@@ -242,6 +336,8 @@ concept OurArchive = std::same_as<Archive, Writer> || std::same_as<Archive, Read
 
 template <class T>
 Bytes encode(const T& value) {
+  codec::check_encodable<T>();
+
   Bytes bytes;
   codec::Writer writer(bytes);
   writer(value);
@@ -251,6 +347,8 @@ Bytes encode(const T& value) {
 /// Throws DecodeError.
 template <class T>
 void decode(std::string_view bytes, T& into) {
+  codec::check_encodable<T>();
+
   try {
     codec::Reader reader(bytes);
     reader(into);

@@ -2,6 +2,7 @@
 #include <string_view>
 
 #include "runtime/codec/json.h"
+#include "runtime/node.h"
 
 namespace octet::codec {
 

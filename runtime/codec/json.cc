@@ -5,12 +5,13 @@
 #include <cmath>
 #include <type_traits>
 
+#include "runtime/node.h"
 #include "runtime/text/utf8.h"
 
 namespace octet::codec {
 namespace {
 
-constexpr std::string_view digits = "0123456789abcdef";
+constexpr std::string_view hex_digits = "0123456789abcdef";
 
 template <class T>
 void append_number(std::string& out, T number) {
@@ -78,7 +79,7 @@ void write_json_string(std::string& out, std::string_view text) {
       out += names[named];
     } else if (!character || character->code < ' ') {
       const auto byte = static_cast<unsigned char>(letter);
-      out.append("\\u00").append({digits[byte >> 4], digits[byte & 15]});
+      out.append("\\u00").append({hex_digits[byte >> 4], hex_digits[byte & 15]});
     } else {
       out.append(text.substr(0, length));
     }

@@ -1,7 +1,9 @@
 #pragma once
 
-#include <concepts>
+#include <chrono>
 #include <cstdint>
+#include <format>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,10 +14,15 @@
 
 #include "runtime/codec/fields.h"
 #include "runtime/codec/names.h"
+#include "runtime/codec/stand_ins.h"
 #include "runtime/codec/traits.h"
-#include "runtime/node.h"
 
-/// Formats values as single-line JSON for messages and the trace viewer.
+namespace octet {
+struct NodeId;  // node.h, which includes this file
+}
+
+/// Formats values as single-line JSON for messages and the trace viewer. A value that we
+/// can't look into, such as a std::function, appears as the name of its type.
 namespace octet::codec {
 
 /// Appends a quoted string. Invalid UTF-8 is escaped as \u00XX, which ensures valid JSON whatever a
@@ -23,7 +30,7 @@ namespace octet::codec {
 void write_json_string(std::string& out, std::string_view text);
 
 /// Formats a duration in a readable unit, such as "150ms", "1.5s" or "20us".
-std::string duration_text(Duration duration);
+std::string duration_text(std::chrono::nanoseconds duration);
 
 /// Formats small ids in decimal and large ids in hex ("0x1dbc7a41"), since the latter are positions
 /// in a key space whose bits matter.
@@ -46,20 +53,23 @@ void write(std::string& out, std::string_view text);
 /// Also writes the separating comma, unless this is the object's first field.
 void write_field_name(std::string& out, std::string_view name);
 
-template <class T>
-concept Text = std::convertible_to<const T&, std::string_view>;
-
-template <class T>
-concept Range = requires(const T& value) { value.begin(); };
-
 /// Archive that we pass to serialize() to print a class's members as the elements of a JSON array.
 class ArrayWriter {
  public:
+  using is_loading = std::false_type;
+  using is_saving = std::true_type;
+
   explicit ArrayWriter(std::string& out) : out_(out) {}
 
   template <class... T>
-  void operator()(const T&... values) {
+  ArrayWriter& operator()(const T&... values) {
     (add(values), ...);
+    return *this;
+  }
+
+  template <class T>
+  ArrayWriter& operator&(const T& value) {
+    return (*this)(value);
   }
 
  private:
@@ -74,13 +84,36 @@ class ArrayWriter {
 };
 
 template <class T>
+concept ListsMembers = requires(T& value, ArrayWriter& archive) { value.serialize(archive); };
+
+template <class T>
 void write_fields(std::string& out, const T& value) {
   auto name = field_names<T>().begin();
   const auto write_field = [&](const auto& field) {
     write_field_name(out, *name++);
     write_json(out, field);
   };
+
+  write(out, "{");
   with_fields(value, [&](const auto&... fields) { (write_field(fields), ...); });
+  write(out, "}");
+}
+
+/// Writes an object with one field.
+template <class T>
+void write_labeled(std::string& out, std::string_view label, const T& value) {
+  write(out, "{");
+  write_field_name(out, label);
+  write_json(out, value);
+  write(out, "}");
+}
+
+template <class T>
+void write_elements(std::string& out, const T& range) {
+  write(out, "[");
+  ArrayWriter list(out);
+  for (const ElementOf<T>& element : range) list(element);
+  write(out, "]");
 }
 
 /// Writes a map as a JSON object, converting keys to strings where necessary.
@@ -129,47 +162,56 @@ void write_json(std::string& out, const T& value) {
   } else if constexpr (std::is_same_v<T, NodeId>) {
     write_id(out, value);
   } else if constexpr (PlainStruct<T> && !Range<T>) {
-    write(out, "{");
     write_fields(out, value);
-    write(out, "}");
   } else if constexpr (is_a<T, std::chrono::duration>) {
-    write_json_string(out, duration_text(std::chrono::duration_cast<Duration>(value)));
+    write_json_string(out,
+                      duration_text(std::chrono::duration_cast<std::chrono::nanoseconds>(value)));
   } else if constexpr (is_a<T, std::chrono::time_point>) {
     write_json(out, value.time_since_epoch());
-  } else if constexpr (is_a<T, std::optional>) {
-    if (value.has_value()) {
+  } else if constexpr (Nullable<T>) {
+    if (value) {
       write_json(out, *value);
     } else {
       write(out, "null");
     }
   } else if constexpr (is_a<T, std::variant>) {
-    const auto write_content = [&]<class Content>(const Content& content) {
-      write(out, "{");
-      write_field_name(out, type_name<Content>());
-      write_json(out, content);
-      write(out, "}");
-    };
-    visit_one(value, write_content);
+    visit_one(value, [&]<class Content>(const Content& content) -> void {
+      write_labeled(out, type_name<Content>(), content);
+    });
+  } else if constexpr (Expected<T>) {
+    if (value) {
+      write_labeled(out, "value", value_of(value));
+    } else {
+      write_labeled(out, "error", value.error());
+    }
+  } else if constexpr (std::is_array_v<T> && Text<T>) {
+    const std::string_view all(value, std::size(value));  // it may lack a terminating null
+    write_json_string(out, all.substr(0, all.find('\0')));
   } else if constexpr (Text<T>) {
     write_json_string(out, value);
+  } else if constexpr (HasStandIn<T>) {
+    write_json(out, codec::stand_in(value));
+  } else if constexpr (Date<T>) {
+    write_json_string(out, std::format("{}", value));
   } else if constexpr (Map<T>) {
     write_map(out, value);
-  } else if constexpr (Range<T>) {
-    write(out, "[");
-    ArrayWriter list(out);
-    for (const auto& element : value) list(static_cast<const typename T::value_type&>(element));
-    write(out, "]");
+  } else if constexpr (Range<T> || is_array<T>) {
+    write_elements(out, value);
   } else if constexpr (Adapter<T>) {
     write_json(out, container_of(value));
-  } else if constexpr (is_a<T, std::pair> || is_a<T, std::tuple>) {
+  } else if constexpr (Tuple<T>) {
     write(out, "[");
     std::apply(ArrayWriter(out), value);
     write(out, "]");
-  } else {
+  } else if constexpr (ListsMembers<T>) {
     write(out, "[");
     ArrayWriter writer(out);
     const_cast<T&>(value).serialize(writer);
     write(out, "]");
+  } else if constexpr (HasFields<T>) {
+    write_fields(out, value);
+  } else {
+    write_json_string(out, type_name<T>());
   }
 }
 

@@ -40,7 +40,7 @@ void separate_items(std::string& out) {
 
 void MemberWriter::write_name(const void* member, bool is_struct) {
   ++position_;
-  const std::string_view name = names_ ? names_->find(object_, member, is_struct) : "";
+  const std::string_view name = names_.find(object_, member, is_struct);
   if (name.empty()) {
     write_field_name(out_, '#' + std::to_string(position_));
   } else {

@@ -34,7 +34,7 @@ class MemberWriter {
   using is_loading = std::false_type;
   using is_saving = std::true_type;
 
-  MemberWriter(std::string& out, const void* object, const MemberNames* names)
+  MemberWriter(std::string& out, const void* object, const MemberNames& names)
       : out_(out), object_(object), names_(names) {}
 
   template <class... T>
@@ -56,7 +56,7 @@ class MemberWriter {
  private:
   template <class T>
   void add(const T& member) {
-    write_name(__builtin_addressof(member), PlainStruct<T>);
+    write_name(__builtin_addressof(member), std::is_class_v<T> && std::is_aggregate_v<T>);
     write_member(out_, member);
   }
 
@@ -64,22 +64,17 @@ class MemberWriter {
 
   std::string& out_;
   const void* object_;
-  const MemberNames* names_;  // or null
+  const MemberNames& names_;
   int position_ = 0;
 };
 
 template <class T>
 concept Scalar = Number<T> || std::is_same_v<T, NodeId>;
 
-/// Bit fields and references keep us from naming a struct's fields.
-template <class T>
-concept HasFieldNames =
-    requires { typename std::bool_constant<(pointers_to_fields<T>(), true)>::type; };
-
 template <class T>
 void write_class(std::string& out, const T& object) {
   static const MemberNames names(object);
-  MemberWriter writer(out, __builtin_addressof(object), &names);
+  MemberWriter writer(out, __builtin_addressof(object), names);
   write(out, "{");
   const_cast<T&>(object).serialize(writer);  // serialize() is non-const but only reads here
   write(out, "}");
@@ -87,15 +82,20 @@ void write_class(std::string& out, const T& object) {
 
 template <class T>
 void write_struct(std::string& out, const T& value) {
+  auto name = field_names<T>().begin();
   write(out, "{");
-  if constexpr (HasFieldNames<T>) {
-    auto name = field_names<T>().begin();
-    with_fields(value, [&](const auto&... fields) {
-      ((write_field_name(out, *name++), write_member(out, fields)), ...);
-    });
-  } else {
-    with_fields(value, MemberWriter(out, nullptr, nullptr));
-  }
+  with_fields(value, [&](const auto&... fields) {
+    ((write_field_name(out, *name++), write_member(out, fields)), ...);
+  });
+  write(out, "}");
+}
+
+/// Writes an object with one field.
+template <class T>
+void write_labeled_member(std::string& out, std::string_view label, const T& value) {
+  write(out, "{");
+  write_field_name(out, label);
+  write_member(out, value);
   write(out, "}");
 }
 
@@ -132,27 +132,35 @@ void write_member(std::string& out, const T& value) {
     write_class(out, value);
   } else if constexpr (EncodedByFields<T> && !SerializesItself<T, Writer>) {
     write_struct(out, value);
-  } else if constexpr (Container<T> || (PlainStruct<T> && Range<T>)) {
+  } else if constexpr (Container<T> || is_array<T>) {
     write(out, "[");
-    for (const auto& item : value) write_item<typename T::value_type>(out, item);
+    for (const auto& item : value) write_item<ElementOf<T>>(out, item);
     write(out, "]");
   } else if constexpr (Adapter<T>) {
     write_member(out, container_of(value));
-  } else if constexpr (is_a<T, std::pair> || is_a<T, std::tuple>) {
+  } else if constexpr (Tuple<T>) {
     write(out, "[");
     std::apply([&](const auto&... items) { (write_item(out, items), ...); }, value);
     write(out, "]");
-  } else if constexpr (is_a<T, std::optional>) {
-    value.has_value() ? write_member(out, *value) : write(out, "null");
+  } else if constexpr (Nullable<T>) {
+    value ? write_member(out, *value) : write(out, "null");
   } else if constexpr (is_a<T, std::variant>) {
     visit_one(value, [&]<class Content>(const Content& content) -> void {
-      write(out, "{");
-      write_field_name(out, type_name<Content>());
-      write_member(out, content);
-      write(out, "}");
+      write_labeled_member(out, type_name<Content>(), content);
     });
+  } else if constexpr (HasStandIn<T>) {
+    write_member(out, codec::stand_in(value));
+  } else if constexpr (Expected<T>) {
+    if (value) {
+      write_labeled_member(out, "value", value_of(value));
+    } else {
+      write_labeled_member(out, "error", value.error());
+    }
   } else {
-    write_opaque(out, encode(value));
+    Bytes bytes;
+    Writer writer(bytes);
+    writer(value);
+    write_opaque(out, bytes);
   }
 }
 

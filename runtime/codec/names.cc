@@ -1,6 +1,7 @@
 #include "runtime/codec/names.h"
 
 #include <algorithm>
+#include <string>
 
 namespace octet::codec::detail {
 namespace {
@@ -25,6 +26,15 @@ Names field_names_in(std::string_view spelling) {
     names.push_back(last_word(field.substr(0, is_gcc ? field.find("))") : field.find('}'))));
   }
   return names;
+}
+
+Names numbered_fields(std::size_t count) {
+  static const std::array<std::string, max_fields> numbers = [] {
+    std::array<std::string, max_fields> all;
+    for (std::size_t i = 0; i < all.size(); ++i) all[i] = '#' + std::to_string(i + 1);
+    return all;
+  }();
+  return {numbers.data(), numbers.data() + count};
 }
 
 // GCC writes "Values = {Role::leader, (Role)1}]", and Clang "Values = <Role::leader, (Role)1>]".

@@ -41,28 +41,34 @@ consteval auto pointers_to_fields() {
   });
 }
 
+/// Bit fields and references keep us from naming a struct's fields.
+template <class T>
+concept HasFieldNames =
+    requires { typename std::bool_constant<(pointers_to_fields<T>(), true)>::type; };
+
 template <auto... Values>
 constexpr const char* spelled() {
   return __PRETTY_FUNCTION__;
 }
 
-template <class T>
-constexpr const char* spelled_type() {
-  return __PRETTY_FUNCTION__;
-}
-
 Names field_names_in(std::string_view spelling);
+Names numbered_fields(std::size_t count);
 Names enumerator_names_in(std::string_view spelling);
 std::string_view type_name_in(std::string_view spelling);
 
 }  // namespace detail
 
 /// For example, returns "term" and "candidate" for struct { Term term; NodeId candidate; }.
+/// If the names are unknown, the fields are called "#1", "#2" and so on.
 template <class T>
 const Names& field_names() {
   static const Names names = []<std::size_t... I>(std::index_sequence<I...>) {
-    // We don't store the pointers in a variable, since that would require a definition of `sample`.
-    return detail::field_names_in(detail::spelled<detail::pointers_to_fields<T>()[I]...>());
+    if constexpr (detail::HasFieldNames<T>) {
+      // Storing the pointers in a variable would require a definition of `sample`.
+      return detail::field_names_in(detail::spelled<detail::pointers_to_fields<T>()[I]...>());
+    } else {
+      return detail::numbered_fields(sizeof...(I));
+    }
   }(std::make_index_sequence<field_count<T>()>());
   return names;
 }

@@ -31,26 +31,25 @@ void add_list(Schema& schema, std::string_view name, const List<T...>*) {
   schema.add(name, {add_schema<std::remove_const_t<T>>...});
 }
 
-struct TypesOfFields {
-  template <class... T>
-  const std::tuple<T...>* operator()(const T&...) const {
-    return nullptr;
-  }
-};
-
 template <class T>
 void add_schema(Schema& schema) {
   if constexpr (Number<T>) {
     schema.add_number(sizeof(T));
   } else if constexpr (EncodedByFields<T> && !SerializesItself<T, Writer>) {
-    using Fields = decltype(with_fields(std::declval<const T&>(), TypesOfFields()));
     schema.add(field_names<T>());
-    codec::add_list(schema, type_name<T>(), Fields());
-  } else if constexpr (Container<T> || is_a<T, std::optional>) {
-    schema.add(Container<T> ? "list" : "optional", {add_schema<typename T::value_type>});
-  } else if constexpr (is_a<T, std::variant> || is_a<T, std::pair> || is_a<T, std::tuple>) {
-    codec::add_list(schema, is_a<T, std::variant> ? "variant" : "tuple",
-                    static_cast<const T*>(nullptr));
+    codec::add_list(schema, type_name<T>(), static_cast<const FieldTypes<T>*>(nullptr));
+  } else if constexpr (Container<T> || is_a<T, std::priority_queue>) {
+    schema.add("list", {add_schema<typename T::value_type>});
+  } else if constexpr (Nullable<T>) {
+    schema.add("optional", {add_schema<ContentOf<T>>});
+  } else if constexpr (is_a<T, std::variant> || Tuple<T>) {
+    codec::add_list(schema, Tuple<T> ? "tuple" : "variant", static_cast<const T*>(nullptr));
+  } else if constexpr (Expected<T>) {
+    schema.add("variant", {add_schema<ValueOf<T>>, add_schema<typename T::error_type>});
+  } else if constexpr (HasStandIn<T>) {
+    add_schema<StandIn<T>>(schema);
+  } else if constexpr (std::is_array_v<T>) {
+    schema.add("array", {add_schema<ElementOf<T>>});
   } else {
     schema.add(type_name<T>());
   }

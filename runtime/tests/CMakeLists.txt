@@ -3,7 +3,7 @@ add_library(runtime_tests OBJECT ${files})
 group_by_folder(runtime_tests ${files})
 set_source_files_properties(crash_report_test.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it has a #line
 target_link_libraries(runtime_tests
-  PUBLIC octet_tcp octet_crash_report octet_fleet octet_examples GTest::gtest_main PRIVATE octet_strict fmt::fmt)
+  PUBLIC octet_tcp octet_crash_report octet_fleet octet_examples GTest::gtest_main PRIVATE octet_backports octet_strict fmt::fmt)
 
 # Adds the test program for the regular runtime, or for a sanitized one if `suffix` is, say,
 # "_thread".
@@ -25,6 +25,12 @@ foreach(sanitizer ${sanitizers})
 endforeach()
 
 add_program_test(runtime_test COMMAND runtime_test --gtest_brief=1)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  register_test(units.compile_errors
+    COMMAND ${CMAKE_CXX_COMPILER} --gcc-install-dir=${gcc_folder} -std=c++23 -I${PROJECT_SOURCE_DIR} -fsyntax-only
+            -Xclang -verify -Xclang -verify-ignore-unexpected=note -xc++ ${CMAKE_CURRENT_SOURCE_DIR}/codec/mistakes.cc.in
+    READS runtime/* LABELS units runtime quick)
+endif()
 register_test(asan.runtime COMMAND runtime_test_address BUILDS runtime_test_address
   LABELS asan runtime PROPERTIES COST 100 TIMEOUT 600)
 register_test(tsan.runtime COMMAND runtime_test_thread --gtest_filter=Conformance/Tcp.*:TcpProcess.*:*Disk.*:Link.*

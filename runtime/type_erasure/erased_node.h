@@ -31,15 +31,27 @@ Shown show(std::string_view bytes) {
   }
 }
 
+/// We decode into a variant that starts out with its first alternative.
+template <class... Variant>
+consteval bool check_lists() {
+  const auto check = []<class First>(std::type_identity<First>) {
+    if constexpr (!std::is_same_v<First, Never>) codec::check_constructible<First>();
+  };
+  (..., check(std::type_identity<std::variant_alternative_t<0, Variant>>()));
+  return true;
+}
+
 /// Adapts a concrete node class to the AnyNode interface.
 template <class Node>
 class ErasedNode : public AnyNode {
-  static_assert(std::is_empty_v<NodeParts<Node>>);
+  static_assert(check_node<Node>());
 
  public:
   using Protocol = typename Node::Protocol;
+  static_assert(check_lists<typename Protocol::Message, typename Protocol::Timer,
+                            typename Protocol::Record>());
 
-  explicit ErasedNode(const Node& node) : node_(node) {}
+  explicit ErasedNode(const Node& node) : node_(node) {}  // a node must be copyable
   ErasedNode(const ErasedNode& other) : AnyNode(), node_(other.node_) {}
   ErasedNode& operator=(const ErasedNode&) = delete;
 
@@ -79,7 +91,7 @@ class ErasedNode : public AnyNode {
 
   bool equals(const AnyNode& other) const override {
     const auto* same = dynamic_cast<const ErasedNode*>(&other);
-    return same != nullptr && node_ == same->node_;
+    return same != nullptr && node_ == same->node_;  // a node and its members need operator==
   }
 
   std::any view() const override { return node_.view(); }
@@ -131,7 +143,7 @@ class ErasedNode : public AnyNode {
         if constexpr (Handles<Node, Content, From...>) {
           node_.on(content, from..., ctx);
         } else {
-          static_cast<void>(sizeof(MissingHandler<Node, Content, From...>));
+          codec::report<MissingHandler<Node, Content, From...>>();
         }
       });
       take_effects(ctx, effects);

@@ -1,9 +1,11 @@
 #pragma once
 
 #include <span>
+#include <string>
 #include <type_traits>
 #include <variant>
 
+#include "runtime/codec/compile_error.h"
 #include "runtime/node.h"
 
 namespace octet::type_erasure {
@@ -66,30 +68,41 @@ template <class Node, class Content, class... From>
 concept Handles = Takes<Node, const Content, From..., Context<typename Node::Protocol>> &&
                   !IsSwallowed<Node, Content, Context<typename Node::Protocol>, From...>;
 
-/// Instantiating this produces a single compile error, in which ./lab fills in the names and the
-/// source line (tools/shared/building/compiler_errors.h).
 template <class Node, class Content, class... From>
 struct MissingHandler {
-  static_assert(sizeof...(From) == 0,
-                "NODE needs the public handler void on(const CONTENT&, NodeId from, Context& ctx)");
-  static_assert(sizeof...(From) == 1,
-                "NODE needs the public handler void on(const CONTENT&, Context& ctx)");
+  static constexpr std::string message() {
+    return codec::written_type<Node>() + " needs the public handler void on(const " +
+           codec::written_type<Content>() + "&, " + (sizeof...(From) > 0 ? "NodeId from, " : "") +
+           "Context& ctx)";
+  }
 };
 
-/// Checks the requirements on a node class other than the on() handlers.
 template <class Node>
-struct NodeParts {
-  static_assert(std::is_copy_constructible_v<Node>, "a node must be a value that can be copied");
-  static_assert(
-      requires(const Node& node) { node == node; },
-      "a node needs bool operator==(const NODE&) const = default");
-  static_assert(
-      requires(const Node& node) { node.view(); },
-      "a node needs View view() const, which tests look at");
-  static_assert(
-      requires(Node& node, std::span<const typename Node::Protocol::Record> recovered,
-               Context<typename Node::Protocol>& ctx) { node.start(recovered, ctx); },
-      "a node needs void start(std::span<const Protocol::Record> recovered, Context& ctx)");
+struct MissingView {
+  static constexpr std::string message() {
+    return codec::written_type<Node>() + " needs a public View view() const, which tests look at";
+  }
 };
+
+template <class Node>
+struct MissingStart {
+  static constexpr std::string message() {
+    return codec::written_type<Node>() +
+           " needs a public void start(std::span<const Protocol::Record> recovered, Context& ctx)";
+  }
+};
+
+template <class Node>
+concept Starts = requires(Node& node, std::span<const typename Node::Protocol::Record> recovered,
+                          Context<typename Node::Protocol>& ctx) { node.start(recovered, ctx); };
+
+/// Reports a missing view() or start(). If a node can't be copied or compared, the compiler's own
+/// error is more helpful than ours, since it names the member that is responsible.
+template <class Node>
+consteval bool check_node() {
+  if constexpr (!requires(const Node& node) { node.view(); }) codec::report<MissingView<Node>>();
+  if constexpr (!Starts<Node>) codec::report<MissingStart<Node>>();
+  return true;
+}
 
 }  // namespace octet::type_erasure

@@ -7,6 +7,8 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/operators.h"
+
 /// Types for a register with two replicas, which have to choose between consistency and
 /// availability during a network partition (CAP: Gilbert and Lynch 2002). Quorums use weighted
 /// voting (Gifford 1979), in which a replica with more than half of the votes is a majority by
@@ -15,6 +17,8 @@
 /// Messages between the replicas can be lost, duplicated, delayed and reordered. Rules 1e.1 to 1e.5
 /// specify what clients are allowed to observe.
 namespace octet::sockets {
+
+using operators::operator==, operators::operator<<;
 
 /// How a replica handles a client request when the peer is unreachable.
 enum class Choice {

@@ -2,6 +2,8 @@
 
 #include <cstddef>
 
+#include "runtime/operators.h"
+
 /// The chat protocol. A line ends with "\n" or "\r\n".
 ///
 ///     a client sends        the server sends             to
@@ -19,6 +21,8 @@
 /// Rule 1c.7 lists the mistakes that get ERROR. Rule 1c.5 says what the other members see when a
 /// connection ends, and rule 1c.3 what happens to a member that does not read.
 namespace octet::sockets {
+
+using operators::operator==, operators::operator<<;
 
 /// What the server does when a line does not fit into the queue of a slow member.
 enum class SlowConsumer {

@@ -2,6 +2,8 @@
 
 #include <cstdint>
 
+#include "runtime/operators.h"
+
 /// Frames divide a TCP stream into messages.
 ///
 ///     +---------------------------+-----------------------+
@@ -11,6 +13,8 @@
 ///
 /// A payload may be empty. A frame with a length above the limit ends its connection (rule 1a.2).
 namespace octet::sockets {
+
+using operators::operator==, operators::operator<<;
 
 inline constexpr std::uint32_t default_max_payload = 1 << 20;  // bytes
 

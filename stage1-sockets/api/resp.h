@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/operators.h"
+
 /// The values of RESP2, as the Redis serialization protocol specification defines them:
 ///
 ///     +OK\r\n                      simple string        -ERR no such\r\n   error
@@ -13,6 +15,8 @@
 ///     $-1\r\n                      null bulk string     *-1\r\n            null array
 ///     *2\r\n$3\r\nGET\r\n$1\r\nk\r\n   array; this one is the command GET k
 namespace octet::sockets {
+
+using operators::operator==, operators::operator<<;
 
 /// One RESP value. `kind` determines which of the other fields is used; unused fields are empty or
 /// 0.

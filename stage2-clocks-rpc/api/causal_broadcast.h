@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Causal broadcast ensures, for example, that no member delivers a reply before the question
 /// (Birman, Schiper and Stephenson 1991). The network can delay, reorder and duplicate messages but
@@ -12,6 +13,8 @@
 ///
 /// A broadcast *depends on* every broadcast that its sender had previously made or delivered.
 namespace octet::causal {
+
+using operators::operator==, operators::operator<<;
 
 /// Identical on every member.
 struct Config {

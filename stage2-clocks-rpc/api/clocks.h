@@ -5,6 +5,7 @@
 #include <map>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Timestamps that logical clocks assign to events. An *event* is a local step, a send or a
 /// receive, and every message carries the timestamp of its send event.
@@ -13,6 +14,8 @@
 /// in the same process; b receives the message that a sent; or there is an event c with a -> c and
 /// c -> b. Two events are *concurrent* when neither happened before the other.
 namespace octet::clocks {
+
+using operators::operator==, operators::operator<<;
 
 /// Timestamp issued by a Lamport clock (Lamport 1978).
 struct LamportTimestamp {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Leader election, in which the live processes agree on the one with the highest ID (Garcia-Molina
 /// 1982; Chang and Roberts 1979).
@@ -17,6 +18,8 @@
 /// processes must have reported the same leader to their applications. No process ever reports a
 /// leader with a lower ID than its own.
 namespace octet::election {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   /// All processes, not necessarily sorted. Ring uses this list as the ring order, wrapping around
@@ -40,5 +43,12 @@ struct Elected {
 
 using Input = std::variant<Elect>;
 using Output = std::variant<Elected>;
+
+namespace bully {
+using operators::operator==, operators::operator<<;
+}
+namespace ring {
+using operators::operator==, operators::operator<<;
+}
 
 }  // namespace octet::election

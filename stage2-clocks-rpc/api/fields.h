@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "runtime/operators.h"
+
 /// Fields: a format for messages that other versions of a program can read, after Protocol Buffers.
 ///
 ///     message = field field ... end
@@ -22,6 +24,8 @@
 /// most once. A varint is as short as possible. A field that was written is present, even when it
 /// is 0 or empty. Bytes that break one of these rules are malformed.
 namespace octet::fields {
+
+using operators::operator==, operators::operator<<;
 
 /// Field number from 1 to max_tag, whose meaning never changes between versions.
 using Tag = std::uint32_t;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Gossip protocols (Demers et al. 1987) spread an update by sending it to randomly chosen members,
 /// without knowing who has already received it. The network can lose up to a fifth of the messages,
@@ -15,6 +16,8 @@
 
 /// Rumor spreading propagates updates quickly and stops after a bounded number of rounds.
 namespace octet::gossip::rumor {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   std::vector<NodeId> members;  // the whole group, including this process
@@ -43,6 +46,8 @@ using Output = std::variant<Delivered>;
 /// In anti-entropy, pairs of processes periodically reconcile all of their data. Although slower
 /// than rumor spreading, it never stops and will eventually update every reachable process.
 namespace octet::gossip::anti_entropy {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   std::vector<NodeId> members;  // the whole group, including this process

@@ -4,11 +4,14 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Distributed mutual exclusion (Lamport 1978), in which members agree on who holds a lock by
 /// exchanging messages rather than using a lock server. The network can delay, reorder and
 /// duplicate messages but never loses them, and members don't crash.
 namespace octet::mutual_exclusion {
+
+using operators::operator==, operators::operator<<;
 
 /// Identical on every member.
 struct Config {

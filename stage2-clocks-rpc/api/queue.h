@@ -5,12 +5,15 @@
 #include <variant>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Single-node message queue modeled on Amazon SQS. Because consumers can crash, a delivered
 /// message remains in the queue, hidden, until it is acknowledged, and will reappear if no
 /// acknowledgment arrives in time. The node itself can crash between any two effects, but its disk
 /// survives.
 namespace octet::queue {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   Duration visibility_timeout{};     // how long a delivered message is hidden

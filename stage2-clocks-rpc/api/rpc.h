@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Remote procedure calls (Birrell and Nelson 1984) over a network that can lose, duplicate, delay
 /// and reorder messages. The client node accepts calls from its application, and the server node
@@ -17,6 +18,8 @@
 ///   once.
 /// - Servers do not crash.
 namespace octet::rpc {
+
+using operators::operator==, operators::operator<<;
 
 // The client.
 

@@ -5,11 +5,14 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Total order multicast guarantees that all members deliver all multicasts in the same order
 /// (Lamport 1978, "Ordering the Events Totally"). The network can delay, reorder and duplicate
 /// messages but never loses them, and members don't crash.
 namespace octet::total_order {
+
+using operators::operator==, operators::operator<<;
 
 /// Identical on every member.
 struct Config {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 3d: multi-leader replication. Each leader accepts writes immediately, without consulting
 /// the others, and then propagates them to its neighbors. Once every write has reached every
@@ -16,6 +17,8 @@
 /// duplicated, delayed or reordered. You design the messages and records. Numbers in parentheses
 /// refer to the rules of lesson 3d.
 namespace octet::multi_leader {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   /// Leaders that this one is linked to; messages to any other leader are lost. Links are

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 #include "runtime/random.h"
 
 /// Part 3a: placement. A *placement* decides which node owns which key. Because it depends only on
@@ -28,6 +29,8 @@
 /// number of members, the list contains all of them. A shorter list is always a prefix of a longer
 /// one (3a.5).
 namespace octet::placement {
+
+using operators::operator==, operators::operator<<;
 
 /// Maps arbitrary bytes to 64 bits. Each placement is given a hash function, which it must use for
 /// all its hashing. You decide which bytes represent a node or a token. You may mix() the results,

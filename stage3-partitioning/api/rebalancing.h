@@ -6,6 +6,7 @@
 #include <string>
 #include <variant>
 
+#include "runtime/operators.h"
 #include "stage3-partitioning/api/slots.h"
 
 /// Part 3b: servers store the slots of a map that has one replica per partition. When the map
@@ -18,6 +19,8 @@
 /// messages may be lost, duplicated, delayed or reordered. You design the messages and records.
 /// Numbers in parentheses refer to the rules of lesson 3b.
 namespace octet::rebalancing {
+
+using operators::operator==, operators::operator<<;
 
 using slots::Epoch;
 using slots::Slot;

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 #include "runtime/strong_number.h"
 
 /// Part 3c: a leader and its followers replicate a single log of writes. The leader accepts writes,
@@ -25,6 +26,8 @@
 /// duplicated, delayed or reordered. You design the messages and records. Numbers in parentheses
 /// refer to the rules of lesson 3c.
 namespace octet::single_leader {
+
+using operators::operator==, operators::operator<<;
 
 /// Numbers the periods between failovers. Epoch 0 precedes the first failover and has no leader,
 /// whereas every other epoch has at most one (3c.4).

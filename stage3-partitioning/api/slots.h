@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 #include "runtime/random.h"
 #include "runtime/strong_number.h"
 
@@ -14,6 +15,8 @@
 /// the same number of *replicas*. We call each replica of a partition a *slot*. When nodes join and
 /// leave, slots change owners, but keys don't change slots.
 namespace octet::slots {
+
+using operators::operator==, operators::operator<<;
 
 enum class Slot : std::uint32_t { max = UINT32_MAX };
 enum class Partition : std::uint32_t { max = UINT32_MAX };

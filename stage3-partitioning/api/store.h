@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/operators.h"
 #include "stage3-partitioning/api/slots.h"
 
 /// A leaderless store modeled on Dynamo (DeCandia et al. 2007; "§" refers to that paper). Any node
@@ -18,6 +19,8 @@
 /// Nodes can crash and restart with whatever they have persisted, and messages may be lost,
 /// duplicated, delayed or reordered. You design the messages.
 namespace octet::store {
+
+using operators::operator==, operators::operator<<;
 
 using slots::Epoch;
 using slots::Slot;

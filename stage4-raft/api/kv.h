@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/operators.h"
 #include "stage4-raft/api/raft.h"
 
 /// Types for a key-value store built on a replicated log.
@@ -18,6 +19,8 @@
 /// and completion (Herlihy and Wing 1990), and only once, no matter how often the client retries
 /// (§8; dissertation, §6.3).
 namespace octet::kv {
+
+using operators::operator==, operators::operator<<;
 
 using consensus::Index;
 

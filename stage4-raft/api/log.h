@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 #include "runtime/strong_number.h"
 
 /// Interface of a replicated log, in which several servers agree on one sequence of commands
@@ -17,6 +18,8 @@
 /// Raft and the three challenge protocols share these types. You design the messages and records
 /// yourself, assuming a network that can lose, duplicate, delay and reorder messages.
 namespace octet::consensus {
+
+using operators::operator==, operators::operator<<;
 
 /// Identifies an attempt to lead; each term has at most one leader. The same concept is called a
 /// ballot in Paxos, a view in Viewstamped Replication, and an epoch in ZAB.

@@ -2,11 +2,14 @@
 
 #include <vector>
 
+#include "runtime/operators.h"
 #include "stage4-raft/api/log.h"
 
 /// Multi-Paxos: a log in which Paxos chooses the entry of each slot. "§" refers to Lamport 2001,
 /// "Paxos Made Simple". Each server is proposer, acceptor and learner.
 namespace octet::multi_paxos {
+
+using operators::operator==, operators::operator<<;
 
 using namespace consensus;  // the inputs, the outputs and the Config of log.h
 

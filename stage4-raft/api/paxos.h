@@ -5,6 +5,7 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/operators.h"
 #include "stage4-raft/api/log.h"
 
 /// Single-decree Paxos, in which a group chooses one value. "§" refers to Lamport 2001, "Paxos Made
@@ -14,6 +15,8 @@
 /// with their persisted records, and the network can lose, duplicate, delay and reorder messages.
 /// You design the messages and records yourself.
 namespace octet::paxos {
+
+using operators::operator==, operators::operator<<;
 
 /// Identifies an attempt to get a value chosen, counting from 1 (the paper's proposal number).
 using Ballot = consensus::Term;

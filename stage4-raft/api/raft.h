@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/operators.h"
 #include "stage4-raft/api/log.h"
 
 /// Raft replicates a log of commands across several servers despite crashes and network partitions.
@@ -18,6 +19,8 @@
 /// Servers can crash at any moment and restart with their persisted records, and the network can
 /// lose, duplicate, delay and reorder messages. You design the messages and records yourself.
 namespace octet::raft {
+
+using operators::operator==, operators::operator<<;
 
 // Types shared by all replicated logs (log.h). In Raft, terms number the elections, and term 0
 // precedes the first election (§5.1).

@@ -2,6 +2,7 @@
 
 #include <span>
 
+#include "runtime/operators.h"
 #include "stage4-raft/api/log.h"
 
 /// Viewstamped Replication, which keeps the log entirely in memory. "§" refers to Liskov and
@@ -10,6 +11,8 @@
 /// Replicas are allowed to persist one record in start() and none in any other handler, so that the
 /// disk reveals only how many times a replica has started.
 namespace octet::vr {
+
+using operators::operator==, operators::operator<<;
 
 using namespace consensus;  // the inputs, the outputs and the Config of log.h
 

@@ -2,12 +2,15 @@
 
 #include <span>
 
+#include "runtime/operators.h"
 #include "stage4-raft/api/log.h"
 
 /// ZAB, ZooKeeper's atomic broadcast protocol. "§" refers to Junqueira, Reed and Serafini 2011,
 /// "Zab: High-performance broadcast for primary-backup systems". We represent a transaction as an
 /// Entry, whose term and index together correspond to the paper's zxid.
 namespace octet::zab {
+
+using operators::operator==, operators::operator<<;
 
 using namespace consensus;  // the inputs, the outputs and the Config of log.h
 

@@ -7,11 +7,14 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 5a: failure detectors. Because a slow node is indistinguishable from a crashed one, a
 /// detector can only suspect a crash (Chandra and Toueg 1996). Numbers in parentheses refer to the
 /// rules of lesson 5a.
 namespace octet::membership {
+
+using operators::operator==, operators::operator<<;
 
 /// Configuration for Heartbeats, a failure detector that uses a fixed timeout.
 struct HeartbeatConfig {

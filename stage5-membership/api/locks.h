@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 5f: distributed locks for processes that can crash or pause (Burrows 2006; Hunt et al.
 /// 2010). Numbers in parentheses refer to the rules of lesson 5f.
@@ -30,6 +31,8 @@
 ///
 ///     bool admits(const std::string& lock, std::uint64_t token);
 namespace octet::locks {
+
+using operators::operator==, operators::operator<<;
 
 /// Unique session identifier, which is chosen by the client and never reused.
 using SessionId = std::uint64_t;

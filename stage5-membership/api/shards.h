@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/operators.h"
 #include "stage3-partitioning/api/slots.h"
 #include "stage4-raft/api/kv.h"
 
@@ -18,6 +19,8 @@
 /// messages can be lost, duplicated, delayed and reordered. You design the messages and records
 /// yourself. Numbers in parentheses refer to the rules of lessons 5h and 5i.
 namespace octet::shards {
+
+using operators::operator==, operators::operator<<;
 
 /// Identifies a group. No node has this id, so it can't be used to address a message.
 using Group = NodeId;

@@ -8,11 +8,14 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 5b: SWIM, a membership protocol that scales to thousands of nodes with only a few messages
 /// per node (Das, Gupta and Motivala 2002). Numbers in parentheses refer to the rules of lesson 5b.
 /// You design the messages and records yourself.
 namespace octet::membership {
+
+using operators::operator==, operators::operator<<;
 
 struct SwimConfig {
   /// Members that a new node contacts in order to join, possibly including the node itself (5b.7).

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 5e: atomic commit, which ensures that writes on several nodes take effect either everywhere
 /// or nowhere (Gray 1978). Numbers in parentheses refer to the rules of lesson 5e. You design the
@@ -18,6 +19,8 @@
 /// Transactions are run by a coordinator node, while participant nodes store the data. Any node can
 /// crash and restart with its persisted records.
 namespace octet::transactions {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   NodeId coordinator;

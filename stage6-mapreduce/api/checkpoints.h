@@ -6,6 +6,8 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/operators.h"
+
 /// Part 6f: a streaming job that survives crashes (Chandy and Lamport 1985; Carbone et al. 2015).
 /// The numbers in parentheses refer to the rules of lesson 6f.
 ///
@@ -47,6 +49,8 @@
 ///     // Lists the members that can change, like a node's serialize().
 ///     template <class Archive> void serialize(Archive& archive);
 namespace octet::streams {
+
+using operators::operator==, operators::operator<<;
 
 /// The worker performs a task's steps in order and can crash between any two.
 

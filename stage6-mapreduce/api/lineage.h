@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 6c: a driver that derives datasets from other datasets and recomputes lost partitions
 /// (Zaharia et al. 2012). The numbers in parentheses refer to the rules of lesson 6c.
@@ -13,6 +14,8 @@
 /// The driver is a node that sends no messages. It decides what to compute and where, while its
 /// environment runs the executors and reports what happens to them.
 namespace octet::lineage {
+
+using operators::operator==, operators::operator<<;
 
 using DatasetId = std::uint32_t;
 using ExecutorId = std::uint32_t;

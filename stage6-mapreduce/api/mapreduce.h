@@ -8,9 +8,13 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/operators.h"
+
 /// Part 6a: programs for files that no single machine can handle (Dean and Ghemawat 2004). The
 /// numbers in parentheses refer to the rules of lesson 6a.
 namespace octet::mapreduce {
+
+using operators::operator==, operators::operator<<;
 
 /// Accepts a key-value pair, after which the caller is free to reuse the memory of both strings.
 using Emit = std::function<void(std::string_view key, std::string_view value)>;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 6b: a coordinator and workers that execute the tasks of one MapReduce job (Dean and
 /// Ghemawat 2004). The numbers in parentheses refer to the rules of lesson 6b. You choose the
@@ -17,6 +18,8 @@
 /// outcome. In the simulator, the environment just waits. In a real process, a thread calls the
 /// functions of part 6a.
 namespace octet::mapreduce {
+
+using operators::operator==, operators::operator<<;
 
 struct ClusterConfig {
   NodeId coordinator;

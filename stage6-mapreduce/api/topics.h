@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 6d: a log that is replicated across several brokers, as in Kafka (Kreps, Narkhede and Rao
 /// 2011). The numbers in parentheses refer to the rules of lesson 6d.
@@ -19,6 +20,8 @@
 /// read them. This file declares the replicas of one partition. groups.h declares how consumers
 /// share the partitions of a topic. You choose the contents of the messages and the format on disk.
 namespace octet::topics {
+
+using operators::operator==, operators::operator<<;
 
 /// The position of a record in its partition.
 using Offset = std::uint64_t;

@@ -6,6 +6,8 @@
 #include <string>
 #include <variant>
 
+#include "runtime/operators.h"
+
 /// Part 6e: sums and counts for windows of time (Akidau et al. 2015). The numbers in parentheses
 /// refer to the rules of lesson 6e.
 ///
@@ -19,6 +21,8 @@
 ///     // Lists the members that can change, like a node's serialize() (6e.8).
 ///     template <class Archive> void serialize(Archive& archive);
 namespace octet::streams {
+
+using operators::operator==, operators::operator<<;
 
 /// A point in event time, which can be before 1970.
 using Instant = std::chrono::sys_time<std::chrono::milliseconds>;

@@ -5,7 +5,11 @@
 #include <optional>
 #include <string>
 
+#include "runtime/operators.h"
+
 namespace octet::pbft {
+
+using operators::operator==, operators::operator<<;
 
 /// Transfers money between two accounts, or deposits new money if `from` is empty.
 struct Payment {

@@ -7,11 +7,14 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 7d: nodes that replicate a set by sending each other only the changes (Almeida, Shoker
 /// and Baquero 2018). The numbers in brackets are the rules of lesson 7d. Students choose the
 /// contents of messages and records.
 namespace octet::deltas {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   /// Nodes that this node sends to directly, and through which it reaches the rest (7d.2).

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "runtime/operators.h"
+
 /// Part 7e: generals agree on one order, although some of them are traitors (Lamport, Shostak and
 /// Pease 1982). The numbers in brackets are the rules of lesson 7e.
 ///
@@ -20,6 +22,8 @@
 /// end of each round we call receive() on every lieutenant, even with no messages, and after the
 /// last round we call decide().
 namespace octet::generals {
+
+using operators::operator==, operators::operator<<;
 
 using GeneralId = std::uint32_t;
 

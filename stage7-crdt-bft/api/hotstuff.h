@@ -8,11 +8,14 @@
 
 #include "runtime/keys/keys.h"
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 7g: replicas that agree on a chain of blocks although some of them are Byzantine (Yin et
 /// al. 2019). The numbers in brackets are the rules of lesson 7g. Students choose the contents
 /// of messages and records.
 namespace octet::hotstuff {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   /// All 3f + 1 replicas, of which up to f can be Byzantine, in the same order on every node.

@@ -9,11 +9,14 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 7h: a hash table distributed over thousands of nodes, with no central server (Kademlia:
 /// Maymounkov and Mazières 2002). The numbers in brackets are the rules of lesson 7h. Students
 /// choose the contents of messages.
 namespace octet::kademlia {
+
+using operators::operator==, operators::operator<<;
 
 /// Keys and node ids share one space, in which the distance between two points is their XOR
 /// interpreted as an integer (7h.1).

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "runtime/operators.h"
 #include "stage7-crdt-bft/api/hotstuff.h"
 
 /// Part 7i: Byzantine consensus on one block at a time (Buchman, Kwon and Milosevic 2018), using
@@ -8,6 +9,8 @@
 ///
 /// Since a crashed replica is treated as Byzantine from then on, no node needs to persist anything.
 namespace octet::tendermint {
+
+using operators::operator==, operators::operator<<;
 
 /// `view_timeout` is how long a replica waits in each step of the first round. It waits longer
 /// after rounds have failed, up to `max_view_timeout` (7i.4).

@@ -2,6 +2,8 @@
 
 #include <cstdint>
 
+#include "runtime/operators.h"
+
 /// Part 7c: a sequence CRDT for collaborative editing (Attiya et al. 2016). The numbers in brackets
 /// are the rules of lesson 7c.
 ///
@@ -29,6 +31,8 @@
 /// characters, a replica does not need to know anything about Unicode. Browsers use UTF-16 offsets,
 /// which the editor converts for you.
 namespace octet::crdt {
+
+using operators::operator==, operators::operator<<;
 
 /// Arbitrary number that uniquely identifies a replica and is never reused.
 using ReplicaId = std::uint64_t;

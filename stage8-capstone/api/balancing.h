@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 8a: load-balancing algorithms, which decide which host gets the next request (Site
 /// Reliability Engineering, chapter 20). Numbers in parentheses refer to the rules of lesson 8a.
@@ -13,6 +14,8 @@
 /// All five classes have the same interface, which is documented in
 /// starter/balancing/round_robin.h.
 namespace octet::service {
+
+using operators::operator==, operators::operator<<;
 
 /// A server behind a load balancer. A host whose weight is 0 receives no requests (8a.1).
 struct Host {

@@ -9,6 +9,7 @@
 
 #include "runtime/clock.h"
 #include "runtime/node.h"
+#include "runtime/operators.h"
 #include "stage4-raft/api/kv.h"
 
 /// Part 8k: a box office. Numbers in parentheses refer to the rules of lesson 8k.
@@ -21,6 +22,8 @@
 /// them, while everything else is reached through the inputs and outputs below. Since their disks
 /// do not survive a crash, any durable state has to be kept in the store.
 namespace octet::box_office {
+
+using operators::operator==, operators::operator<<;
 
 /// How long a user will wait for a response before giving up.
 inline constexpr Duration user_timeout = std::chrono::seconds(1);

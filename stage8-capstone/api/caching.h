@@ -9,11 +9,14 @@
 #include <vector>
 
 #include "runtime/clock.h"
+#include "runtime/operators.h"
 
 /// Part 8f: an HTTP cache (RFC 9111) that coalesces requests (Nishtala et al. 2013, §3.2.1), and a
 /// token-bucket rate limiter. Neither class reads a clock; the caller passes in the current time.
 /// Numbers in parentheses refer to the rules of lesson 8f.
 namespace octet::service {
+
+using operators::operator==, operators::operator<<;
 
 using Headers = std::map<std::string, std::string>;  // names in lower case
 

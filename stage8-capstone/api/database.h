@@ -6,11 +6,14 @@
 
 #include "runtime/clock.h"
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Part 8g: a primary database server and its replicas (Kleppmann 2017, chapters 5 and 8). The
 /// primary handles all writes, and a write is acknowledged once a majority of the servers has it.
 /// Numbers in parentheses refer to the rules of lesson 8g.
 namespace octet::service {
+
+using operators::operator==, operators::operator<<;
 
 /// Number of writes stored on a server. Those writes are always a prefix of the primary's.
 using Position = std::uint64_t;

@@ -2,9 +2,13 @@
 
 #include <string>
 
+#include "runtime/operators.h"
+
 /// Part 8i: measuring the latency of requests and tracing their path. Numbers in parentheses refer
 /// to the rules of lesson 8i.
 namespace octet::service {
+
+using operators::operator==, operators::operator<<;
 
 /// One attempt to serve a request, as part of a trace (Sigelman et al. 2010). All ids are nonzero
 /// and written in lowercase hexadecimal.

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "runtime/clock.h"
+#include "runtime/operators.h"
 
 /// Part 8j: admission control (Site Reliability Engineering, chapter 22; Maurer 2015). Numbers in
 /// parentheses refer to the rules of lesson 8j.
@@ -12,6 +13,8 @@
 /// AdmissionController, declared in starter/overload/, never reads a clock because the caller
 /// passes in the current time.
 namespace octet::service {
+
+using operators::operator==, operators::operator<<;
 
 struct AdmissionConfig {
   /// Number of requests that the server can process concurrently. If you start more, they will wait

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "runtime/clock.h"
+#include "runtime/operators.h"
 
 /// Part 8c: retry budgets (Site Reliability Engineering, chapter 21), backoff with jitter (Brooker
 /// 2015), hedged requests (Dean and Barroso 2013) and deadline propagation. Numbers in parentheses
@@ -14,6 +15,8 @@
 ///
 /// starter/retries/ declares RetryPolicy and the functions for deadlines.
 namespace octet::service {
+
+using operators::operator==, operators::operator<<;
 
 /// Carries a request's deadline through all tiers, as the number of milliseconds remaining (8c.5).
 constexpr std::string_view time_left_header = "Time-Left-Ms";

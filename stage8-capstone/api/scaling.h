@@ -7,10 +7,13 @@
 #include <vector>
 
 #include "runtime/clock.h"
+#include "runtime/operators.h"
 
 /// Part 8h: a DNS cache that serves stale addresses (RFC 8767), and an autoscaler like Kubernetes'
 /// Horizontal Pod Autoscaler. Numbers in parentheses refer to the rules of lesson 8h.
 namespace octet::service {
+
+using operators::operator==, operators::operator<<;
 
 /// A name server's response to a query.
 struct DnsAnswer {

@@ -7,14 +7,14 @@ namespace {
 
 TEST(TooNew, FindsWhatOnlyNewerLibrariesHave) {
   for (const std::string code : {"#include <fmt/base.h>", "using fmt :: vprintln;",
-                                 "fmt::println(x);", "#include <asio/as_tuple.hpp>"}) {
+                                 "fmt::println(x);", "#include <asio/deferred.hpp>"}) {
     EXPECT_TRUE(find_too_new({{"a/b.h", "\n" + code}}, {"a"}).starts_with("a/b.h:2: ")) << code;
   }
 }
 
 TEST(TooNew, IgnoresCommentsSimilarNamesAndOtherParts) {
   const char* const code = R"(fmt::print("fmt::println", std::format(x)); // fmt::println
-      asio::experimental::as_tuple(x); std::println(x);)";
+      asio::experimental::deferred(asio::as_tuple); std::println(x);)";
   EXPECT_EQ(find_too_new({{"a/b.cc", code}, {"other/b.cc", "fmt::println"}}, {"a"}), "");
 }
 

@@ -32,10 +32,11 @@ constexpr bool is_function<std::function<void(Arguments...)>> = true;
 template <class T>
 constexpr bool can_be_encoded =
     !std::is_abstract_v<T> && !std::is_pointer_v<T> &&
-    (codec::Number<T> || codec::SerializesItself<T, codec::Writer> || codec::EncodedByFields<T> ||
-     codec::Container<T> || codec::is_a<T, std::pair> || codec::is_a<T, std::optional> ||
-     codec::is_a<T, std::variant> || std::is_same_v<T, std::string_view> || is_span<T> ||
-     is_function<T> || Endpoint<T>);
+    (std::is_same_v<T, std::string_view> || is_span<T> || is_function<T> || Endpoint<T> ||
+     codec::Number<T> || codec::SerializesItself<T, codec::Writer> || codec::EncodedByFields<T> ||
+     codec::Container<T> || codec::Tuple<T> || codec::is_array<T> || codec::Adapter<T> ||
+     codec::is_a<T, std::optional> || codec::is_a<T, std::variant> || codec::Expected<T> ||
+     codec::HasStandIn<T>);
 
 /// Objects remain in the worker and are passed by handle.
 template <class T>

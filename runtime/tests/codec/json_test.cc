@@ -7,6 +7,8 @@
 #include <optional>
 #include <vector>
 
+#include "runtime/node.h"
+
 namespace octet::codec {
 namespace {
 

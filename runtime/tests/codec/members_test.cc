@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <cereal/types/bitset.hpp>
 #include <deque>
 #include <map>
 #include <set>
@@ -70,15 +69,24 @@ struct Flags {
   unsigned low : 4 = 5;
 };
 
+class Saved {
+ public:
+  void save(auto& archive) const { archive(number_); }
+  void load(auto& archive) { archive(number_); }
+
+ private:
+  int number_ = 0;
+};
+
 struct Unusual {
   void serialize(auto& archive) {
     archive & count;
-    archive(flags, bits, CEREAL_NVP(text))(pair, letters);
+    archive(flags, saved, CEREAL_NVP(text))(pair, letters);
   }
 
   int count = 0;
   Flags flags;
-  std::bitset<8> bits;
+  Saved saved;
   std::string text = "x";
   std::pair<int, std::vector<bool>> pair = {1, {true}};
   std::array<char, 2> letters = {'a', 'b'};

@@ -14,9 +14,9 @@ namespace {
 /// docs/maintain/packages.md explains how to find such names.
 constexpr std::pair<const char*, const char*> newer_names[] = {
     {"<fmt/base.h>|fmt::?(v)println", "use fmt::print from <fmt/format.h>, or std::println"},
-    {"@(asio::|<asio/)@(as_tuple|deferred|append|prepend|consign|cancel_a[ft]|?(co_)composed|"
+    {"@(asio::|<asio/)@(deferred|append|prepend|consign|cancel_a[ft]|?(co_)composed|"
      "any_completion_|*immediate|buffer_literals|no_error|disposition)*",
-     "see docs/learn/asio.md"},
+     "use asio::use_awaitable, with asio::as_tuple or asio::redirect_error for errors"},
 };
 
 /// Returns the qualified name ("fmt::print") or header ("<asio.hpp>") at the start of `code`, or

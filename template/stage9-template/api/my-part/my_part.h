@@ -4,10 +4,13 @@
 #include <variant>
 
 #include "runtime/node.h"
+#include "runtime/operators.h"
 
 /// Provides reliable delivery over a network that loses and duplicates messages, assuming that
 /// nodes don't crash.
 namespace octet::my_part {
+
+using operators::operator==, operators::operator<<;
 
 struct Config {
   Duration retry_interval{};  // longer than a round trip
