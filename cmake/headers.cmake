@@ -111,11 +111,14 @@ set(optimized $<$<NOT:$<CONFIG:Release>>:-O1>)
 add_header(common LIBRARIES octet_asio cereal::cereal CLI11::CLI11 fmt::fmt GTest::gtest nlohmann_json::nlohmann_json)
 add_header(optimized OPTIONS ${optimized} LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
 
+# By default, compilers skip the middle of a template backtrace, which can be where the student's line is.
+set(whole_errors -ftemplate-backtrace-limit=0)
+
 # add_solution_headers(SUFFIX OPTIONS...): declares nodesSUFFIX and socketsSUFFIX, with these additional options.
 function(add_solution_headers suffix)
   # Without -fno-finite-loops, Clang would remove an infinite loop that the grader should report.
-  add_header(nodes${suffix} OPTIONS ${checked} ${optimized} -fno-finite-loops ${ARGN} LIBRARIES cereal::cereal fmt::fmt)
-  add_header(sockets${suffix} OPTIONS ${checked} ${untouched_buffers} ${ARGN} LIBRARIES Asio::Asio)
+  add_header(nodes${suffix} OPTIONS ${checked} ${optimized} -fno-finite-loops ${whole_errors} ${ARGN} LIBRARIES cereal::cereal fmt::fmt)
+  add_header(sockets${suffix} OPTIONS ${checked} ${untouched_buffers} ${whole_errors} ${ARGN} LIBRARIES Asio::Asio)
 endfunction()
 
 add_solution_headers("" $<$<BOOL:${OCTET_DEBUG}>:-O0>)

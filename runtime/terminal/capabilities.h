@@ -12,6 +12,15 @@ namespace octet {
 /// ./lab sets this variable for a program whose stdout it relays to a terminal with colors.
 inline constexpr const char* relayed_colors_variable = "OCTET_RELAYED_COLORS";
 
+/// ./lab watch sets this variable for the commands whose output it shows.
+inline constexpr const char* watch_variable = "OCTET_WATCH";
+
+/// Whether our output goes into the screen of ./lab watch. That has its own keys and progress, so
+/// we needn't suggest commands or say what comes next.
+inline bool is_inside_watch() {
+  return std::getenv(watch_variable) != nullptr;
+}
+
 /// Whether we can move the cursor and erase text, which a file, a pipe or Emacs's shell can't.
 inline bool can_redraw(int descriptor) {
   const char* const terminal = std::getenv("TERM");

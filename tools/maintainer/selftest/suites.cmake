@@ -36,10 +36,11 @@ set(class READS whole-lab whole-stage-2 graders/attacks/*)
 add_suite(class class SHARES grade_2_judge ${class} PROPERTIES COST 300)
 add_suite(attacks attacks BUILDS worker_2_attacks SHARES grade_2_judge ${class} PROPERTIES COST 200)
 
-foreach(id 1a 2a 2d 7a)
+foreach(id 1a 2a 2c 2d 7a)
   string(SUBSTRING ${id} 0 1 n)
   add_lab_test(slips.${id} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/slips/run ${id} LABELS slips ${id} stage${n}
-               READS whole-lab whole-stage-${n} */slips/run */slips/plant print_variant */slips/${id}-* PROPERTIES COST 200 RUN_SERIAL ON)
+               READS whole-lab whole-stage-${n} */in-copy */slips/run */slips/plant print_variant */slips/${id}-*
+               PROPERTIES COST 200 RUN_SERIAL ON)
 endforeach()
 
 foreach(suite designs survivors debian)

@@ -7,11 +7,14 @@
 #include <fstream>
 #include <map>
 #include <optional>
-#include <set>
 #include <utility>
 
 #include "graders/harness/sandbox/machine/disturbance.h"
 #include "runtime/read_file.h"
+#include "runtime/terminal/capabilities.h"
+#include "runtime/terminal/screen.h"
+#include "runtime/text/untrusted_text.h"
+#include "tools/shared/building/error_report.h"
 #include "tools/shared/building/failed_step.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/console/terminal.h"
@@ -23,7 +26,6 @@ namespace octet::lab {
 namespace {
 
 constexpr int timed_out_status = 124;  // exit status of timeout(1) when time runs out
-constexpr std::size_t shown_errors = 5;
 
 /// Runs a command while appending its output to .lab/build.log, which the launcher truncates.
 int run_logged(const Project& project, const Command& command,
@@ -176,51 +178,72 @@ std::string find_utf16_file(const Project& project, const CompilerErrors& errors
   return is_regular_file(path, missing) && is_utf16(try_read_file(path).value_or("")) ? file : "";
 }
 
-/// Deduplicates errors, since several files can include the same broken header.
-void print_first_errors(const std::vector<CompilerError>& errors) {
-  std::set<std::string> seen;
-  for (const CompilerError& error : errors) {
-    const std::string line = error.location + (error.location.empty() ? "" : ": ") + error.message;
-    if (seen.insert(line).second && seen.size() <= shown_errors) fmt::print(stderr, "{}\n", line);
-  }
-  if (seen.size() <= shown_errors) return;
+/// Besides the request's folder, a student writes her own tests and the stages that this one uses.
+OwnCode own_code(const Project& project, const BuildRequest& request) {
+  const auto contains = [folder = request.folder](const std::string& location) {
+    const std::string in_stage = location.substr(location.find('/') + 1);
+    if (location.starts_with("stage") &&
+        (in_stage.starts_with("starter/") || in_stage.starts_with(my_tests_folder))) {
+      return true;
+    }
+    return !folder.empty() && location.starts_with(folder);
+  };
 
-  fmt::print(stderr, "... and {} more, in .lab/build.log\n", seen.size() - shown_errors);
+  if (!request.folder.starts_with("stage")) return {contains};
+  return {contains, read_sources(project.root() / request.folder), request.folder};
 }
 
-std::string explain(const CompilerErrors& errors, const BuildRequest& request) {
-  const CompilerError& first = errors.all().front();
-  if (first.message.starts_with("undefined ")) {
-    return fmt::format(
-        "{} calls a function that neither this part nor a part that it uses defines: {}",
-        request.owner, first.message);
+/// Says in one line whose code is broken, and where.
+std::string summarize(const CompilerError& error, const OwnCode& code,
+                      const BuildRequest& request) {
+  const std::optional<std::string> cause = find_cause(error, code);
+  if (error.location.empty() || error.message.starts_with("undefined ")) {
+    return fmt::format("{} does not link: {}", request.owner, error.message);
+  }
+  if (!cause) {
+    if (!error.location.contains("/api/adapters/")) {
+      return fmt::format("building {} failed at {}", request.owner, error.location);
+    }
+    return fmt::format("{} is incompatible with {}, which uses it", request.owner, error.location);
   }
 
-  const auto stage = std::filesystem::path(request.folder).parent_path().parent_path();
-  if (const auto location = errors.first_location((stage / my_tests_folder).string())) {
-    return fmt::format("your test does not compile: fix {} first", *location);
+  if (cause->contains(fmt::format("/{}/", my_tests_folder))) {
+    return fmt::format("your test does not compile: fix {} first", *cause);
   }
-  if (const auto location = errors.first_location(request.folder)) {
-    return fmt::format("{} does not compile: fix {} first", request.owner, *location);
+  if (cause->starts_with(request.folder)) {
+    return fmt::format("{} does not compile: fix {} first", request.owner, *cause);
+  }
+  return fmt::format(
+      "{} uses your solution of an earlier stage, which does not compile: fix {} first, or grade "
+      "with --on-reference",
+      request.owner, *cause);
+}
+
+/// If the beginning of the report scrolls off the terminal, we repeat it at the end.
+void print_report(const ErrorReport& report) {
+  constexpr std::size_t other_rows = 6;  // for our own lines and the prompt
+  const std::string text = report.text();
+  fmt::print(stderr, "{}", text);
+
+  const std::optional<Screen> screen = stdout_screen();
+  if (screen && !is_inside_watch()) {
+    const Screen room{screen->columns, screen->rows - std::min(screen->rows, other_rows)};
+    const std::string beginning = report.beginning(room);
+    if (beginning != text) fmt::print(stderr, "\nThe first error again:\n{}", beginning);
+  }
+  fmt::print(stderr, "The compiler's full output is in .lab/build.log\n");
+}
+
+/// Keeps the report about a solution until it compiles again.
+void remember_result(const Project& project, const BuildRequest& request,
+                     const std::optional<ErrorReport>& report) {
+  if (report && request.folder.starts_with("stage")) {
+    save_broken_build(project, {request.folder, report->location(), report->text()});
+    return;
   }
 
-  const bool lacks_member = first.location.starts_with("runtime/type_erasure/handlers.h");
-  if (lacks_member || !first.encoded.empty()) {
-    return fmt::format("{} does not compile: {}", request.owner, first.message);
-  }
-  if (first.location.find("/starter/") != std::string::npos) {
-    return fmt::format(
-        "{} uses your solution of an earlier stage, which does not compile: fix "
-        "{} first, or grade with --on-reference",
-        request.owner, first.location);
-  }
-  if (first.location.empty()) {
-    return fmt::format("{} does not link: {}", request.owner, first.message);
-  }
-  if (first.location.contains("/api/adapters/")) {
-    return fmt::format("{} is incompatible with {}, which uses it", request.owner, first.location);
-  }
-  return fmt::format("building {} failed at {}", request.owner, first.location);
+  const std::optional<BrokenBuild> earlier = find_broken_build(project);
+  if (earlier && earlier->folder == request.folder) remove(broken_build_file(project));
 }
 
 }  // namespace
@@ -246,12 +269,13 @@ void build(const Project& project, const BuildRequest& request) {
 std::vector<FailedFile> try_build(const Project& project, const BuildRequest& request,
                                   const FileLock& /*lock*/) {
   const long oom_kills_before = grading::oom_kills();
-  FailedSteps steps = build_with_repair(project, request);
+  const FailedSteps steps = build_with_repair(project, request);
   const bool has_oom_killer_run = grading::oom_kills() > oom_kills_before;
 
+  const OwnCode code = steps.empty() ? OwnCode() : own_code(project, request);
   std::vector<FailedFile> failed;
   std::vector<CompilerError> all;
-  for (auto& [file, step] : steps) {
+  for (const auto& [file, step] : steps) {
     require_compiler_error(step, request, has_oom_killer_run);
 
     // The compiler's errors about such a file are only noise.
@@ -261,12 +285,13 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
       continue;
     }
 
-    if (!request.folder.empty()) step.errors.locate_in_solution(request.folder);
-    all.insert(all.end(), step.errors.all().begin(), step.errors.all().end());
-    failed.push_back({file, explain(step.errors, request)});
+    all.append_range(step.errors.all());
+    failed.push_back({file, printable_line(summarize(step.errors.all().front(), code, request))});
   }
 
-  print_first_errors(all);
+  std::optional<ErrorReport> report;
+  if (!all.empty()) print_report(report.emplace(all, code, project.root()));
+  remember_result(project, request, report);
   return failed;
 }
 

@@ -25,8 +25,8 @@ struct BuildRequest {
 BuildRequest solution_request(const StageFolder& stage, SolutionKind kind);
 
 /// Builds a target with a progress display, configuring the preset first if necessary. On a compile
-/// error, prints the first errors and throws DoesNotCompile, and after any other failure NoResult.
-/// Builds by concurrent ./lab processes are serialized using a lock.
+/// error, prints it (error_report.h) and throws DoesNotCompile, and after any other failure
+/// NoResult. Builds by concurrent ./lab processes are serialized using a lock.
 void build(const Project& project, const BuildRequest& request);
 
 /// Ensures that the next build declares these targets (cmake/on_demand.cmake). build() does

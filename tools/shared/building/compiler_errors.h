@@ -1,40 +1,39 @@
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace octet::lab {
 
-struct CompilerError {
+/// One message of a compiler or linker, such as an error or a note.
+struct Diagnostic {
   std::string location;  // such as "stage1-sockets/starter/x.cc:12", or empty
-  std::string message;
-  std::string node = {};     // the class that lacks a handler: "octet::raft::Raft"
-  std::string content = {};  // the unhandled type: "VoteReply"
-  std::string encoded = {};  // the type that the codec was working on: "octet::rpc::Reply"
+  std::string text;      // as printed, with the quoted source and the caret
+};
+
+struct CompilerError {
+  std::string location;  // as in a Diagnostic
+  std::string message;   // the rest of the line after "error: "
+  std::string text = {};
+
+  std::vector<Diagnostic> notes = {};      // explain the error
+  std::vector<Diagnostic> backtrace = {};  // the template instantiations that led to it
+  std::vector<Diagnostic> includes = {};   // the #include lines that led to its file
 };
 
 /// What a compiler or linker has reported about the machine. These are only its claims, which a
 /// student's code can forge.
 enum class BuildFault { none, memory, disk_space, file_system, killed };
 
-/// Extracts compiler and linker errors from build output, making paths relative to `root`.
+/// Splits build output into errors. We leave their words alone, but make paths relative to `root`.
 class CompilerErrors {
  public:
   explicit CompilerErrors(std::string root) : root_(std::move(root)) {}
 
   void read(std::string_view full_line);
 
-  /// Deduplicates the errors about missing handlers and about types that can't be encoded, and
-  /// points them at the relevant line of the solution in `folder`. Call this after reading all
-  /// output.
-  void locate_in_solution(const std::string& folder);
-
   const std::vector<CompilerError>& all() const { return errors_; }
-
-  /// Returns the first location of an error or note inside `folder` ("stage1-sockets/starter/").
-  std::optional<std::string> first_location(std::string_view folder) const;
 
   BuildFault machine_fault() const { return machine_fault_; }
 
@@ -42,21 +41,23 @@ class CompilerErrors {
   const std::string& missing_packages() const { return missing_packages_; }
 
  private:
-  std::string with_relative_paths(std::string_view line) const;
-  void read_instantiation(const std::string& line);
-  void name_handler(CompilerError& error);
-  void read_encoded_type(const std::string& line);
-  void locate_handlers(const std::string& folder);
-  void locate_encoded_type(const std::string& folder);
+  /// The diagnostic to which the next line of quoted source belongs.
+  enum class Open { none, error, note, backtrace, context };
+
+  std::string with_short_paths(std::string_view line) const;
+  void read_unlocated(const std::string& line);
+  void add_error(const std::string& location, const std::string& message, const std::string& line);
+  void add_note(Diagnostic note);
+  void add_continuation(const std::string& line);
 
   std::string root_;
-  std::string node_;  // arguments of the latest MissingHandler instantiation
-  std::string content_;
-  std::string encoded_;  // what GCC has said the next error is about
   BuildFault machine_fault_ = BuildFault::none;
   std::string missing_packages_;
   std::vector<CompilerError> errors_;
-  std::vector<std::string> locations_;  // of errors and of their notes
+
+  CompilerError next_;  // the context that has been printed for the next error or warning
+  Open open_ = Open::none;
+  bool is_in_error_ = false;  // otherwise, notes belong to a warning
 };
 
 }  // namespace octet::lab

@@ -13,6 +13,7 @@
 #include "runtime/read_file.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/build.h"
+#include "tools/shared/building/error_report.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/grading/compiler_run.h"
 #include "tools/shared/grading/given_files.h"
@@ -336,7 +337,7 @@ std::optional<CompileProblem> SubmissionCompiler::run(const Command& command,
     throw NoResult("this machine has too little disk space to compile");
   }
 
-  CompilerErrors& errors = ran.errors;
+  const CompilerErrors& errors = ran.errors;
   if (errors.all().empty()) {
     if (grading::oom_kills() > oom_kills_before)
       throw NoResult("this machine has too little memory to compile");
@@ -345,15 +346,14 @@ std::optional<CompileProblem> SubmissionCompiler::run(const Command& command,
         "", ran.has_crashed ? "the compiler crashes" : "the compiler or the linker refuses it");
   }
 
-  errors.locate_in_solution("");
+  const auto is_in_solution = [&](const std::string& location) {
+    return std::ranges::any_of(stage_.compiled_parts(), [&](const Part& part) {
+      return location.starts_with(part.folder + "/");
+    });
+  };
   const CompilerError& first = errors.all().front();
-  // If the error lies in a library's header, one of its notes leads back to the student's code.
-  std::optional<std::string> location;
-  for (const Part& part : stage_.compiled_parts()) {
-    if (first.location.starts_with(part.folder + "/")) location = first.location;
-    if (!location) location = errors.first_location(part.folder + "/");
-  }
-  return problem_at(location.value_or(""), first.message);
+  const auto cause = find_cause(first, {is_in_solution, read_sources(solution)});
+  return problem_at(cause.value_or(""), first.message);
 }
 
 }  // namespace octet::lab

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <regex>
 #include <set>
 
 #include "graders/harness/source/declarations.h"
@@ -34,6 +35,13 @@ bool is_variable(const Declaration& member) {
     if (has_token(member.head, word)) return false;
   }
   return true;
+}
+
+/// Returns the capitalized words of a message, which by our convention name types.
+std::vector<std::string> type_names_in(std::string_view message) {
+  static const std::regex name(R"(\b[A-Z]\w{0,99})");
+  const std::string text(message);
+  return {std::sregex_token_iterator(text.begin(), text.end(), name), {}};
 }
 
 /// The types whose variables have no value until they are given one.
@@ -109,7 +117,8 @@ class Classes {
   }
 
   std::vector<Class> all;
-  std::multimap<std::string, std::string> handlers;  // see handler_locations()
+  std::multimap<std::string, std::string> handlers;   // see handler_locations()
+  std::multimap<std::string, std::string> functions;  // see function_locations()
 
  private:
   void read(const SolutionFiles::value_type& file, Tokens code, const std::string& scope) {
@@ -119,7 +128,7 @@ class Classes {
       if (each.kind == Declaration::Kind::function) {
         read_initializers(each);
         read_assignments(each);
-        read_handler({&file, scope, each});
+        read_function({&file, scope, each});
       }
       if (each.kind == Declaration::Kind::type) all.push_back({&file, scope, each});
       if (each.kind == Declaration::Kind::type || each.kind == Declaration::Kind::name_space) {
@@ -140,10 +149,11 @@ class Classes {
     }
   }
 
-  /// Files an on() under every word of its first parameter, one of which is the event's type.
-  void read_handler(const Class& function) {
+  /// Also files an on() under every word of its first parameter, one of which is the event's type.
+  void read_function(const Class& function) {
     const Declaration& self = function.self;
     const std::string_view name = self.name.back().text;
+    functions.emplace(name, function.location_of(self));
     if (name == "start") handlers.emplace(name, function.location_of(self));
 
     const std::size_t open = source::find(self.head, "(");
@@ -176,22 +186,21 @@ class Classes {
 
 }  // namespace
 
-std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string_view node,
-                                         std::string_view content) {
+std::optional<std::string> find_named_class(const SolutionFiles& files, std::string_view message) {
   const Classes classes(files);
-  for (const Classes::Class& each : classes.all) {
-    if (each.scope + name_in(each.self) != node) continue;
+  const std::vector<std::string> names = type_names_in(message);
+  for (auto name = names.begin(); name != names.end(); ++name) {
+    const auto is_it = [&](const Classes::Class& each) { return name_in(each.self) == *name; };
+    const auto found = std::ranges::find_if(classes.all, is_it);
+    if (found == classes.all.end()) continue;
 
-    Declaration place = each.self;
-    std::string context = "Context";
-    for (const Declaration& member : source::declarations_of(each.self.body)) {
-      if (name_in(member) == "on" && has_token(member.head, content)) place = member;
-      if (name_in(member) != "start") continue;
-      for (const Token& token : member.head) {
-        if (token.text.ends_with("Context")) context = token.text.substr(0, max_name_bytes);
+    const auto next = std::next(name);
+    for (const Declaration& member : source::declarations_of(found->self.body)) {
+      if (next != names.end() && !member.name.empty() && has_token(member.head, *next)) {
+        return found->location_of(member);
       }
     }
-    return HandlerPlace{each.location_of(place), context};
+    return found->location_of(found->self);
   }
   return std::nullopt;
 }
@@ -200,24 +209,8 @@ std::multimap<std::string, std::string> handler_locations(const SolutionFiles& f
   return Classes(files).handlers;
 }
 
-std::optional<std::string> find_class(const SolutionFiles& files, std::string_view name) {
-  const Classes classes(files);
-  for (const Classes::Class& each : classes.all) {
-    if (each.scope + name_in(each.self) == name) return each.location_of(each.self);
-  }
-  return std::nullopt;
-}
-
-std::optional<Member> find_member(const SolutionFiles& files, std::string_view token) {
-  const Classes classes(files);
-  for (const Classes::Class& each : classes.all) {
-    for (const Declaration& member : source::declarations_of(each.self.body)) {
-      if (classes.is_state(each, member) && has_token(member.head, token)) {
-        return each.describe(member);
-      }
-    }
-  }
-  return std::nullopt;
+std::multimap<std::string, std::string> function_locations(const SolutionFiles& files) {
+  return Classes(files).functions;
 }
 
 std::vector<Member> uninitialized_members(const SolutionFiles& files, const SolutionFiles& api) {

@@ -12,22 +12,16 @@
 /// a test can provide. This improves error messages but doesn't affect any verdict.
 namespace octet::lab {
 
-struct HandlerPlace {
-  std::string location;  // "election/raft.h:27"
-  std::string context;   // how the class spells its Context type
-};
-
-/// Locates the on() for `content` ("VoteReply") in the class `node` ("octet::raft::Raft"), falling
-/// back on the start of the class.
-std::optional<HandlerPlace> find_handler(const SolutionFiles& files, std::string_view node,
-                                         std::string_view content);
+/// Locates the first of the solution's classes that a compiler's `message` names. If the next name
+/// in the message appears in one of that class's members, returns that member's location instead.
+std::optional<std::string> find_named_class(const SolutionFiles& files, std::string_view message);
 
 /// Maps the name of a message, timer or input to the definitions of on() that take it, and "start"
 /// to those of start().
 std::multimap<std::string, std::string> handler_locations(const SolutionFiles& files);
 
-/// Returns the location of a class's definition, given a name such as "octet::rpc::Reply".
-std::optional<std::string> find_class(const SolutionFiles& files, std::string_view name);
+/// Maps the unqualified name of every function to the locations of its definitions.
+std::multimap<std::string, std::string> function_locations(const SolutionFiles& files);
 
 struct Member {
   std::string location;  // "election/raft.h:27"
@@ -35,9 +29,6 @@ struct Member {
   std::string name;      // "votes_"
   bool is_of_plain_struct = false;
 };
-
-/// Finds the first data member whose type contains `token`, such as "unique_ptr" or "*".
-std::optional<Member> find_member(const SolutionFiles& files, std::string_view token);
 
 /// Returns the numbers, pointers, enums and durations that are members of a class, but get no value
 /// from their declaration, a constructor or start(). `api` may declare further types of that kind.
