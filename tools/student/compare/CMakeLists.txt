@@ -1,5 +1,5 @@
 # Measures and compares solutions, for ./lab compare and ./lab release.
-add_library(octet_compare STATIC measurements.cc reading_list.cc released.cc table.cc)
+add_library(octet_compare STATIC differences.cc measurements.cc our_files.cc released.cc table.cc)
 target_link_libraries(octet_compare PUBLIC octet_progress PRIVATE octet_strict)
 
 # Only some comparisons need traces, so a separate program reads them. It arrives with the first stage that has nodes.

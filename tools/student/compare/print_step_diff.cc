@@ -1,4 +1,4 @@
-// print_step_diff PART STEP prints what a step adds to our solution, for ./lab compare --step.
+// print_step_diff PART prints what each step changes in our solution as JSON, for ./lab compare.
 #include <fmt/format.h>
 
 #include <exception>
@@ -12,12 +12,12 @@
 int main(int argc, char** argv) {
   using namespace octet;
   try {
-    if (argc != 3) throw std::runtime_error("usage: print_step_diff PART STEP");
+    if (argc != 2) throw std::runtime_error("usage: print_step_diff PART");
     const std::string id = argv[1];
     const lab::StageFolder stage = lab::find_project().stage(id.substr(0, 1));
     const lab::Part part = lab::select_parts(stage, {id}).at(0);
 
-    fmt::print("{}", compare::step_diffs(stage, part).at(std::stoul(argv[2]) - 1));
+    fmt::print("{}", nlohmann::json(compare::step_diffs(stage, part)).dump());
     return 0;
   } catch (const std::exception& problem) {
     fmt::print(stderr, "{}\n", problem.what());

@@ -5,10 +5,7 @@
 
 #include "graders/catalog/checkpoints.h"
 #include "graders/catalog/unwritten.h"
-#include "runtime/temporary_folder.h"
-#include "tools/shared/console/errors.h"
 #include "tools/shared/files/files.h"
-#include "tools/shared/process/subprocess.h"
 #include "tools/student/drill/drills.h"
 
 namespace octet::compare {
@@ -75,23 +72,12 @@ Sources files_of_others(const variants::Checkpoint& first, const Sources& finish
   return others;
 }
 
-std::string diff_of(Sources before, const Sources& after) {
-  const TemporaryFolder folder;
-  const fs::path old_file = folder.path() / "old";
-  const fs::path new_file = folder.path() / "new";
-
-  std::string diffs;
+StepChanges diff_of(Sources before, const Sources& after) {
+  StepChanges changes;
   for (const auto& [name, text] : after) {
-    if (before[name] == text) continue;
-    lab::write_file(old_file, before[name]);
-    lab::write_file(new_file, text);
-
-    const lab::Captured diff = lab::capture({"diff", "--unified", "--show-c-function", "--label",
-                                             name, "--label", name, old_file, new_file});
-    if (diff.status > 1) throw lab::Failure("cannot compare two checkpoints: " + diff.output);
-    diffs += '\n' + diff.output;
+    if (before[name] != text) changes[name] = {.before = before[name], .after = text};
   }
-  return diffs;
+  return changes;
 }
 
 }  // namespace
@@ -115,7 +101,7 @@ std::string without_premature_comments(const std::string& source, const std::str
   return text + comment;
 }
 
-std::vector<std::string> step_diffs(const lab::StageFolder& stage, const lab::Part& part) {
+std::vector<StepChanges> step_diffs(const lab::StageFolder& stage, const lab::Part& part) {
   const fs::path folder = stage.grader() / part.folder;
   if (!exists(folder / variants::checkpoints_file)) return {};
 
@@ -123,7 +109,7 @@ std::vector<std::string> step_diffs(const lab::StageFolder& stage, const lab::Pa
   const std::vector<variants::Checkpoint> checkpoints =
       variants::read_checkpoints(folder, finished);
 
-  std::vector<std::string> diffs;
+  std::vector<StepChanges> diffs;
   Sources before = files_of_others(checkpoints.front(), finished, part);
   for (const variants::Checkpoint& checkpoint : checkpoints) {
     const Sources after = written_files(checkpoint, finished);
@@ -136,9 +122,9 @@ std::vector<std::string> step_diffs(const lab::StageFolder& stage, const lab::Pa
 void release_step_diffs(const lab::StageFolder& stage, const lab::Part& part,
                         const fs::path& tree) {
   int step = 0;
-  for (const std::string& diff : step_diffs(stage, part)) {
+  for (const StepChanges& diff : step_diffs(stage, part)) {
     lab::write_with_folders(tree / stage.folder.filename() / released_step_diff(part, ++step),
-                            diff);
+                            nlohmann::json(diff).dump());
   }
 }
 

@@ -5,19 +5,14 @@
 #include <vector>
 
 #include "tools/shared/project/project.h"
+#include "tools/student/compare/step_changes.h"
 
-/// Shows what each step of a lesson adds to our solution, for ./lab compare --step.
+/// Derives what each step of a lesson changes in our solution from the part's checkpoints.
 namespace octet::compare {
 
-/// Returns a unified diff for each step, or nothing if the part has no checkpoints. Throws
+/// Returns the changes of each step, or nothing if the part has no checkpoints. Throws
 /// std::runtime_error if they don't match our solution.
-std::vector<std::string> step_diffs(const lab::StageFolder& stage, const lab::Part& part);
-
-/// Where a students' tree has the diff of a step, relative to the stage. Since it lies inside
-/// reference/, it is exactly as secret as our solution.
-inline std::filesystem::path released_step_diff(const lab::Part& part, int step) {
-  return "reference/steps/" + part.id + "-" + std::to_string(step) + ".diff";
-}
+std::vector<StepChanges> step_diffs(const lab::StageFolder& stage, const lab::Part& part);
 
 /// Writes a part's diffs into a students' `tree`, which doesn't get the checkpoints themselves.
 void release_step_diffs(const lab::StageFolder& stage, const lab::Part& part,

@@ -79,10 +79,11 @@ std::string offer_demo(const Project& project, const StageFolder& stage, const P
   return offer("run it", command) + description;
 }
 
-/// Whether ./lab compare has costs to measure, along with our solution or its numbers.
+/// Whether ./lab compare has our solution, or at least its costs.
 bool can_compare(const Project& project, const StageFolder& stage, const Part& part) {
-  return exists(stage.grader() / part.folder / lab::measures_file) &&
-         (has_reference(project, part.id) || exists(stage.folder / compare::released_file));
+  return has_reference(project, part.id) ||
+         (exists(stage.grader() / part.folder / lab::measures_file) &&
+          exists(stage.folder / compare::released_file));
 }
 
 /// Names the stage's remaining recommended electives, once its parts on the main path are done.

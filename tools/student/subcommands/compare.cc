@@ -7,15 +7,14 @@
 #include <optional>
 #include <set>
 
-#include "graders/catalog/checkpoints.h"
 #include "runtime/terminal/screen.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/lessons/lesson.h"
 #include "tools/shared/lessons/steps.h"
 #include "tools/shared/project/parts.h"
-#include "tools/student/compare/reading_list.h"
+#include "tools/student/compare/differences.h"
+#include "tools/student/compare/our_files.h"
 #include "tools/student/compare/released.h"
-#include "tools/student/compare/step_diffs.h"
 #include "tools/student/compare/table.h"
 #include "tools/student/plan/route.h"
 #include "tools/student/subcommands/ssh_advice.h"
@@ -35,6 +34,7 @@ struct Options {
   std::optional<int> step;
   std::uint64_t seed = 1;
   bool on_reference = false;
+  bool only_differences = false;
 };
 
 /// Loads the released measurements when our solution is not in this tree.
@@ -159,7 +159,44 @@ std::vector<Part> parts_worked_on(const Project& project, const StageFolder& sta
   return parts;
 }
 
-void compare_solutions(const Project& project, const StageFolder& stage, const Options& options) {
+/// Returns false if her code doesn't compile, which needn't keep her from reading ours.
+bool try_comparing_costs(const Project& project, const StageFolder& stage, std::vector<Part> parts,
+                         const Options& options) try {
+  std::erase_if(parts, [&](const Part& part) {
+    return !exists(stage.grader() / part.folder / measures_file);
+  });
+  if (options.on_reference) check_earlier_references(project, stage);
+  if (!parts.empty()) compare_costs(project, stage, parts, options);
+  return true;
+} catch (const DoesNotCompile& problem) {
+  fmt::print(stderr, "lab: {}\n", problem.what());
+  return false;
+}
+
+void compare_files(const Project& project, const StageFolder& stage,
+                   const std::vector<Part>& parts) {
+  const Grade grade = SavedGrades(project).last(stage.number).value_or(Grade());
+  SolutionFiles ours;
+  for (const Part& part : parts) {
+    if (!has_reference(project, part.id)) {
+      fmt::print("Your course hasn't released our solution to {}.\n", part.id);
+      continue;
+    }
+
+    const auto steps = compare::read_steps(project, stage, part);
+    for (const auto& [name, text] : compare::our_files(stage, part, steps, grade))
+      ours[name] = text;
+  }
+  if (ours.empty()) return;
+
+  const fs::path walkthrough = stage.folder.filename() / "reference/README.md";
+  if (exists(project.root() / walkthrough)) {
+    fmt::print("\nA walkthrough of our solution: {}\n", walkthrough.string());
+  }
+  compare::open_differences(project, stage, ours);
+}
+
+int compare_solutions(const Project& project, const StageFolder& stage, const Options& options) {
   const std::vector<Part> parts =
       options.parts.empty() ? parts_worked_on(project, stage) : select_parts(stage, options.parts);
   if (parts.empty()) {
@@ -167,50 +204,41 @@ void compare_solutions(const Project& project, const StageFolder& stage, const O
         "you have not begun stage {0} yet; ./lab grade {0} says where to begin", stage.number));
   }
 
-  std::vector<Part> measured;
-  for (const Part& part : parts) {
-    if (exists(stage.grader() / part.folder / measures_file)) {
-      measured.push_back(part);
-    } else {
-      fmt::print("Part {} has no costs to measure.\n", part.id);
-    }
-  }
-  if (!measured.empty()) compare_costs(project, stage, measured, options);
-
-  for (const Part& part : parts) {
-    if (has_reference(project, part.id)) fmt::print("\n{}", compare::reading_list(stage, part));
-  }
+  const bool compiles =
+      options.only_differences || try_comparing_costs(project, stage, parts, options);
+  compare_files(project, stage, parts);
+  return compiles ? exit_status::success : exit_status::failure;
 }
 
-std::string step_diff(const Project& project, const StageFolder& stage, const Part& part,
-                      int step) {
-  const auto released = try_read_file(stage.folder / compare::released_step_diff(part, step));
-  if (released) return *released;
-
-  if (!exists(stage.grader() / part.folder / variants::checkpoints_file)) {
-    check_reference(project, part.id);
-    throw Failure(fmt::format(
-        "our solution to {0} isn't divided into steps; ./lab compare {0} lists its files",
-        part.id));
-  }
-
-  const Captured printed =
-      capture({build_tool(project, "print_step_diff"), part.id, std::to_string(step)});
-  if (printed.status != 0) throw Failure(last_line(printed.output));
-  return printed.output;
-}
-
-/// Prints only what one step adds to our solution, so that the later steps stay unspoiled.
-void show_step(const Project& project, const StageFolder& stage, const Part& part, int step) {
+/// Shows our solution only up to one step, so that the later steps stay unspoiled.
+void show_step(const Project& project, const StageFolder& stage, const Part& part,
+               const Options& options) {
   const std::vector<Step> steps = steps_of(stage, part);
+  const int step = options.step.value();
   if (step < 1 || step > std::ssize(steps)) {
     throw UsageError(fmt::format("part {} has steps 1 to {}", part.id, steps.size()));
   }
 
-  const std::string diff = step_diff(project, stage, part, step);
-  print_wrapped(fmt::format("What step {} of {}, \"{}\", adds to our solution:", step, part.id,
-                            steps[step - 1].title));
-  fmt::print("{}", diff.empty() ? "\nNothing; our code from the earlier steps passes it.\n" : diff);
+  if (!compare::has_steps(stage, part)) {
+    check_reference(project, part.id);
+    throw Failure(fmt::format(
+        "our solution to {0} isn't divided into steps; to see all of it: ./lab compare {0} --diff",
+        part.id));
+  }
+
+  const compare::StepChanges changes = compare::read_steps(project, stage, part).at(step - 1);
+  if (changes.empty()) {
+    fmt::print("Step {} adds nothing to our solution, which already passes it.\n", step);
+  } else if (options.only_differences) {
+    SolutionFiles ours;
+    for (const auto& [name, change] : changes) ours[name] = change.after;
+    print_wrapped(fmt::format("Your files (-) and our solution after step {} (+):", step));
+    compare::open_differences(project, stage, ours);
+  } else {
+    print_wrapped(fmt::format("What step {} of {}, \"{}\", adds to our solution:", step, part.id,
+                              steps[step - 1].title));
+    compare::show_changes(project, changes);
+  }
 }
 
 int run_compare(const Project& project, Options options) {
@@ -219,19 +247,10 @@ int run_compare(const Project& project, Options options) {
 
   check_has_parts(stage);
   check_part_ids(stage, options.parts);
-  if (options.step) {
-    if (options.parts.size() != 1) throw UsageError("--step needs exactly one part, such as 4b");
-    show_step(project, stage, select_parts(stage, options.parts).front(), *options.step);
-    return 0;
-  }
+  if (!options.step) return compare_solutions(project, stage, options);
 
-  if (options.on_reference) check_earlier_references(project, stage);
-  compare_solutions(project, stage, options);
-
-  const fs::path walkthrough = stage.folder.filename() / "reference/README.md";
-  if (exists(project.root() / walkthrough)) {
-    fmt::print("\nA walkthrough of our solution: {}\n", walkthrough.string());
-  }
+  if (options.parts.size() != 1) throw UsageError("--step needs exactly one part, such as 4b");
+  show_step(project, stage, select_parts(stage, options.parts).front(), options);
   return 0;
 }
 
@@ -241,6 +260,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--seed", options.seed);
   app.add_flag("--on-reference", options.on_reference);
   app.add_option("--step", options.step)->excludes("--seed", "--on-reference");
+  app.add_flag("--diff", options.only_differences)->excludes("--seed", "--on-reference");
 }
 
 const Subcommand subcommand("compare", define, run_compare);

@@ -133,7 +133,7 @@ TEST(Release, StepsComeOnlyWithTheSolution) {
     fixture.commit();
 
     fixture.release({.through = 1, .solutions = solutions});
-    EXPECT_EQ(fixture.has("stage1-first/reference/steps/1a-1.diff"), solutions == 1);
+    EXPECT_EQ(fixture.has("stage1-first/reference/steps/1a-1.json"), solutions == 1);
     EXPECT_FALSE(fixture.has(sums / "checkpoints.md"));
   }
 }

@@ -9,7 +9,7 @@
 #include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/compare/causes.h"
-#include "tools/student/compare/reading_list.h"
+#include "tools/student/compare/our_files.h"
 #include "tools/student/compare/released.h"
 #include "tools/student/compare/step_diffs.h"
 #include "tools/student/compare/table.h"
@@ -95,17 +95,33 @@ TEST(Table, FitsEightyColumns) {
   EXPECT_NE(text.find("new leader"), text.npos) << text;
 }
 
-TEST(ReadingList, PairsTheFilesOfThePartThatIsExtended) {
+TEST(OurFiles, AreThoseOfThePartThatIsExtended) {
   const TemporaryFolder root;
-  for (const char* file : {"starter/clock/a.h", "reference/clock/a.h", "reference/clock/b.cc"})
-    lab::write_with_folders(root.path() / "nine" / file, "");
-  EXPECT_EQ(reading_list(stage(root.path() / "nine"),
-                         {.id = "9c", .folder = "drift", .title = "Drift", .extends = {"9b"}}),
-            "To read side by side for 9c:\n"
-            "  yours       nine/starter/clock/\n"
-            "  ours        nine/reference/clock/\n"
-            "  in both     a.h\n"
-            "  only ours   b.cc\n");
+  for (const char* file : {"starter/clock/a.h", "starter/clock/hers.h", "reference/clock/a.h",
+                           "reference/clock/b.cc", "reference/other/c.h"}) {
+    lab::write_with_folders(root.path() / file, file);
+  }
+
+  EXPECT_EQ(our_files(stage(root.path()),
+                      {.id = "9c", .folder = "drift", .title = "Drift", .extends = {"9b"}}, {}, {}),
+            (lab::SolutionFiles{{"clock/a.h", "reference/clock/a.h"},
+                                {"clock/b.cc", "reference/clock/b.cc"},
+                                {"clock/hers.h", ""}}));
+}
+
+TEST(OurFiles, IncludeWhatAStepWritesElsewhereButNotTheNextPart) {
+  const TemporaryFolder root;
+  lab::write_with_folders(root.path() / "reference/log/log.cc", "heartbeats and entries");
+  const lab::Part first{.id = "9a", .folder = "vote", .title = "Vote", .on_main_path = true};
+  const lab::Part second{
+      .id = "9b", .folder = "log", .title = "Log", .on_main_path = true, .links = {"vote", "log"}};
+  const lab::StageFolder nine{.name = "nine", .folder = root.path(), .parts = {first, second}};
+  const std::vector<StepChanges> steps = {{{"log/log.cc", {.before = "", .after = "heartbeats"}}}};
+
+  EXPECT_EQ(our_files(nine, first, steps, {}), (lab::SolutionFiles{{"log/log.cc", "heartbeats"}}));
+
+  const lab::Grade has_gone_on{.tests = {{.part = "9b", .passed = true}}};
+  EXPECT_EQ(our_files(nine, first, steps, has_gone_on).at("log/log.cc"), "heartbeats and entries");
 }
 
 TEST(Causes, NameTheMessageAndTheFieldThatGrows) {
