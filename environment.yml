@@ -28,6 +28,7 @@ dependencies:
   - libutf8proc
   - lld=22
   - mkdocs-material
+  - ncurses
   - ninja
   - nlohmann_json
   - openssl

@@ -17,6 +17,15 @@ foreach(cases Mistakes Commands Python Etcd)
                COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${CMAKE_BINARY_DIR} ${cases})
 endforeach()
 
+# ./lab watch in a pseudo-terminal. Only Debian's own Python finds the terminal emulator.
+set(python /usr/bin/python3 -B)
+add_lab_test(watch.screen COMMAND ${python} tools/tests/watch/screen_test.py $<TARGET_FILE:lab_watch> BUILDS lab_watch
+             READS tools/tests/watch/* stage1-sockets/* LABELS watch tools quick PROPERTIES COST 15)
+add_lab_test(watch.sitting COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/in-copy ${python}
+             tools/tests/watch/sitting_test.py
+             READS whole-lab whole-stage-1 whole-stage-4 */in-copy tools/tests/watch/* docs/pictures/watch.svg
+             LABELS watch tools PROPERTIES COST 300 RUN_SERIAL ON)
+
 # The package and the containers. .github/workflows/package.yml tries a real package.
 set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
 register_test(package.import COMMAND ${scripts}/import-precompiled LABELS package tools PROPERTIES COST 10

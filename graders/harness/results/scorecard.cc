@@ -293,7 +293,7 @@ std::string hidden_points(const Stage& stage, const Palette& palette) {
   return text;
 }
 
-std::string total(const Results& results, const Palette& palette) {
+std::string total(const Results& results, const std::string& step_name, const Palette& palette) {
   if (!results.machine_fault().empty()) {
     return machine_faults(results, palette) +
            "\nno result: this machine could not judge every test; see ./lab doctor\n";
@@ -308,6 +308,12 @@ std::string total(const Results& results, const Palette& palette) {
     text += fmt::format(" + {} bonus", bonus.score);
   if (results.solution.kind == GradedCode::Kind::drill)
     text = fmt::format("passed: {}/{}", core.passed + bonus.passed, core.tests + bonus.tests);
+  if (!step_name.empty()) {
+    text = results.has_full_marks()
+               ? step_name + " passed"
+               : fmt::format("{}: {} of {} passed", step_name, core.passed + bonus.passed,
+                             count_of(core.tests + bonus.tests, "test"));
+  }
   if (!results.stage->is_graded)
     text = fmt::format("passed: {}/{}; your own tests give no points", core.passed, core.tests);
 
@@ -318,13 +324,14 @@ std::string total(const Results& results, const Palette& palette) {
 /// Formats the most urgent failure and the score to fit on one screen, so that only the table of
 /// parts above them can scroll out of view.
 std::string one_screen(const Results& results, const TestResult& failure, Screen screen,
-                       const Palette& palette) {
+                       const std::string& step_name, const Palette& palette) {
   constexpr std::size_t rows_after = 2;  // rows reserved for ./lab's advice and the shell prompt
   const auto others = std::ranges::count_if(results.tests, [&](const TestResult& result) {
     return &result != &failure && (has_failed(results, result) || result.has_finding());
   });
 
-  std::string score = total(results, palette).substr(1);  // an event can use the blank row
+  std::string score =
+      total(results, step_name, palette).substr(1);  // an event can use the blank row
   if (others > 0) {
     score.insert(score.size() - 1,
                  palette.faint("   " + count_of(others, "more test fails", "more tests fail")));
@@ -336,6 +343,18 @@ std::string one_screen(const Results& results, const TestResult& failure, Screen
   return short_report(results, failure, screen, palette) + end;
 }
 
+/// For ./lab watch, which shows the verdict and any unwritten code by itself.
+std::string bare_report(const Results& results, std::optional<Screen> screen) {
+  const Palette palette(/*color=*/false);
+  std::string text;
+  if (const TestResult* const failure = first_failure(results)) {
+    text = screen ? short_report(results, *failure, *screen, palette, WithCommands::no)
+                  : full_report(results, {failure}, palette);
+  }
+  return text + earlier_stage_advice(results) + compile_errors(results, palette) +
+         unfinished_tests(results) + machine_faults(results, palette);
+}
+
 }  // namespace
 
 const TestResult* first_failure(const Results& results) {
@@ -344,16 +363,20 @@ const TestResult* first_failure(const Results& results) {
   return groups.empty() ? nullptr : groups.front().front();
 }
 
-std::string scorecard(const Results& results, ScorecardStyle style) {
+std::string scorecard(const Results& results, const ScorecardStyle& style) {
+  if (style.is_bare) return bare_report(results, style.screen);
+
   const Palette palette(style.color);
-  std::string text = palette.strong(heading(results)) + "\n" + parts_table(results, palette) +
-                     hidden_points(*results.stage, palette);
+  std::string text = palette.strong(heading(results)) + "\n";
+  if (style.step_name.empty()) {
+    text += parts_table(results, palette) + hidden_points(*results.stage, palette);
+  }
 
   if (const TestResult* const failure = first_failure(results); failure && style.screen) {
     const bool has_one_part =
         results.tests.front().registered.part == results.tests.back().registered.part;
     return (has_one_part ? "" : text + "\n") +
-           one_screen(results, *failure, *style.screen, palette);
+           one_screen(results, *failure, *style.screen, style.step_name, palette);
   }
 
   if (const TestResult* const first = first_if_untouched(results);
@@ -372,7 +395,7 @@ std::string scorecard(const Results& results, ScorecardStyle style) {
     text += more_seeds(results);
   }
 
-  text += total(results, palette);
+  text += total(results, style.step_name, palette);
   return style.screen ? wrap_text(text, style.screen->columns) : text;
 }
 

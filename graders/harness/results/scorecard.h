@@ -10,6 +10,8 @@ namespace octet::grading {
 struct ScorecardStyle {
   bool color = false;
   std::optional<Screen> screen = {};  // if set, show just first_failure(), shortened to fit
+  std::string step_name = {};         // such as "step 2 of 8", which then replaces the points
+  bool is_bare = false;               // only what has gone wrong, without a score or commands
 };
 
 /// Returns the failure to fix first, or null: an audit finding if there is one, and otherwise the
@@ -18,7 +20,7 @@ const TestResult* first_failure(const Results& results);
 
 /// Formats the report that a student sees after grading, with per-part scores, failures and the
 /// total.
-std::string scorecard(const Results& results, ScorecardStyle style);
+std::string scorecard(const Results& results, const ScorecardStyle& style);
 
 /// Lists every graded test with part, weight and claim.
 std::string listing(const std::vector<RegisteredTest>& tests);

@@ -242,7 +242,7 @@ Rows command_rows(const Results& results, const TestResult& failure) {
 }  // namespace
 
 std::string short_report(const Results& results, const TestResult& failure, Screen room,
-                         const Palette& palette) {
+                         const Palette& palette, WithCommands with_commands) {
   constexpr std::size_t min_body = 8;
   constexpr std::size_t min_story = 5;
   const std::size_t ample_story = failure.outcome.story.empty() ? 10 : 16;
@@ -257,7 +257,8 @@ std::string short_report(const Results& results, const TestResult& failure, Scre
       !results.stage->is_graded && !line.empty())
     rows.push_back("  at " + line);  // the test is the student's own
 
-  const Rows commands = command_rows(results, failure);
+  const Rows commands =
+      with_commands == WithCommands::yes ? command_rows(results, failure) : Rows();
   // The heading and the commands are always shown, and the body gets the remaining rows.
   std::size_t frame = rows.size();
   for (const std::string& row : commands)

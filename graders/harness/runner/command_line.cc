@@ -87,6 +87,7 @@ void add_hidden_options(CLI::App& app, GradeOptions& options) {
 
   app.add_option("--safety-cap", options.safety_cap)->check(CLI::Range(0, 100))->group(hidden);
   app.add_option("--step-tests", options.steps)->group(hidden);
+  app.add_option("--step-name", options.step_name)->group(hidden);
   app.add_option("--not-begun", options.not_begun)->group(hidden);
 
   app.add_option("--run-one", options.run_one.test)->group(hidden);

@@ -29,6 +29,7 @@ struct GradeOptions {
   std::map<std::string, std::string> broken;    // parts that do not compile, with the first error
   std::map<std::string, std::string> unlisted;  // members missing from serialize(), by class
   std::vector<std::string> steps;               // the tests of each step, in order: "A.One,A.Two"
+  std::string step_name;                        // "step 2 of 8", if the tests end with that step
   std::uint64_t seed = 1;
   std::uint64_t seeds = 1;
   bool seeds_in_one_process = false;  // one process runs a test with all seeds

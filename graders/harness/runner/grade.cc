@@ -198,9 +198,12 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   Results results = all_results(*finished);
   if (is_watched && results.unfinished() == 0) shown.shrink(results);
 
-  const bool color = stdout_has_colors();
+  const ScorecardStyle style{.color = stdout_has_colors(),
+                             .screen = options.full ? std::nullopt : stdout_screen(),
+                             .step_name = options.step_name,
+                             .is_bare = is_inside_watch()};
   if (options.run_one.shows_prints) fmt::print("{}", prints_text(results));
-  fmt::print("{}", scorecard(results, {color, options.full ? std::nullopt : stdout_screen()}));
+  fmt::print("{}", scorecard(results, style));
   std::fflush(stdout);
   files.write(results, /*is_final=*/true);
 

@@ -27,7 +27,7 @@ void Progress::at(int done, int total) {
   if (can_redraw(STDERR_FILENO)) {
     show_status_line(fmt::format("{} {}/{}", what_, done, total));
     drawn_ = true;
-  } else if (done * 4 >= total * next_quarter_) {
+  } else if (is_inside_watch() || done * 4 >= total * next_quarter_) {
     fmt::print(stderr, "{} {}/{}\n", what_, done, total);
     next_quarter_ = done * 4 / total + 1;
   }

@@ -2,6 +2,7 @@
 
 #include "runtime/read_file.h"
 #include "tools/shared/files/parse_once.h"
+#include "tools/shared/files/tree_files.h"
 
 namespace octet::lab {
 namespace {
@@ -38,6 +39,19 @@ std::string page_with_section(const fs::path& folder, const std::string& heading
     if (!Page::load(page).section(heading).text().empty()) return page.filename();
   }
   return chapter;
+}
+
+Rule find_rule(const fs::path& root, const std::string& number) {
+  for (const fs::directory_entry& stage : fs::directory_iterator(root)) {
+    if (!stage.path().filename().string().starts_with("stage") || !stage.is_directory()) continue;
+    for (const fs::path& page : tree_files(stage, {".md"})) {
+      // A plain text search first rules out most pages, because parsing them is slow.
+      if (read_file(page).find("**" + number) == std::string::npos) continue;
+      const std::string text = Page::load(page).rule(number);
+      if (!text.empty()) return {page.lexically_relative(root), text};
+    }
+  }
+  return {};
 }
 
 }  // namespace octet::lab

@@ -22,4 +22,12 @@ std::vector<Step> load_steps(const std::filesystem::path& folder);
 /// Returns the name of the page with this second-level heading, or the chapter's if none has it.
 std::string page_with_section(const std::filesystem::path& folder, const std::string& heading);
 
+struct Rule {
+  std::filesystem::path page;  // relative to the root
+  std::string text;            // empty if the tree has no such rule
+};
+
+/// Looks up a numbered rule, such as "4a.2", in the pages of all stages.
+Rule find_rule(const std::filesystem::path& root, const std::string& number);
+
 }  // namespace octet::lab

@@ -1,8 +1,10 @@
 #include "tools/shared/lessons/page.h"
 
 #include <algorithm>
+#include <cctype>
 #include <optional>
 #include <regex>
+#include <span>
 
 #include "runtime/read_file.h"
 #include "tools/shared/files/files.h"
@@ -52,6 +54,27 @@ std::vector<std::string> tests_in(const Node& paragraph) {
     }
   }
   return tests;
+}
+
+/// Whether a block follows the text of a step: it is the list of tests, a hint or the link to them.
+bool ends_step_text(const Node& block) {
+  if (block.kind == Kind::html_block) return block.literal.starts_with("<details>");
+  if (block.kind != Kind::paragraph) return block.kind == Kind::heading && block.level <= 3;
+
+  const std::string text = block.plain_text();
+  return text.starts_with("Tests:") || text == "Hints";
+}
+
+/// Returns the anchor that GitHub gives a heading.
+std::string anchor_for(const Node& heading) {
+  std::string anchor;
+  for (const unsigned char character : heading.plain_text()) {
+    if (character == ' ') anchor += '-';
+    if (std::isalnum(character) != 0 || character == '-' || character == '_' || character > 0x7f) {
+      anchor += static_cast<char>(std::tolower(character));
+    }
+  }
+  return anchor;
 }
 
 /// Returns the bold words that begin a list item, or "" if there are none.
@@ -119,6 +142,22 @@ Page Page::section(const std::string& heading) const {
   return Page(text);
 }
 
+Passage Page::passage(const std::string& anchor) const {
+  const std::vector<const Node*> headings = document_.find(Kind::heading);
+  const auto is_wanted = [&](const Node* each) {
+    return anchor.empty() || anchor_for(*each) == anchor;
+  };
+  const auto first = std::ranges::find_if(headings, is_wanted);
+  if (first == headings.end()) return {};
+
+  const Node& heading = **first;
+  const auto next = std::find_if(first + 1, headings.end(), [&](const Node* each) {
+    return !anchor.empty() && each->level <= heading.level;
+  });
+  const std::size_t end_line = next == headings.end() ? lines_.size() : (*next)->first_line;
+  return {heading.plain_text(), heading.first_line, readable_text(heading.first_line, end_line)};
+}
+
 std::string Page::unwrapped() const {
   std::vector<bool> is_continuation(lines_.size());
   for (const Node* paragraph : document_.find(Kind::paragraph)) {
@@ -148,10 +187,16 @@ std::vector<std::string> Page::find_all(const std::string& pattern) const {
   return captures(text_, std::regex(pattern));
 }
 
+std::vector<std::string> Page::destinations() const {
+  std::vector<std::string> all;
+  for (const Node* link : document_.find(Kind::link)) all.push_back(link->argument);
+  return all;
+}
+
 std::vector<std::string> Page::links() const {
   std::vector<std::string> targets;
-  for (const Node* link : document_.find(Kind::link)) {
-    const std::string target = link->argument.substr(0, link->argument.find('#'));
+  for (const std::string& destination : destinations()) {
+    const std::string target = destination.substr(0, destination.find('#'));
     if (!target.empty() && target.find(':') == std::string::npos) targets.push_back(target);
   }
   return targets;
@@ -175,7 +220,7 @@ std::vector<Step> Page::steps() const {
     const std::string title = block.level == 2 || block.level == 3 ? title_of(block) : "";
     if (std::smatch found; std::regex_match(title, found, step_title)) {
       current = std::min(std::stoul(found[1]) - 1, steps.size());
-      if (current == steps.size()) steps.push_back({found[2]});
+      if (current == steps.size()) steps.push_back(step_at(block, found[2]));
     }
     if (steps.empty()) continue;
 
@@ -206,6 +251,20 @@ std::string Page::first_reading() const {
   return items.empty() ? "" : reading.plain_item(*items.front());
 }
 
+/// Reads the text that follows a step's `heading`, which must be one of the document's children.
+Step Page::step_at(const Node& heading, const std::string& title) const {
+  const std::span<const Node> rest(&heading + 1, std::to_address(document_.children.end()));
+  const auto end = std::ranges::find_if(rest, ends_step_text);
+
+  Step step{.title = title};
+  step.text =
+      readable_text(heading.first_line + 1, end == rest.end() ? lines_.size() : end->first_line);
+  for (const Node& block : std::span(rest.begin(), end)) {
+    for (const Node* link : block.find(Kind::link)) step.links.push_back(link->argument);
+  }
+  return step;
+}
+
 /// Returns the title as it is written, since the name of a mutant can look like markup.
 std::string Page::title_of(const Node& heading) const {
   const std::string& line = lines_[heading.first_line].text;
@@ -234,6 +293,24 @@ std::string Page::plain_text(std::size_t first_line, std::size_t end_line) const
 
   copy_until(end_line);
   return text;
+}
+
+/// Returns these lines in the form of a Passage. Code is indented instead of fenced.
+std::string Page::readable_text(std::size_t first_line, std::size_t end_line) const {
+  static const std::regex markup("<!--.*-->|</?(details|summary|b)>");
+
+  const Page unwrapped(Page(plain_text(first_line, end_line)).unwrapped());
+  std::string text;
+  for (const Line& line : unwrapped.lines()) {
+    if (line.is_fence || (text.empty() && line.text.empty())) continue;
+    if (!line.fence.empty()) {
+      text += "  " + line.text + '\n';
+    } else {
+      text +=
+          (line.text.contains('<') ? std::regex_replace(line.text, markup, "") : line.text) + '\n';
+    }
+  }
+  return text.substr(0, text.find_last_not_of('\n') + 2);
 }
 
 std::string Page::plain_item(const Node& item) const {

@@ -35,6 +35,16 @@ struct Step {
   std::string title;                    // "Count events"
   std::vector<std::string> tests = {};  // expected to pass from this step on; can be empty
   std::vector<StepHint> hints = {};     // the gentlest comes first
+  std::string text = {};                // what to do, in the form of a Passage
+  std::vector<std::string> links = {};  // the destinations of the links in that text
+};
+
+/// A section of a page, for reading in a terminal. Each paragraph is on a single line, and has no
+/// markup other than that of code and emphasis.
+struct Passage {
+  std::string title;
+  std::size_t first_line = 0;
+  std::string text;
 };
 
 /// A Markdown page, and the structure that our tools look for in it.
@@ -63,11 +73,18 @@ class Page {
   /// Returns the content under a second-level heading, or an empty page if there is none.
   Page section(const std::string& heading) const;
 
+  /// Returns the section that a link to `anchor` leads to, or the whole page if `anchor` is empty.
+  /// The text is empty if no heading has that anchor.
+  Passage passage(const std::string& anchor) const;
+
   /// The contents of the code blocks in this language.
   std::vector<std::string> code_blocks(const std::string& language) const;
 
   /// Returns the first capture group of each match of a regular expression.
   std::vector<std::string> find_all(const std::string& pattern) const;
+
+  /// The destinations of all links, as they are written.
+  std::vector<std::string> destinations() const;
 
   /// The targets of the relative links, without their anchors.
   std::vector<std::string> links() const;
@@ -90,8 +107,10 @@ class Page {
   std::string first_reading() const;
 
  private:
+  Step step_at(const markdown::Node& heading, const std::string& title) const;
   std::string title_of(const markdown::Node& heading) const;
   std::string plain_text(std::size_t first_line, std::size_t end_line) const;
+  std::string readable_text(std::size_t first_line, std::size_t end_line) const;
   std::string plain_item(const markdown::Node& item) const;
   std::string item_titled(const std::string& beginning) const;
   std::optional<StepHint> hint_at(std::size_t first_line) const;

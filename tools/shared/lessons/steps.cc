@@ -27,28 +27,6 @@ std::vector<std::string> pages_to_read(const StageFolder& stage, const Part& par
   return pages;
 }
 
-/// Returns the number of the step that the student has to do next, or nullopt if all of them pass.
-std::optional<int> current_step(const std::vector<Step>& steps, const Grade& grade,
-                                const std::string& part) {
-  const auto recorded = grade.working_steps.find(part);
-  const int last = static_cast<int>(steps.size());  // an update can remove steps
-  const int working = recorded == grade.working_steps.end() ? 0 : std::min(recorded->second, last);
-
-  std::optional<int> unfinished;
-  for (int number = 1; number <= last; ++number) {
-    for (const std::string& name : steps[number - 1].tests) {
-      if (grade.has_passed(name)) continue;
-
-      const TestResult* const test = grade.find(name);
-      const bool has_regressed = test != nullptr && test->passed_before && number < working;
-      if (!has_regressed) return number;
-      unfinished = working;
-    }
-    if (unfinished == number) break;
-  }
-  return unfinished;
-}
-
 /// Returns a line about the part's first regression, or "" if it has none.
 std::string regression_note(const std::vector<Step>& steps, const Grade& grade) {
   for (const Step& step : steps) {
@@ -80,6 +58,27 @@ std::vector<std::string> tests_through(const StageFolder& stage, const Part& par
   for (int i = 0; i < last; ++i) std::ranges::copy(steps[i].tests, std::back_inserter(tests));
   if (tests.empty()) throw UsageError("your course hides these tests; go on with the next step");
   return tests;
+}
+
+std::optional<int> current_step(const std::vector<Step>& steps, const Grade& grade,
+                                const std::string& part) {
+  const auto recorded = grade.working_steps.find(part);
+  const int last = static_cast<int>(steps.size());  // an update can remove steps
+  const int working = recorded == grade.working_steps.end() ? 0 : std::min(recorded->second, last);
+
+  std::optional<int> unfinished;
+  for (int number = 1; number <= last; ++number) {
+    for (const std::string& name : steps[number - 1].tests) {
+      if (grade.has_passed(name)) continue;
+
+      const TestResult* const test = grade.find(name);
+      const bool has_regressed = test != nullptr && test->passed_before && number < working;
+      if (!has_regressed) return number;
+      unfinished = working;
+    }
+    if (unfinished == number) break;
+  }
+  return unfinished;
 }
 
 void record_history(const StageFolder& stage, const Grade& previous, std::optional<int> step,
@@ -130,6 +129,7 @@ std::optional<NextStep> next_step(const StageFolder& stage, const Grade& grade,
 
     const std::vector<std::string> pages = pages_to_read(stage, part, grade, number == 1);
     return NextStep{
+        .part = part.id,
         .headline = fmt::format("part {}, step {} of {}", part.id, *number, steps.size()),
         .details = fmt::format("{}\n"
                                "{}"

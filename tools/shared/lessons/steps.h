@@ -18,6 +18,10 @@ std::vector<Step> steps_of(const StageFolder& stage, const Part& part);
 /// steps have no tests.
 std::vector<std::string> tests_through(const StageFolder& stage, const Part& part, int last);
 
+/// Returns the number of the step that the student has to do next, or nullopt if all of them pass.
+std::optional<int> current_step(const std::vector<Step>& steps, const Grade& grade,
+                                const std::string& part);
+
 /// Notes in a new `grade` which step the student is working on, and which of the failing tests have
 /// passed before. Unless she names her `step`, it is the one that `previous` had told her to do.
 void record_history(const StageFolder& stage, const Grade& previous, std::optional<int> step,
@@ -35,8 +39,10 @@ std::optional<Regression> find_regression(const std::vector<Step>& steps, const 
 
 /// Tells a student what to do next.
 struct NextStep {
-  std::string headline;  // "part 4a, step 2 of 5"
-  std::string details;   // the step's title, and what to read and run
+  std::string part;            // "4a"
+  std::string headline;        // "part 4a, step 2 of 5"
+  std::string details;         // the step's title, and what to read and run
+  bool needs_grading = false;  // she has begun the part, but we don't know how far she has come
 
   std::string text() const { return headline + ": " + details; }
 };

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-/// Defines "source file" for submissions, --watch and detecting started parts: any text file,
+/// Defines "source file" for submissions, ./lab watch and detecting started parts: any text file,
 /// regardless of extension, that isn't a tool artifact.
 namespace octet::lab {
 

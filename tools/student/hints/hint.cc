@@ -10,6 +10,7 @@
 #include "graders/harness/results/frames.h"
 #include "runtime/read_file.h"
 #include "runtime/support/builtin_properties.h"
+#include "runtime/terminal/capabilities.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/grading/open_drills.h"
 #include "tools/shared/lessons/lesson.h"
@@ -126,7 +127,7 @@ std::string rules_hint(const Evidence& evidence, const std::string& first, const
 
   std::map<fs::path, std::string> pages;
   for (const std::string& number : numbers) {
-    const Rule rule = find_rule(root, number);
+    const lab::Rule rule = lab::find_rule(root, number);
     if (!rule.text.empty()) pages[rule.page] += rule.text;
   }
   if (pages.empty()) return "Compare your code with each rule in the part's lesson.\n";
@@ -307,6 +308,11 @@ std::vector<std::string> hints_for(const lab::Grade& grade, const fs::path& stag
   return hints;
 }
 
+std::string part_to_explain(const lab::Grade& grade) {
+  const Tests failures = failures_to_explain(grade, part_with_mistake(grade), has_failed);
+  return failures.empty() ? "" : failures.front().part;
+}
+
 std::string part_with_mistake(const lab::Grade& grade, const std::string& part) {
   const Tests mistakes = failures_to_explain(grade, part, &TestResult::shows_mistake);
   return mistakes.empty() ? "" : mistakes.front().part;
@@ -330,7 +336,9 @@ std::string next_hint(const std::string& key, const std::vector<std::string>& hi
     all += (all.empty() ? "" : "\n") + hint;
     if (before.starts_with(key + all)) continue;
     lab::write_with_folders(shown, key + all);
-    return &hint == &hints.back() ? hint : hint + "\nFor the next hint, run this command again.\n";
+    if (&hint == &hints.back()) return hint;
+    return fmt::format("{}\nFor the next hint, {} again.\n", hint,
+                       is_inside_watch() ? "press h" : "run this command");
   }
   return all;
 }

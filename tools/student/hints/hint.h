@@ -29,6 +29,9 @@ std::optional<Graded> latest_grade(const lab::Project& project,
 std::vector<std::string> hints_for(const lab::Grade& grade, const std::filesystem::path& stage,
                                    const std::string& part = "");
 
+/// Returns the part that hints_for() is about when no part is named, or "" if nothing has failed.
+std::string part_to_explain(const lab::Grade& grade);
+
 /// Returns the part that hints_for() is about if one of its tests reveals a mistake, or else "".
 std::string part_with_mistake(const lab::Grade& grade, const std::string& part = "");
 

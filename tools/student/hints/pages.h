@@ -6,14 +6,8 @@
 
 #include "tools/shared/lessons/page.h"
 
-/// Looks up the numbered rules and the steps in the lessons.
+/// Looks up the steps in the lessons.
 namespace octet::hints {
-
-struct Rule {
-  std::filesystem::path page;  // relative to the root
-  std::string text;            // empty if the tree has no such rule
-};
-Rule find_rule(const std::filesystem::path& root, const std::string& number);
 
 /// Returns the steps in the lesson of a part such as "4a", or none if `stage` lacks that lesson.
 std::vector<lab::Step> find_steps(const std::filesystem::path& stage, const std::string& part);

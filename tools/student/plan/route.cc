@@ -73,8 +73,10 @@ std::optional<lab::NextStep> next_in_part(const lab::Project& project, const Sta
   lab::Grade grade = last_grade(project, stage);
   if (should_borrow(project, stage, part)) grade.options = " --on-reference";
   if (grade.tests.empty() && is_begun(stage, part.id)) {
-    return lab::NextStep{.headline = "grade your work so far",
-                         .details = fmt::format("./lab grade {}{}", stage.number, grade.options)};
+    return lab::NextStep{.part = part.id,
+                         .headline = "grade your work so far",
+                         .details = fmt::format("./lab grade {}{}", stage.number, grade.options),
+                         .needs_grading = true};
   }
   return next_step(stage, grade, {part});
 }
@@ -159,6 +161,11 @@ std::optional<lab::NextStep> what_next(const lab::Project& project) {
     if (auto next = next_in_parts(project, ids)) return next;
   }
   return std::nullopt;
+}
+
+std::optional<int> first_unfinished_step(const lab::Project& project, const StageFolder& stage,
+                                         const Part& part) {
+  return current_step(steps_of(stage, part), last_grade(project, stage), part.id);
 }
 
 std::string why_go_back(const lab::Project& project) {

@@ -27,6 +27,10 @@ std::filesystem::file_time_type last_edit(const lab::StageFolder& stage);
 /// done, the next one on her route. Returns nullopt at the end of the route.
 std::optional<lab::NextStep> what_next(const lab::Project& project);
 
+/// Returns the step of the part that she has to do next, or nullopt if all of them pass.
+std::optional<int> first_unfinished_step(const lab::Project& project, const lab::StageFolder& stage,
+                                         const lab::Part& part);
+
 /// Explains why what_next() returns to an earlier stage after the route's last part. Returns "" in
 /// any other situation.
 std::string why_go_back(const lab::Project& project);

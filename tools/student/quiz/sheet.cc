@@ -9,8 +9,8 @@
 #include "runtime/text/untrusted_text.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/text.h"
+#include "tools/shared/lessons/lesson.h"
 #include "tools/shared/lessons/markdown.h"
-#include "tools/student/hints/pages.h"
 #include "viewer/picture/figure.h"
 #include "viewer/picture/label.h"
 
@@ -134,7 +134,7 @@ std::string from_markdown(const std::string& text) {
 /// Returns a list of the cited rules, each followed by its tolerances.
 std::string rules_of(const Question& question, const std::filesystem::path& root) {
   std::string items;
-  for (const std::string& number : question.rules) items += hints::find_rule(root, number).text;
+  for (const std::string& number : question.rules) items += lab::find_rule(root, number).text;
   return from_markdown(items);
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "runtime/terminal/capabilities.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/borrowing.h"
@@ -194,8 +195,14 @@ void print_advice(const GradingJob& job, const Grades& grades, std::size_t repor
   const auto& [grade, previous, saved] = grades;
   if (grade.complete && grade.failed_tests().empty()) print_hidden_bugs(job);
 
-  const std::optional<Screen> screen = screen_of_failure(job, grade);
   const std::vector<Warning> warnings = warnings_about_failure(job, grade);
+  if (is_inside_watch()) {
+    for (const Warning& each : warnings) fmt::print("Warning: {}\n", printable_line(each.text));
+    if (saved) print_things_to_try(job, grade, previous);
+    return;
+  }
+
+  const std::optional<Screen> screen = screen_of_failure(job, grade);
   if (!screen) fmt::print("{}", warnings_text(warnings, SIZE_MAX));
 
   try {

@@ -1,19 +1,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <csignal>
 #include <fstream>
 #include <optional>
 
-#include "runtime/temporary_folder.h"
-#include "tools/shared/building/build.h"
 #include "tools/shared/files/yaml_value.h"
+#include "tools/shared/grading/grader_run.h"
 #include "tools/shared/lessons/steps.h"
 #include "tools/student/subcommands/any_language.h"
 #include "tools/student/subcommands/grading_job.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
-#include "tools/student/subcommands/watch.h"
 
 namespace octet::lab {
 namespace {
@@ -31,6 +28,7 @@ struct Options {
   GradingJob::Settings settings;
   bool unsealed = false;
   bool watch = false;
+  Command for_watch;
 };
 
 /// Checks before the run that the results file can be written.
@@ -95,41 +93,42 @@ GradingJob resolve(const Project& project, const Options& options) {
   return job;
 }
 
-int grade(const GradingJob& job) {
-  return job.kind == Kind::submission ? grade_submission(job) : build_and_grade(job);
+/// Returns the options on the command line that ./lab watch should pass back to us.
+Command options_for_watch(const CLI::App& app) {
+  Command words;
+  for (const CLI::Option* const option : app.get_options()) {
+    const std::string name = option->get_name();
+    if (option->get_positional() || name == "--watch" || name == "--step" || name == "--part") {
+      continue;
+    }
+
+    for (const std::string& value : option->results()) {
+      words.push_back(name);
+      if (option->get_expected_min() > 0) words.push_back(value);
+    }
+  }
+  return words;
 }
 
-std::optional<Grade> grade_for_watch(GradingJob job, const std::optional<TestResult>& only) {
-  if (only)
-    job.selection = {.tests = {only->name}, .seeds = {"--seed", std::to_string(only->seed)}};
-  const TemporaryFolder folder;
-  job.settings.json = folder.path() / "results.json";
+/// Hands over to ./lab watch, which has a program of its own.
+[[noreturn]] void watch(const GradingJob& job, const Options& options) {
+  std::vector<std::string> parts = job.selection.parts;
+  std::erase(parts, my_tests_id);
 
-  try {
-    if (const FileLock lock(job.project, "lock", "building");
-        run({"env", "-C", job.project.root(), "tools/repair-build"}) != 0) {
-      throw Failure("cannot check the build; remove build/ and run this again");
-    }
-    const int status = grade(job);
-    if (status == 2 && only) return Grade();  // the test no longer exists
-    if (status == 2 || status == 128 + SIGINT) std::exit(status);
-  } catch (const Failure& failure) {
-    fmt::print(stderr, "lab: {}\n", failure.what());
-  }
-  return read_grade(job.settings.json);
+  Command command = {job.project.root() / "lab", "watch",
+                     parts.size() == 1 ? parts.front() : std::to_string(job.stage.number)};
+  if (job.selection.step) add_words(command, {"--step", std::to_string(*job.selection.step)});
+
+  command.emplace_back("--");
+  add_words(command, options.for_watch);
+  if (parts.size() > 1) add_each(command, "--part", parts);
+  exec(command);
 }
 
 int run_grade(const Project& project, const Options& options) {
   const GradingJob job = resolve(project, options);
-  if (!options.watch) return grade(job);
-
-  const char* const solution = name_of(job.build.kind);
-  std::vector<fs::path> folders = {job.stage.folder / solution, job.stage.folder / my_tests_folder};
-  for (const std::string& used : job.stage.uses) {
-    folders.push_back(project.stage(used.substr(0, 1)).folder / solution);
-  }
-  if (job.kind == Kind::submission) folders = {job.submission};
-  watch(folders, [&](const auto& only) { return grade_for_watch(job, only); });
+  if (options.watch) watch(job, options);
+  return job.kind == Kind::submission ? grade_submission(job) : build_and_grade(job);
 }
 
 void define(CLI::App& app, Options& options) {
@@ -174,6 +173,7 @@ void define(CLI::App& app, Options& options) {
   add_drill_flag(app, options.build.kind)->excludes("--submission", "--program");
   app.add_flag("--watch", options.watch)
       ->excludes("--json", "--junit", "--gradescope", "--list", "--program");
+  app.final_callback([&] { options.for_watch = options_for_watch(app); });
 }
 
 const Subcommand subcommand("grade", define, run_grade);

@@ -5,8 +5,10 @@
 
 #include <algorithm>
 
+#include "runtime/terminal/capabilities.h"
 #include "runtime/terminal/screen.h"
 #include "tools/shared/console/errors.h"
+#include "tools/shared/console/terminal.h"
 #include "tools/shared/files/stored_json.h"
 #include "tools/shared/files/yaml_value.h"
 #include "tools/shared/grading/grader_run.h"
@@ -69,11 +71,15 @@ Command grading_command(Command command, const GradingJob& job, const fs::path& 
   pass("--safety-cap",
        std::to_string(job.settings.has_safety_cap ? safety_cap_of(job.project) : 100));
   pass("--traces", traces);
+  if (const std::optional<int> step = job.selection.step) {
+    const std::size_t count = steps_of(job.stage, job.parts().front()).size();
+    pass("--step-name", fmt::format("step {} of {}", *step, count));
+  }
 
   // A results file has every failure, whereas the scorecard omits those of later steps.
   const GradingJob::Settings& settings = job.settings;
   const bool has_file = !(settings.json + settings.junit + settings.gradescope).empty();
-  if (!has_file) command.emplace_back("--explain-first-step");
+  if (!has_file || is_inside_watch()) command.emplace_back("--explain-first-step");
   return command;
 }
 
@@ -149,8 +155,10 @@ std::size_t repeat_with_sanitizer(const GradingJob& job, const GraderRun& ran) {
         {.kind = job.build.kind, .parts = {test->part}, .sanitizer = "address"});
     Command command = program.command();
     add_words(command, {"--test", test->name, "--seed", std::to_string(test->seed)});
+    if (is_inside_watch()) print_now("\f");  // see tools/student/watch/result.cc
+
     const GraderRun again = run_grader(command, GraderOutput::shown);
-    repeat_score(ran);
+    if (!is_inside_watch()) repeat_score(ran);
     return again.rows_shown + 1;
   } catch (const Failure& problem) {
     fmt::print(stderr, "The sanitizer cannot run: {}\n", problem.what());

@@ -5,11 +5,16 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <ranges>
 
+#include "runtime/terminal/capabilities.h"
 #include "runtime/terminal/screen.h"
 #include "runtime/text/untrusted_text.h"
-#include "tools/shared/lessons/page.h"
+#include "tools/shared/building/error_report.h"
+#include "tools/shared/files/files.h"
+#include "tools/shared/lessons/steps.h"
 #include "tools/shared/project/parts.h"
+#include "tools/student/compare/step_changes.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/hints/static_analysis.h"
 #include "tools/student/subcommands/stage_argument.h"
@@ -63,10 +68,63 @@ void ask_for_failure(const std::optional<hints::Graded>& graded, const std::stri
              subject, graded ? printable_line(graded->grade.options) : "");
 }
 
+/// Returns the compile error in her code if it is more recent than the grade of its stage, or if
+/// it has kept the `part` that she asks about from being graded.
+std::optional<BrokenBuild> current_compile_error(const Project& project,
+                                                 const std::vector<StageFolder>& named,
+                                                 const std::string& part) {
+  const std::optional<BrokenBuild> broken = find_broken_build(project);
+  if (!broken || broken->folder.ends_with("/reference/")) return std::nullopt;
+
+  const SavedGrades saved(project);
+  const auto is_newer_grade = [&](const StageFolder& stage) {
+    return saved.saved_at(stage.number) > last_write_time(broken_build_file(project));
+  };
+  const auto stage = std::ranges::find_if(named, [&](const StageFolder& each) {
+    return broken->folder.starts_with(each.folder.filename().string() + '/');
+  });
+  if (stage == named.end()) return std::nullopt;
+  if (std::ranges::none_of(named, is_newer_grade)) return broken;
+
+  const Grade grade = saved.last(stage->number).value_or(Grade());
+  const bool is_broken = std::ranges::any_of(grade.tests, [&](const TestResult& test) {
+    return test.part_state == PartState::broken && !test.earlier &&
+           (part.empty() || test.part == part);
+  });
+  return is_broken ? broken : std::nullopt;
+}
+
+void explain_compile_error(const BrokenBuild& broken) {
+  constexpr std::size_t quoted_lines = 6;
+  const std::vector<std::string> lines = lines_of(broken.report);
+  print_wrapped(fmt::format(
+      "Your code does not compile, so its tests cannot run. Begin at this line, since one mistake "
+      "often causes several errors:\n  {}\n\n",
+      printable_line(broken.location)));
+  fmt::print("{}\n\nThe compiler's full output is in .lab/build.log\n",
+             printable(fmt::to_string(fmt::join(lines | std::views::take(quoted_lines), "\n"))));
+}
+
+/// Returns the offer of our solution to the step that she is stuck at, or "" if there is none.
+std::string offer_our_step(const StageFolder& stage, const Part& part, const Grade& grade) {
+  const std::optional<int> step = current_step(steps_of(stage, part), grade, part.id);
+  if (!step || !compare::has_steps(stage, part)) return "";
+  return fmt::format(
+      "If you are still stuck, look at our solution to just this step{}:\n"
+      "  ./lab compare {} --step {}\n",
+      is_inside_watch() ? " (press s)" : "", part.id, *step);
+}
+
 int hint(const Project& project, const Options& options) {
   const std::vector<StageFolder> named = stages_of(project, options.subject);
   const bool names_stage = options.subject == std::to_string(named.front().number);
   const std::string part = names_stage ? "" : options.subject;
+
+  if (const auto broken = current_compile_error(project, named, part);
+      broken && options.results.empty()) {
+    explain_compile_error(*broken);
+    return 0;
+  }
 
   const auto graded = options.results.empty() ? hints::latest_grade(project, named, part)
                                               : read_results(project, options.results, named);
@@ -83,6 +141,12 @@ int hint(const Project& project, const Options& options) {
   if (steps.empty()) {
     ask_for_failure(graded, part.empty() ? std::to_string(stage.number) : part);
     return 0;
+  }
+
+  const std::string stuck = part.empty() ? hints::part_to_explain(grade) : part;
+  if (graded->is_of_starter && std::ranges::contains(stage.parts, stuck, &Part::id)) {
+    const std::string offer = offer_our_step(stage, select_parts(stage, {stuck}).front(), grade);
+    if (!offer.empty()) steps.back() += '\n' + offer;
   }
 
   const std::string mistaken = hints::part_with_mistake(grade, part);

@@ -100,6 +100,7 @@ int show_status(const Project& project) {
   const std::optional<NextStep> next = plan::what_next(project);
   fmt::print("\n{}Next: {}\n", plan::why_go_back(project),
              next ? next->text() : "nothing; you have finished every part on your path");
+  if (next) fmt::print("All of that on one screen: ./lab watch\n");
   show_open_drills(project);
   fmt::print("All commands: ./lab --help\n");
   return 0;

@@ -1,80 +1,92 @@
-#include "tools/student/subcommands/watch.h"
-
 #include <fmt/format.h>
-#include <poll.h>
 #include <unistd.h>
 
-#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <optional>
+#include <string>
 
 #include "runtime/terminal/capabilities.h"
-#include "tools/shared/project/sources.h"
+#include "tools/shared/console/terminal.h"
+#include "tools/student/plan/route.h"
+#include "tools/student/subcommands/stage_argument.h"
+#include "tools/student/subcommands/subcommand.h"
+#include "tools/student/watch/display.h"
 
 namespace octet::lab {
 namespace {
 
-/// Returns the first failed test, ignoring challenges unless they are the only tests graded.
-std::optional<TestResult> first_failure(const Grade& grade) {
-  const bool has_core = !std::ranges::all_of(grade.tests, &TestResult::challenge);
-  for (const TestResult& test : grade.tests) {
-    if (test.passed || test.part_state != PartState::compiled) continue;
-    if (!test.challenge || !has_core) return test;
+struct Options {
+  std::string subject;  // "4a", "4" or empty
+  std::optional<int> step;
+  bool is_plain = false;
+  Command grade_options;
+};
+
+volatile std::sig_atomic_t received_signal = 0;
+
+/// A second clone has her code but no grades, which are how we know her step.
+void grade_earlier_work(const Project& project) {
+  const std::optional<NextStep> next = plan::what_next(project);
+  if (!next || !next->needs_grading) return;
+
+  const std::string stage = next->part.substr(0, 1);
+  print_now(fmt::format("To find out how far you have come, we first run ./lab grade {}", stage));
+  const int status = run({project.root() / "lab", "grade", stage});
+  if (status == exit_status::interrupted) std::exit(status);
+}
+
+std::optional<watch::Subject> first_subject(const Project& project, const Options& options) {
+  if (options.subject.empty()) {
+    if (options.step) throw UsageError("--step needs a part, such as 1a");
+    grade_earlier_work(project);
+    return watch::suggested_subject(project, options.grade_options);
   }
-  return std::nullopt;
+
+  const auto [stage, ids] = resolve_stage(project, options.subject);
+  check_has_parts(stage);
+
+  std::optional<Part> part;
+  if (!ids.empty()) part = select_parts(stage, ids).front();
+  return watch::subject_for(project, stage, part, options.step, options.grade_options);
 }
 
-/// Returns an empty result on error, since a file can briefly disappear while an editor saves it.
-std::vector<SolutionFiles> contents_of(const std::vector<std::filesystem::path>& folders) try {
-  std::vector<SolutionFiles> all;
-  for (const std::filesystem::path& folder : folders) all.push_back(read_sources(folder));
-  return all;
-} catch (const std::runtime_error&) {
-  return {};
+/// Users of screen readers set ACCESSIBLE to ask programs for plain lines.
+bool wants_screen(const Options& options) {
+  return !options.is_plain && std::getenv("ACCESSIBLE") == nullptr && can_redraw(STDOUT_FILENO) &&
+         isatty(STDIN_FILENO) == 1;
 }
 
-/// Waits up to 250 ms for the user to press Enter.
-bool is_enter_pressed() {
-  constexpr int moment_ms = 250;
-  pollfd input{STDIN_FILENO, POLLIN, 0};
-  char line[256];
-  if (poll(&input, 1, moment_ms) == 0) return false;
-  if (read(STDIN_FILENO, line, sizeof line) > 0) return true;
-  poll(nullptr, 0, moment_ms);  // avoid spinning at EOF
-  return false;
+void show(const Project& project, const watch::Subject& subject, const Options& options) {
+  for (const int number : {SIGHUP, SIGINT, SIGQUIT, SIGTERM}) {
+    std::signal(number, [](int received) { received_signal = received; });
+  }
+  const auto is_stopped = [] { return received_signal != 0; };
+
+  watch::Session session(project, subject);
+  if (wants_screen(options) && watch::show_on_screen(session, is_stopped)) return;
+  watch::show_as_lines(session, is_stopped);
 }
+
+int run_watch(const Project& project, const Options& options) {
+  const std::optional<watch::Subject> subject = first_subject(project, options);
+  if (!subject) {
+    fmt::print("You have finished every part on your path. To work on another: ./lab watch PART\n");
+    return 0;
+  }
+
+  show(project, *subject, options);
+  return received_signal == 0 ? 0 : 128 + received_signal;
+}
+
+void define(CLI::App& app, Options& options) {
+  app.add_option("PART", options.subject);
+  app.add_option("GRADE_OPTIONS", options.grade_options);
+  app.add_option("--step", options.step);
+  app.add_flag("--plain", options.is_plain);
+}
+
+const Subcommand subcommand("watch", define, run_watch);
 
 }  // namespace
-
-std::optional<TestResult> grade_round(const std::optional<TestResult>& failed,
-                                      const GradeOnce& grade) {
-  if (failed) {
-    const std::optional<Grade> alone = grade(failed);
-    if (!alone || first_failure(*alone)) return failed;
-    fmt::print("\n{} no longer fails, so all tests run.\n\n", failed->name);
-  }
-  const std::optional<Grade> all = grade(std::nullopt);
-  return all ? first_failure(*all) : std::nullopt;
-}
-
-void watch(const std::vector<std::filesystem::path>& folders, const GradeOnce& grade) {
-  std::setvbuf(stdout, nullptr, _IOLBF, 0);  // keeps our output in order with the grader's
-  for (std::optional<TestResult> failed;;) {
-    const auto graded = contents_of(folders);  // read first, to catch a save during the round
-    failed = grade_round(failed, grade);
-    fmt::print("\nWaiting for a save{}. Enter runs all tests; Ctrl-C stops\n",
-               failed ? fmt::format(", to run {} first", failed->name) : "");
-
-    // Since an editor might save in several steps, we wait until two consecutive reads agree.
-    for (auto before = graded;;) {
-      if (is_enter_pressed()) {
-        failed.reset();
-        break;
-      }
-      const auto now = contents_of(folders);
-      if (now != graded && now == before) break;
-      before = now;
-    }
-    fmt::print("{}\ngrading again\n", can_redraw(STDOUT_FILENO) ? "\x1b[H\x1b[2J" : "");
-  }
-}
-
 }  // namespace octet::lab

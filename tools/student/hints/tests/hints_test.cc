@@ -4,6 +4,7 @@
 #include "runtime/temporary_folder.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/grading/open_drills.h"
+#include "tools/shared/lessons/lesson.h"
 #include "tools/student/hints/hint.h"
 #include "tools/student/hints/offer.h"
 #include "tools/student/hints/pages.h"
@@ -89,14 +90,15 @@ TEST(Pages, HaveEachRuleThatAMistakeCites) {
       for (const std::string& rule : mistake.rules) rules.insert(rule);
     }
   }
-  for (const std::string& rule : rules) EXPECT_NE(find_rule(OCTET_ROOT, rule).text, "") << rule;
+  for (const std::string& rule : rules)
+    EXPECT_NE(lab::find_rule(OCTET_ROOT, rule).text, "") << rule;
 }
 
 TEST(Hints, IgnoreTheLockOfAPageThatIsOpenInEmacs) {
   const TemporaryFolder root;
   fs::create_directory(root.path() / "stage1-sums");
   fs::create_symlink("ann@laptop.42", root.path() / "stage1-sums/.#notes.md");
-  EXPECT_EQ(find_rule(root.path(), "1a.1").text, "");
+  EXPECT_EQ(lab::find_rule(root.path(), "1a.1").text, "");
 }
 
 TEST(Hints, ShowTheBrokenRuleAndThenSentencesWithoutCode) {
