@@ -20,6 +20,8 @@
 namespace octet::replay {
 namespace {
 
+constexpr std::string_view any_variable = "?";  // asks for a list of them
+
 using explain::Kind;
 using explain::Number;
 
@@ -215,7 +217,7 @@ void check(const trace::Trace& trace, const Selection& selection) {
                                       codec::id_text(*selection.node), fmt::join(ids, ", ")));
   }
 
-  if (selection.why.empty()) return;
+  if (selection.why.empty() || selection.why == any_variable) return;
   const explain::Run run(trace, explain::Run::Extent::whole);
   if (states_with(run, selection) != nullptr) return;
   throw lab::UsageError(fmt::format("there is no variable {}: this run has {}", selection.why,
@@ -225,6 +227,13 @@ void check(const trace::Trace& trace, const Selection& selection) {
 void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& selection,
                  const Style& style) {
   const explain::Run run(trace, explain::Run::Extent::whole);
+  if (selection.why == any_variable) {
+    out << wrap_text(printable(fmt::format("This run has the variables {}\n",
+                                           fmt::join(variables_of(run, selection), ", "))),
+                     style.columns);
+    return;
+  }
+
   const Number end = selection.until.value_or(run.size());
   Listing listing(out, run, style);
   listing.write_head();

@@ -71,7 +71,7 @@ Action why(const Subject& subject, const Result& result, const std::optional<std
     if (option != "--sealed") arguments.push_back(option);
   }
   lab::add_words(arguments, {"--why", answer->empty() ? "?" : *answer});
-  return {.arguments = arguments};
+  return {.arguments = arguments, .question = answer->empty() ? "Which one?" : ""};
 }
 
 /// Quotes the rules that the failure cites, followed by those of the step.

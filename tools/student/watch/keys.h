@@ -12,7 +12,7 @@ namespace octet::watch {
 struct Action {
   lab::Command arguments = {};  // of the ./lab command that the key stands for, if there is one
   std::optional<std::string> text = {};  // what to show; without it, we run the command
-  std::string question = {};             // if set, ask this and call action_for() again
+  std::string question = {};             // if set, ask this and call action_for() with the answer
   bool opens_browser = false;            // the command prints the name of a web page
 };
 

@@ -138,7 +138,7 @@ Layout lay_out(const View& view, Screen screen, std::size_t scroll) {
       add_body(view, {screen.columns, screen.rows - frame_rows}, scroll, layout);
   const std::size_t below = minus(layout.max_scroll, scroll);
   const std::string left =
-      fmt::format("-- {} {}{}", view.status, view.activity, view.activity.empty() ? "" : " ");
+      fmt::format("-- {} {}", view.status, view.activity.empty() ? "" : "(" + view.activity + ") ");
   const std::string right = below > 0 ? " " + count_of(below, "more line") + ": Space --" : "";
   layout.rows[status] = {spread(left, right, '-', screen.columns), view.tone};
 

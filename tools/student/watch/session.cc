@@ -68,13 +68,15 @@ void Session::update(std::optional<Screen> room) {
   room_ = room;
   if (saves_->poll() || needs_round_) begin_round();
 
-  if (grading_) {
-    view_.activity = build_progress(grading_->errors());
-    if (const std::optional<int> status = grading_->status()) finish_grading(*status);
+  if (const std::optional<int> status = grading_ ? grading_->status() : std::nullopt) {
+    finish_grading(*status);
   }
-  if (sheet_command_) {
-    if (const std::optional<int> status = sheet_command_->status()) finish_sheet(*status);
+  if (const std::optional<int> status = sheet_command_ ? sheet_command_->status() : std::nullopt) {
+    finish_sheet(*status);
   }
+
+  const std::optional<BackgroundCommand>& busy = grading_ ? grading_ : sheet_command_;
+  view_.activity = busy ? build_progress(busy->errors()) : "";
 }
 
 void Session::press(char key) {
@@ -178,7 +180,6 @@ void Session::finish_grading(int status) {
 }
 
 void Session::show_result() {
-  view_.activity.clear();
   view_.report = result_->report;
   view_.tone = Tone::bad;
   show_task();
@@ -237,9 +238,8 @@ void Session::go_forward() {
 }
 
 void Session::perform(const Action& action) {
-  // The answer may be in the sheet that is open.
   view_.question = action.question;
-  if (!action.question.empty()) return;
+  if (action.arguments.empty() && !action.text) return;
 
   sheet_command_.reset();
   waiting_key_ = 0;

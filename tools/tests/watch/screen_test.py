@@ -13,7 +13,7 @@ from terminal import Terminal
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 PROGRAM = sys.argv.pop(1)
-KEYS = "? more  q quit"
+KEYS = "? more q quit"
 
 
 class Screen(unittest.TestCase):
@@ -143,13 +143,13 @@ class Screen(unittest.TestCase):
         self.fail_first_run()
 
         terminal.resize(120, 50)
-        terminal.wait_until(lambda: KEYS in terminal.rows()[49] and "event 40" in terminal.text(), "a larger screen")
+        terminal.wait_until(lambda: "q quit" in terminal.rows()[49] and "event 40" in terminal.text(), "a larger screen")
         self.save()
         self.finish(self.next_run("grade 1a --test Framing.EveryCut"), "fail")
         terminal.wait_for("FAILED in 120 columns")
 
         terminal.resize(80, 24)
-        terminal.wait_until(lambda: KEYS in terminal.rows()[23] and "more lines" in terminal.text(), "a smaller screen")
+        terminal.wait_until(lambda: "q quit" in terminal.rows()[23] and "more lines" in terminal.text(), "a smaller screen")
 
     def check_ending(self, ending):
         terminal = self.start(TERM="xterm")

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from terminal import Terminal
 
-KEYS = "? more  q quit"
+KEYS = "? more q quit"
 
 
 def replace_once(file, old, new):
@@ -74,7 +74,7 @@ def vote_once():
         ("r", ["Election Safety"]),
         ("v", ["file:///", ".html"]),
         ("w\n", ["current_term_", "role_"]),
-        ("wrole_\n", ["--why role_", "leader"]),
+        ("role_\n", ["--why role_", "leader"]),
         ("s", ["--- stage4-raft/starter/election/election.cc", "+++ ours/election/election.cc"]),
     ]:
         terminal.type(keys)

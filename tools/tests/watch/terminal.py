@@ -77,7 +77,8 @@ class Terminal:
             self.read(0.05)
 
     def wait_for(self, *texts):
-        self.wait_until(lambda: all(text in self.text() for text in texts), texts)
+        """Waits until the screen shows all of these, which may be wrapped."""
+        self.wait_until(lambda: all(text in " ".join(self.text().split()) for text in texts), texts)
 
     def wait_for_exit(self):
         self.wait_until(lambda: self.process.poll() is not None, "the end")
