@@ -5,6 +5,8 @@
 #include <chrono>
 #include <cstdint>
 
+#include "runtime/formatter.h"  // for printing times
+
 namespace octet {
 
 /// The monotonic clock used by the servers and clients of stage 1.

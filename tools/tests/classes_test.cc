@@ -100,6 +100,14 @@ TEST(Classes, NamesTheMembersThatSerializeLacks) {
   }
 }
 
+TEST(Classes, AStructHidesAnEnumOfAnotherPart) {
+  const SolutionFiles api = {{"paxos.h", "enum class Ballot : int {};"}};
+  const std::string node = "class Raft { Ballot ballot_; };";
+
+  EXPECT_EQ(uninitialized_members({{"raft.h", node}}, api).size(), 1U);
+  EXPECT_EQ(uninitialized_members({{"raft.h", "struct Ballot {};" + node}}, api).size(), 0U);
+}
+
 TEST(Classes, BlamesNoMemberOfAStarter) {
   for (const auto& stage : std::filesystem::directory_iterator(OCTET_ROOT)) {
     EXPECT_TRUE(unlisted_members(read_sources(stage.path() / "starter")).empty()) << stage;

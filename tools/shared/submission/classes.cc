@@ -47,11 +47,14 @@ std::vector<std::string> type_names_in(std::string_view message) {
 /// The types whose variables have no value until they are given one.
 class Scalars {
  public:
-  /// Learns the enums and aliases that the files declare.
+  /// Learns the enums and aliases that the files declare. A class hides an earlier scalar of the
+  /// same name, which belongs to another namespace.
   void add_declared(const SolutionFiles& files) {
     for (const auto& [name, text] : files) {
       const std::vector<Token> code = source::tokens_of(text);
-      for (std::size_t at = 0; at + 2 < code.size(); ++at) add_declared(Tokens(code).subspan(at));
+      for (std::size_t at = 0; at + 2 < code.size(); ++at) {
+        if (at == 0 || code[at - 1].text != "enum") add_declared(Tokens(code).subspan(at));
+      }
     }
   }
 
@@ -63,6 +66,8 @@ class Scalars {
 
  private:
   void add_declared(Tokens code) {
+    if (code[0].text == "struct" || code[0].text == "class")
+      names_.erase(std::string(code[1].text));
     if (code[0].text == "enum") names_.emplace(code[code[1].text == "class" ? 2 : 1].text);
     if (code[0].text != "using" || code[2].text != "=") return;
 
