@@ -196,7 +196,9 @@ TEST_F(Offers, NeverRelyOnAWithheldSolution) {
   EXPECT_TRUE(has_offer("2c", "./lab play 2c\n"));
 }
 
-TEST_F(Offers, CompareOnlyWhatIsMeasured) {
+TEST_F(Offers, CompareOnlyWithOurCodeOrItsCosts) {
+  EXPECT_TRUE(has_offer("2b", "compare it"));
+  withhold_solutions("2b");
   EXPECT_FALSE(has_offer("2b", "compare it"));
 
   withhold_solutions("2c");

@@ -30,7 +30,7 @@ class CursesMode {
   CursesMode() {
     cbreak();
     noecho();
-    keypad(stdscr, true);
+    keypad(stdscr, TRUE);
     set_escdelay(tick_ms);
     wtimeout(stdscr, tick_ms);
     curs_set(0);
