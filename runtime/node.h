@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "runtime/formatter.h"
+#include "runtime/type_erasure/appender.h"
 
 namespace octet {
 
@@ -204,11 +205,12 @@ class Context {
  private:
   template <class Kind>
   void add(Kind effect) {
-    effects_.emplace_back(std::in_place_type<Kind>, std::move(effect));
+    appender_.append(effects_, std::move(effect));
   }
 
   Environment& environment_;
   std::vector<Effect> effects_;
+  type_erasure::Appender<Effect> appender_;
 };
 
 }  // namespace octet
