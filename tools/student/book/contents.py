@@ -27,6 +27,10 @@ def stage_section(overview: Path) -> list[Entry]:
     return section(title_of(overview), entries)
 
 
+def lesson_contents(part: str) -> list[Entry]:
+    return list(find(ROOT, f"stage*/lessons/{part}-*/README.md"))
+
+
 def contents() -> list[Entry]:
     docs = ROOT / "docs"
     first = find(docs / "learn", "introduction.md start.md setup.md failures.md play.md drills.md syllabus.md")

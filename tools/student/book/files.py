@@ -35,6 +35,7 @@ class Files:
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         self.pages: list[Path] = []  # the files to render, in the order in which they were added
+        self.notice: Path | None = None  # once set, links lead here instead of adding pages
 
     def create(self, place: Path) -> Path:
         """Makes the folders above a place, and returns its full path."""
@@ -60,4 +61,7 @@ class Files:
         target = target.resolve()
         if not target.is_relative_to(ROOT) or not target.exists() or is_secret(target):
             return None
+
+        if self.notice and target.suffix not in PICTURES and target not in self.pages:
+            return address_of(self.notice, page)
         return address_of(self.add(target), page)

@@ -23,6 +23,13 @@ def folder_page(folder: Path) -> str:
     return f"# {folder.relative_to(ROOT)}\n\n{items}"
 
 
+def notice_page(part: str) -> str:
+    return (
+        "# The rest of the book\n\n"
+        f"This site has only lesson {part} and the pages that it links to. To build the whole book, run `./lab book`.\n"
+    )
+
+
 def puzzle_gallery(page: Path) -> str:
     """Lists the commands of all puzzles that have been released, each below its lesson's title."""
     text = "\n## All puzzles\n"

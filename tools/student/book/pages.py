@@ -18,8 +18,8 @@ from mkdocs.structure.toc import TableOfContents, get_toc
 import dialect
 import generated
 import markers
-from contents import Entry, contents
-from course import ROOT, RULE
+from contents import Entry, contents, lesson_contents
+from course import LESSON_PAGES, ROOT, RULE, find
 from files import Files, place_of
 from layout import Layout
 from links import Links
@@ -69,6 +69,24 @@ def render(file: Path, files: Files, config: MkDocsConfig) -> None:
     files.create(place_of(file)).write_text(title)
 
 
+def render_lesson(part: str, files: Files, config: MkDocsConfig) -> None:
+    """Renders the lesson's pages and those that they link to. Any further link leads to a notice."""
+    for name in LESSON_PAGES:
+        for page in find(ROOT, f"stage*/lessons/{part}-*/{name}"):
+            files.add(page)
+
+    own_count = len(files.pages)
+    for file in files.pages[:own_count]:
+        render(file, files, config)
+
+    files.notice = Path("not-included.md")
+    for file in files.pages[own_count:]:
+        render(file, files, config)
+    files.create(files.notice).write_text(generated.notice_page(part))
+    if "index.md" not in rendered:  # the logo links to it
+        files.create(Path("index.md")).write_text(generated.notice_page(part))
+
+
 def navigation(entry: Entry | list[Entry], files: Files) -> object:
     """Adds the entry's pages to the book, and replaces them with their places."""
     if isinstance(entry, list):
@@ -81,6 +99,11 @@ def navigation(entry: Entry | list[Entry], files: Files) -> object:
 def on_config(config: MkDocsConfig) -> None:
     files = Files(Path(config["docs_dir"]))
     try:
+        if part := config["extra"]["part"]:
+            config["nav"] = navigation(lesson_contents(part), files)
+            render_lesson(part, files, config)
+            return
+
         config["nav"] = navigation(contents(), files)
         for file in files.pages:  # which grows as we find links
             render(file, files, config)
@@ -88,6 +111,6 @@ def on_config(config: MkDocsConfig) -> None:
         raise PluginError(str(error)) from error
 
 
-def on_page_content(_html: str, page: Page, **_: Any) -> str:
-    html, page.toc = rendered[page.file.src_uri]
+def on_page_content(html: str, page: Page, **_: Any) -> str:
+    html, page.toc = rendered.get(page.file.src_uri, (html, page.toc))
     return html

@@ -27,7 +27,10 @@ def title_of_puzzle(recording: Path) -> str:
 
 
 class Widgets(Treeprocessor):
-    """A widget that hasn't been released is left out, and its paragraph stays."""
+    """A widget that hasn't been released is left out, and its paragraph stays.
+
+    Since the viewer's pages take long to make, the same goes for those beyond a lesson that is built by itself.
+    """
 
     def __init__(self, page: Path, files: Files, *, has_sandboxes: bool) -> None:
         super().__init__()
@@ -63,7 +66,7 @@ class Widgets(Treeprocessor):
         """The tour plays below the paragraph, and replaces it if it is a picture."""
         part = self.part_for(marked)
         lesson = lesson_of(part)
-        if not lesson or not (lesson / "tour.js").exists():
+        if self.files.notice or not lesson or not (lesson / "tour.js").exists():
             return
 
         title = (lesson / "tour.js").read_text().partition("\n")[0].lstrip("/ ")
@@ -95,7 +98,7 @@ class Widgets(Treeprocessor):
 
     def make_puzzle_button(self, code: Element) -> None:
         command = PUZZLE_COMMAND.fullmatch(code.text or "")
-        if not command or not (lesson := lesson_of(command["part"])):
+        if self.files.notice or not command or not (lesson := lesson_of(command["part"])):
             return
 
         recording = lesson / f"{command['puzzle']}.puzzle.js"
