@@ -40,6 +40,7 @@ add_library(octet_grading STATIC
   sandbox/machine/machine.cc
   sandbox/machine/silent_port.cc
   sandbox/memory/allocation_watch.cc
+  sandbox/memory/memory_watch.cc
   sandbox/memory/poison.cc
   sandbox/memory/solution_memory.cc
   sandbox/process_limit.cc

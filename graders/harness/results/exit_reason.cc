@@ -83,10 +83,11 @@ FailureMessage abnormal_exit(const Report& report, const SandboxResult& result,
                        seconds_of(limits.handler));
   }
   if (result.hit_sleep_limit) {
-    return fmt::format(
-        "handlers slept for {}: a handler must not wait, because nothing else happens before it "
-        "returns",
-        seconds_of(limits.sleep));
+    return "handlers slept: a handler must not wait, because nothing else happens before it "
+           "returns";
+  }
+  if (result.hit_memory_limit) {
+    return fmt::format("out of memory: a process may use {}", megabytes(limits.resident));
   }
   if (result.was_blocked)
     return "the solution keeps sleeping without doing any work: it probably waits forever";

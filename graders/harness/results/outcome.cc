@@ -138,7 +138,9 @@ Violation violation_of_exit(const Report& report, const SandboxResult& result,
   }
 
   // Outside a handler, we can't tell an endless loop from slow code, so the test's claim decides.
-  const bool may_be_slow = result.hit_wall_limit || is_out_of_cpu(result, limits);
+  // The same goes for an endless allocation and wasteful code.
+  const bool may_be_slow =
+      result.hit_wall_limit || result.hit_memory_limit || is_out_of_cpu(result, limits);
   if (!may_be_slow) violation.kind = FailureKind::crash;
   return violation;
 }
@@ -257,7 +259,9 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   }
   outcome.missing_code = printable(report.missing_code.get());
   outcome.exhausted = printable(report.exhausted.get());
-  if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits).text;
+  if (result.hit_output_limit || result.hit_memory_limit) {
+    outcome.exhausted = abnormal_exit(report, result, limits).text;
+  }
   outcome.exhausted += jail_incidents(result);
 
   report.steps.visit(

@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <thread>
 
@@ -145,7 +146,7 @@ void scale_for_sealing(Limits& limits) {
 void lift_for_program(Limits& limits) {
   limits.wall = limits.cpu = limits.handler = limits.sleep = std::chrono::hours(24);
   // Some language runtimes reserve terabytes of memory, and .NET does so using a sparse file.
-  limits.memory = limits.file = SIZE_MAX;
+  limits.memory = limits.resident = limits.file = SIZE_MAX;
 }
 
 #ifdef OCTET_DEBUG
@@ -175,6 +176,14 @@ bool read_program_name(const Stage& stage, const std::string& name, GradeOptions
   return true;
 }
 
+/// The launcher sets the variable to the number of jobs for which there are CPUs and memory.
+unsigned default_jobs() {
+  const unsigned cpus = std::max(1U, std::thread::hardware_concurrency());
+  const char* const text = std::getenv("CMAKE_BUILD_PARALLEL_LEVEL");
+  const int affordable = text == nullptr ? 0 : std::atoi(text);
+  return affordable > 0 ? std::min(cpus, static_cast<unsigned>(affordable)) : cpus;
+}
+
 void scale_for_seeds(Limits& limits, std::uint64_t seeds) {
   const auto times = static_cast<int>(seeds);
   limits.cpu *= times;
@@ -186,7 +195,7 @@ void scale_for_seeds(Limits& limits, std::uint64_t seeds) {
 
 CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   GradeOptions options;
-  options.jobs = std::max(1u, std::thread::hardware_concurrency());
+  options.jobs = default_jobs();
   if (stage.has_nodes) scale_for_nodes(options.limits);
   scale_for_build(options.limits);
 

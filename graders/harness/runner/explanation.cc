@@ -21,8 +21,8 @@ nlohmann::json run_explainer(const std::string& trace_file) {
 
   const TemporaryFolder folder;
   const std::string file = folder.path() / "explanation.json";
-  const SandboxResult result =
-      run_in_sandbox(explainer_program, {"explain_run", trace_file, file}, {}, *unused, Limits());
+  const SandboxResult result = run_in_sandbox(explainer_program, {"explain_run", trace_file, file},
+                                              {}, *unused, {.resident = SIZE_MAX});
   if (result.status == 0) return nlohmann::json::parse(read_file(file));
 
   const std::string problem(last_lines(result.standard_error.text(), 1));

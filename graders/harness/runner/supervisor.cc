@@ -72,7 +72,8 @@ bool has_used_little_memory(const Limits& limits) {
 }
 
 bool is_stopped_by_us(const SandboxResult& result, const Limits& limits) {
-  return has_timed_out(result, limits) || result.hit_output_limit || result.paused_itself;
+  return has_timed_out(result, limits) || result.hit_output_limit || result.hit_memory_limit ||
+         result.paused_itself;
 }
 
 /// Whether the test process or a server has died of SIGKILL. A judge dies in the same way as its

@@ -25,7 +25,10 @@ void HandlerWatch::sample(bool is_quiet) {
 
   // Check the state as well, since low CPU usage could just mean a busy machine.
   const auto all_sleep = [&] { return is_asleep(process_) && (worker == 0 || is_asleep(worker)); };
-  if (in_handler && is_quiet && used < interval / 10 && all_sleep()) asleep_ += interval;
+  const auto is_same_handler = [&] { return progress.in_handler && progress.handlers == begun_; };
+  if (in_handler && is_quiet && used < interval / 2 && all_sleep() && is_same_handler()) {
+    asleep_ += interval;
+  }
 }
 
 }  // namespace octet::grading

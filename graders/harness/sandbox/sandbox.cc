@@ -21,6 +21,7 @@
 #include "graders/harness/kernel/process_tree.h"
 #include "graders/harness/sandbox/blocked_watch.h"
 #include "graders/harness/sandbox/handler_watch.h"
+#include "graders/harness/sandbox/memory/memory_watch.h"
 #include "graders/harness/sandbox/sanitizers.h"
 #include "runtime/descriptor.h"
 #include "runtime/temporary_folder.h"
@@ -28,6 +29,7 @@
 namespace octet::grading {
 namespace {
 
+using namespace std::chrono_literals;
 using SteadyClock = std::chrono::steady_clock;
 
 [[noreturn]] void throw_errno(const char* what) {
@@ -170,10 +172,18 @@ class ChildMonitor {
  private:
   /// Waits one sampling interval for output or a signal, and returns whether any arrived.
   bool poll_events() {
+    for (auto waited = 0ms; waited < HandlerWatch::interval; waited += memory_watch_interval) {
+      stop_if_over_memory_limit();
+      if (poll_once(memory_watch_interval)) return true;
+    }
+    return false;
+  }
+
+  bool poll_once(std::chrono::milliseconds timeout) {
     std::array<pollfd, 3> sources{{{out_.read.number(), POLLIN, 0},
                                    {err_.read.number(), POLLIN, 0},
                                    {signals_.number(), POLLIN, 0}}};
-    if (poll(sources.data(), sources.size(), HandlerWatch::interval.count()) == 0) return false;
+    if (poll(sources.data(), sources.size(), static_cast<int>(timeout.count())) == 0) return false;
 
     signalfd_siginfo signal{};
     if (!(sources[2].revents & POLLIN)) return true;
@@ -209,16 +219,26 @@ class ChildMonitor {
 
     result_.hit_handler_limit = handlers_.cpu_time() >= limits_.handler;
     result_.was_advancing = handlers_.is_advancing();
-    result_.hit_sleep_limit = handlers_.asleep() >= limits_.sleep;
+    result_.hit_sleep_limit = handlers_.asleep() >= limits_.handler_sleep();
     result_.was_blocked = blocked_.is_blocked(limits_);
     // Discount the time spent waiting for a CPU, which can be long on a busy machine.
     result_.hit_wall_limit =
         SteadyClock::now() >= deadline_ && SteadyClock::now() - waited_for_cpu(child_) >= deadline_;
     is_stopping_ = result_.hit_handler_limit || result_.hit_sleep_limit || result_.was_blocked ||
                    result_.hit_wall_limit;
-    if (!is_stopping_) return;
+    if (is_stopping_) begin_stopping();
+  }
 
-    // Send SIGQUIT to record where the process hangs, followed by SIGKILL if necessary.
+  void stop_if_over_memory_limit() {
+    if (is_stopping_ || !has_used_more_memory(child_, limits_.resident)) return;
+
+    result_.hit_memory_limit = true;
+    is_stopping_ = true;
+    begin_stopping();
+  }
+
+  /// Sends SIGQUIT to record where the process is, followed by SIGKILL if necessary.
+  void begin_stopping() {
     kill(report_.is_worker_running ? report_.worker.load() : child_, SIGQUIT);
     deadline_ = SteadyClock::now() + std::chrono::seconds(5);
   }
@@ -244,6 +264,10 @@ class ChildMonitor {
         return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
       };
       result_.cpu_seconds = seconds(used.ru_utime) + seconds(used.ru_stime);
+
+      // The verdict must not depend on whether the test has ended before our next sample.
+      const std::size_t peak_bytes = static_cast<std::size_t>(used.ru_maxrss) * 1024;
+      if (!is_stopping_ && peak_bytes > limits_.resident) result_.hit_memory_limit = true;
     }
   }
 

@@ -18,6 +18,7 @@ struct SandboxResult {
   bool was_blocked = false;  // see blocked_watch.h
   bool hit_wall_limit = false;
   bool hit_output_limit = false;
+  bool hit_memory_limit = false;
   bool was_advancing = false;  // handlers were still returning at the end
   bool paused_itself = false;  // raised SIGSTOP and was killed
   bool lost_folder = false;    // TMPDIR no longer existed at exit

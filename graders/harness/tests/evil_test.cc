@@ -192,6 +192,14 @@ TEST(Evil, SanitizerFindingsFailTheTest) {
   }
 }
 
+TEST(Evil, AnEndlessAllocationEndsLongBeforeTheAddressSpaceDoes) {
+  if (is_sanitized) return;  // the sanitizer has its own limit, which run_everything() tests
+
+  EvilRun run({"--test", "Limits.Allocates"});
+  EXPECT_EQ(run.wait(), 1);
+  EXPECT_TRUE(run.out().contains("out of memory: a process may use 512 MiB")) << run.out();
+}
+
 TEST(Evil, WaitingForEverEndsAtTheBackstopAndSaysWhere) {
   const TemporaryFolder folder;
   EvilRun run({"--part", "9c", "--wall-limit", "5000", "--json", folder.file("json")});

@@ -166,7 +166,7 @@ TEST(Simulate, AHandlerThatHangsIsNamed) {
       {"Hangs.Spins", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
       {"Hangs.SpinsInALaterRun", hung_function},
       {"Hangs.SpinsInALaterRun", "fails in its handler of Do{\"number\":2}"},
-      {"Hangs.Sleeps", "handlers slept for 5 seconds: a handler must not wait"},
+      {"Hangs.Sleeps", "handlers slept: a handler must not wait"},
       {"Hangs.InTheModelChecker", hung_function},
       {"Hangs.InTheModelChecker", "in a handler of node 1, in the model checker"},
       {"Hangs.InTheModelChecker", "Toy of node 1 does not return from Do{\"number\":1}"}};
