@@ -7,6 +7,7 @@ RUN apt-get update \
 COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/install-toolchain /packages/
 RUN /packages/install-toolchain && micromamba clean --all --yes
+ENV PATH=/opt/octet/bin:$PATH
 COPY tools/packages/main-path.txt /packages/
 RUN apt-get update \
  && xargs -a /packages/main-path.txt apt-get install -y --no-install-recommends \
@@ -20,7 +21,7 @@ COPY . /tmp/octet-source
 RUN /tmp/octet-source/tools/package/precompile /opt/octet/lib/octet/precompiled
 
 FROM tools
-COPY --from=precompiled /opt/octet /opt/octet
+COPY --from=precompiled /opt/octet/lib /opt/octet/lib
 
 # With the same IDs as on the host, this user owns the mounted tree, and the host's user owns whatever it writes.
 ARG USER_ID=1000

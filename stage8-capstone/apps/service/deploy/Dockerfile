@@ -10,6 +10,7 @@ RUN apt-get update \
 COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/install-toolchain /packages/
 RUN /packages/install-toolchain && micromamba clean --all --yes
+ENV PATH=/opt/octet/bin:$PATH
 COPY stage8-capstone/apps/service/packages.txt /packages/
 RUN apt-get update \
  && xargs -a /packages/packages.txt apt-get install -y --no-install-recommends \

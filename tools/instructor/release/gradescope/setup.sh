@@ -3,6 +3,7 @@
 set -e
 cd /autograder/source/octet
 tools/install-toolchain
+PATH=/opt/octet/bin:$PATH
 mkdir -p .lab
 tools/install tools/packages/build.txt
 
