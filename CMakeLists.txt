@@ -1,6 +1,10 @@
 cmake_minimum_required(VERSION 4.4)
 file(STRINGS runtime/version.h version REGEX "octet_version = ")
 string(REGEX MATCH "[0-9]+[.][0-9]+[.][0-9]+" version "${version}")
+
+if(CMAKE_GENERATOR STREQUAL Ninja AND CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_SOURCE_DIR)
+  include(cmake/target_help.cmake)
+endif()
 project(octet VERSION ${version} LANGUAGES CXX)
 
 # Don't search near PATH, where Miniconda and pip install libraries that are incompatible with the system's.
@@ -23,10 +27,20 @@ if(NOT PROJECT_IS_TOP_LEVEL)  # FetchContent gets the library, without the cours
   return()
 endif()
 
+execute_process(COMMAND ${CMAKE_SOURCE_DIR}/cmake/guards/check-path ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE problem)
+if(problem)
+  message(FATAL_ERROR " ${problem}")  # the leading space keeps CMake from wrapping the text
+endif()
+
+include(guards/follow_contents)
 include(on_demand)
 if(EMSCRIPTEN)  # the preset `browser` builds nothing but the book's sandboxes
   add_subdirectory(tools/maintainer/sandboxes)
   return()
+endif()
+
+if(NOT CMAKE_BUILD_TYPE)
+  set(CMAKE_BUILD_TYPE Debug CACHE STRING "Only Debug has the checks that grading uses" FORCE)
 endif()
 
 include(precompiled)

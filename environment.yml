@@ -8,6 +8,7 @@ dependencies:
   - binutils
   - bubblewrap
   - cereal
+  - clang-tools=22
   - clangxx=22
   - cli11
   - cmake=4.4

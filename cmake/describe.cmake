@@ -96,4 +96,7 @@ function(describe_stages)
   # The graders embed their stage's description, so we keep the demos (app.cmake) apart from it.
   get_property(demos GLOBAL PROPERTY OCTET_DEMOS)
   file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/demos.txt CONTENT "${demos}" @ONLY)
+
+  get_property(names GLOBAL PROPERTY OCTET_SHORT_NAMES)  # for target_help.cmake
+  file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/short-names.txt CONTENT "${names}" @ONLY)
 endfunction()

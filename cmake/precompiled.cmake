@@ -23,7 +23,12 @@ set(mode import)
 if(OCTET_RECORD)
   set(mode record)
   file(WRITE ${OCTET_PRECOMPILED}/tree ${PROJECT_SOURCE_DIR})
+  string(MD5 version ${PROJECT_SOURCE_DIR})
+  file(TOUCH ${OCTET_PRECOMPILED}/tree.${version})
 endif()
+
+# A package's files arrive with old timestamps. Their names, however, make CMake run again when it comes, goes or changes.
+file(GLOB ignored CONFIGURE_DEPENDS ${OCTET_PRECOMPILED}/tree*)
 
 if(NOT EXISTS ${OCTET_PRECOMPILED}/tree)
   say_once("Octet's package is not installed")

@@ -12,7 +12,8 @@
 # starter_on_reference, which uses our solutions of earlier stages. A name like starter_with_3a3b_on_reference also
 # borrows those parts of this stage. The targets are:
 #
-#   stageN                  the student's programs for all parts, and their runner
+#   stageN, stage4-raft     the student's programs for all parts, and their runner
+#   4a                      her program for one part
 #   stageN_SOLUTION         the solution as a library (solution.cmake)
 #   grade_N_SOLUTION.4a     a GoogleTest program with the tests of one part and the folders of the solution that it uses
 #   grade_N_SOLUTION.my     a student's own tests, with the whole solution
@@ -23,10 +24,11 @@
 #
 # The remaining targets are declared on demand (on_demand.cmake):
 #
-#   grade_N_judge.4a        for sealed grading: the tests of a part, with stubs instead of a solution
-#   worker_N_SOLUTION.4a    the solution of a part as a program that its judge starts
-#   PROGRAM.4a.given        a starter's program without the student's files; ./lab adds those of a submission
-#   grade_N_changes         like grade_N_variants, with the changes that ./lab test survivors makes
+#   grade_N_SOLUTION.4a4i.my  her own tests, with just these parts and without the grader's helpers
+#   grade_N_judge.4a          for sealed grading: the tests of a part, with stubs instead of a solution
+#   worker_N_SOLUTION.4a      the solution of a part as a program that its judge starts
+#   PROGRAM.4a.given          a starter's program without the student's files; ./lab adds those of a submission
+#   grade_N_changes           like grade_N_variants, with the changes that ./lab test survivors makes
 #
 # So are the solutions with the suffixes _on_reference, _address, _thread (sanitizers) and _debug (gdb).
 include(part)
@@ -108,7 +110,7 @@ function(add_stage)
   if(catalogs)
     add_variants(${n} "${catalogs}" ${how})
   endif()
-  add_custom_target(stage${n} DEPENDS $<TARGET_NAME_IF_EXISTS:grade_${n}_starter>)
+  add_short_names(${n} ${STAGE_NAME} ${parts})
 
   set(stage_number ${n})
   set(stage_number ${n} PARENT_SCOPE)
@@ -117,6 +119,23 @@ function(add_stage)
   if(n GREATER 0)  # stage 0 has its own test (tools/maintainer/selftest/template.cmake)
     add_stage_tests(${n} NODES ${STAGE_NODES} PARTS ${parts})
   endif()
+endfunction()
+
+# add_short_names(NUMBER NAME PARTS...): declares the targets that people type, and a line for target_help.cmake.
+function(add_short_names n name)
+  add_custom_target(stage${n} DEPENDS $<TARGET_NAME_IF_EXISTS:grade_${n}_starter>)
+  add_custom_target(stage${n}-${name})
+  add_dependencies(stage${n}-${name} stage${n})
+
+  string(SUBSTRING "  stage${n}, stage${n}-${name}                  " 0 30 line)
+  foreach(id IN LISTS ARGN)
+    read_part(${id} LEFT_OUT)
+    if(NOT part_left_out)
+      add_custom_target(${id} DEPENDS $<TARGET_NAME_IF_EXISTS:grade_${n}_starter.${id}>)
+      string(APPEND line " ${id}")
+    endif()
+  endforeach()
+  set_property(GLOBAL APPEND_STRING PROPERTY OCTET_SHORT_NAMES "${line}\n")
 endfunction()
 
 # add_instrumented_solutions(NUMBER WHOSE ...): declares the requested builds of a solution for sanitizers and for gdb.
@@ -146,6 +165,17 @@ function(add_graded_solution n solution)
     existing(all ${folders} ${library}.common)
   endif()
   link_program(grade_${n}_${solution}.my ${all} ${helpers} my_tests${n} absent${n} SANITIZER ${GRADED_SANITIZER})
+
+  string(REGEX MATCHALL "grade_${n}_${solution}[.][0-9a-z]+[.]my" programs "${requested_targets}")
+  list(REMOVE_DUPLICATES programs)
+  foreach(program IN LISTS programs)
+    string(REGEX MATCH "[.].*" suffix ${program})
+    string(REGEX MATCHALL "[0-9][a-z]" ids ${suffix})
+    list(JOIN GRADED_PARTS | declared)
+    list(FILTER ids INCLUDE REGEX ${declared})  # the request may be older than a change to the parts
+    solution_libraries(code ${library} ${ids})
+    link_program(${program} ${code} my_tests${n} absent${n} SANITIZER ${GRADED_SANITIZER})
+  endforeach()
 
   # The remaining programs are declared on demand, and never with a sanitizer.
   if(GRADED_SANITIZER OR NOT requested_targets MATCHES _${n}_${solution}[.])

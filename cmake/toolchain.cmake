@@ -10,6 +10,18 @@ if(NOT EMSCRIPTEN)
   set(CMAKE_BUILD_RPATH ${gcc_runtime})
 endif()
 
+# CMake examines the toolchain only once, so tools/repair-build starts afresh if one of these files changes, appears or
+# disappears. We record them at the same time.
+if(PROJECT_IS_TOP_LEVEL AND NOT EXISTS ${PROJECT_BINARY_DIR}/CMakeFiles/toolchain.files)
+  block()
+    set(files ${CMAKE_TOOLCHAIN_FILE} ${CMAKE_CXX_COMPILER} ${OCTET_GCC} ${libgcc}
+              /opt/octet/bin/g++ ${PROJECT_SOURCE_DIR}/.conda/bin/g++)
+    execute_process(COMMAND cksum ${files} OUTPUT_FILE ${PROJECT_BINARY_DIR}/CMakeFiles/toolchain.cksum ERROR_QUIET)
+    list(JOIN files "\n" files)
+    file(WRITE ${PROJECT_BINARY_DIR}/CMakeFiles/toolchain.files "${files}\n")
+  endblock()
+endif()
+
 if(OCTET_LINT)
   add_compile_definitions(__clang_analyzer__)
 endif()

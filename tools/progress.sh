@@ -57,12 +57,20 @@ stop() {
   exit "${2:-1}"
 }
 
+# Ninja and APT catch Ctrl-C and exit with an ordinary error, after which the shell would carry on and report a failure.
+die_of_interrupt() {
+  clear_line
+  trap - INT
+  kill -INT "$BASHPID"
+}
+
 # logged WHAT COMMAND...: appends the command's output to the log, showing the latest line on a terminal. Prints nothing
 # if the command has no work to do. The caller must have set pipefail to get the command's status.
 logged() {
   local what=$1
   shift
   oom_kills_before=$(oom_kills)
+  trap die_of_interrupt INT
   "$@" 2>&1 </dev/null | log_lines "$what"
 }
 
@@ -73,7 +81,7 @@ log_lines() {
     printf '%s\n' "$line" 2>/dev/null >>"$log" || true # failed() reports a full disk
 
     case $line in
-      'ninja: Entering'* | 'ninja: no work'* | *'Re-checking globbed'*) continue ;;
+      'ninja: Entering'* | 'ninja: no work'* | *'] Re-checking '*) continue ;;
       *'compiling our code, because '*)
         if ! $has_given_reason; then
           complain "${line#-- }"

@@ -26,8 +26,17 @@ add_lab_test(watch.sitting COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest
              READS whole-lab whole-stage-1 whole-stage-4 */in-copy tools/tests/watch/* docs/pictures/watch.svg
              LABELS watch tools PROPERTIES COST 300 RUN_SERIAL ON)
 
-# The package and the containers. .github/workflows/package.yml tries a real package.
+# The build, as her own tools see it.
 set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
+register_test(own-tools.contents COMMAND ${scripts}/build-by-contents LABELS own-tools tools PROPERTIES COST 15
+              READS cmake/* CMakePresets.json tools/repair-build tools/tests/scripts/*)
+add_lab_test(own-tools.cmake COMMAND ${scripts}/plain-cmake LABELS own-tools tools PROPERTIES COST 10
+             READS cmake/* CMakeLists.txt CMakePresets.json stage*/CMakeLists.txt tools/tests/scripts/*)
+add_lab_test(own-tools.clangd COMMAND ${scripts}/clangd-on-starters LABELS own-tools tools PROPERTIES COST 60
+             READS .clangd cmake/* tools/clangd tools/compile-commands* runtime/*.h stage*/api/* stage*/starter/*
+                   tools/tests/scripts/*)
+
+# The package and the containers. .github/workflows/package.yml tries a real package.
 register_test(package.import COMMAND ${scripts}/import-precompiled LABELS package tools PROPERTIES COST 10
               READS cmake/* CMakePresets.json tools/tests/scripts/*)
 register_test(package.command COMMAND ${scripts}/octet-command LABELS package tools

@@ -20,6 +20,7 @@ class FreshTree {
  public:
   FreshTree() {
     copy("lab");
+    copy("cmake/guards/check-path");
     for (const fs::path tool :
          {"repair-build", "install", "install-toolchain", "progress.sh", "build-jobs", "ssh-advice",
           "without-servers", "help", "released.txt"}) {
@@ -71,9 +72,11 @@ class FreshTree {
 
   std::string read(const fs::path& path) const { return read_file(tree_ / path); }
 
-  Captured lab(Command arguments) const {
+  /// Runs the launcher, through the command `wrapper` if there is one.
+  Captured lab(Command arguments, const Command& wrapper = {}) const {
     const std::string path = fmt::format("PATH={}:{}", programs_.string(), std::getenv("PATH"));
     arguments.insert(arguments.begin(), {"env", path, tree_ / "lab"});
+    arguments.insert_range(arguments.begin(), wrapper);
     return capture(arguments);
   }
 

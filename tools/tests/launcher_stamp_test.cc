@@ -15,7 +15,8 @@ class CountingTree : public FreshTree {
     write("runtime/node.h", "one");
     write("stage1-sockets/starter/echo.cc", "one");
     write("build/dev/build.ninja", "");
-    for (const char* program : {"build/dev/tools/lab_hint", "build/dev/tools/lab_view"}) {
+    for (const char* program :
+         {"build/dev/tools/lab_grade", "build/dev/tools/lab_hint", "build/dev/tools/lab_view"}) {
       write(program, "#!/bin/sh\n");
       fs::permissions(path() / program, fs::perms::owner_all);
     }
@@ -36,6 +37,17 @@ TEST(LauncherStamp, AHintBuildsNothingAfterAnEditOfTheStudentsFiles) {
 
   tree.write("stage1-sockets/starter/echo.cc", "another");
   EXPECT_EQ(tree.builds_after("hint"), 1);
+}
+
+TEST(LauncherStamp, GradingAfterAnEditGoesStraightToTheProgram) {
+  const CountingTree tree;
+  EXPECT_EQ(tree.builds_after("grade"), 1);
+
+  tree.write("stage1-sockets/starter/echo.cc", "another");
+  EXPECT_EQ(tree.builds_after("grade"), 1);
+
+  tree.write("runtime/node.h", "another");
+  EXPECT_EQ(tree.builds_after("grade"), 2);
 }
 
 TEST(LauncherStamp, ASecondViewBuildsNothing) {

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <string>
@@ -141,6 +142,18 @@ TEST(Launcher, TheDoctorUnderstandsARecentUbuntu) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "AppArmor restricts user namespaces", output);
 }
 
+TEST(Launcher, TheDoctorNoticesAnOldClangd) {
+  const FreshTree tree;
+  tree.copy("tools/doctor");
+  tree.copy("tools/clangd");
+  tree.break_program("clangd-22");
+  tree.fake_program("clangd", "echo Debian clangd version 14.0.6");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "install -y clangd-22", tree.lab({"doctor"}).output);
+
+  tree.fake_program("clangd", "echo clangd version 23.1.0");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "ok       editor", tree.lab({"doctor"}).output);
+}
+
 TEST(Launcher, ANewerClangReplacesClang22) {
   const FreshTree tree;
   tree.copy("tools/doctor");
@@ -167,7 +180,7 @@ TEST(Launcher, RecreatesTheBuildOnAWipedScratchDisk) {
   const TemporaryFolder scratch;
   tree.link("build", scratch.path() / "ann/build");
   tree.lab({"grade", "1"});
-  EXPECT_TRUE(exists(scratch.path() / "ann/build/sources.cksum"));
+  EXPECT_TRUE(exists(scratch.path() / "ann/build/boot"));
 
   tree.remove("build");
   tree.link("build", "/proc/gone");
@@ -186,6 +199,17 @@ TEST(Launcher, AFailedBuildIsNoResult) {
     EXPECT_EQ(answer.status, 3);
     EXPECT_PRED_FORMAT2(testing::IsSubstring, advice, answer.output);
   }
+}
+
+TEST(Launcher, CtrlCIsNoFailure) {
+  // Like Ninja, this program catches the signal that the terminal sends to the whole group.
+  const FreshTree tree;
+  tree.write("build/dev/build.ninja", "default all\n");
+  tree.fake_program("ninja", "trap 'exit 2' INT; kill -INT 0");
+
+  const Captured answer = tree.lab({"grade", "1"}, {"setsid", "--wait"});
+  EXPECT_EQ(answer.status, 128 + SIGINT);
+  EXPECT_FALSE(answer.output.contains("lab: ")) << answer.output;
 }
 
 TEST(Launcher, BuildsOnAFileSystemWithoutLocks) {
@@ -215,6 +239,7 @@ TEST(Launcher, ShowsATourWithoutABuild) {
   const FreshTree tree;
   tree.copy("tools/student/view");
   tree.copy("viewer");
+  tree.remove("cmake/guards/check-path");
   tree.copy("cmake");
   tree.write("stage1-sockets/lessons/1a-echo/README.md", "# 1a\n");
   EXPECT_TRUE(tree.lab({"view", "1a"}).output.starts_with("Part 1a has no tour"));

@@ -68,7 +68,8 @@ class NinjaOutput {
     int done = 0;
     int total = 0;
     if (std::sscanf(line.c_str(), "[%d/%d]", &done, &total) == 2) {
-      if (done > 0 && total > 1) progress_.at(done, total);
+      const bool is_routine_check = line.contains("] Re-checking ");
+      if (done > 0 && total > 1 && !is_routine_check) progress_.at(done, total);
       current_ = nullptr;
     } else if (line.starts_with("FAILED: ")) {
       begin_failed_step(line);
@@ -116,7 +117,11 @@ FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
   if (!request.target.empty()) targets.push_back(request.target);
   request_targets(project, request.preset, targets);
 
-  Command command = request.wrapper;
+  // If Ninja is killed, its compilers carry on, and could overwrite a later build's objects with
+  // stale ones. They inherit this lock, which makes that build wait for them.
+  Command command = {"sh", "-c", R"(exec 8>>"$0"; flock 8 2>/dev/null; exec "$@")",
+                     project.root() / ".lab/compilers.lock"};
+  add_words(command, request.wrapper);
   add_words(command, {"ninja", "-C", folder});
   add_words(command, {"-j", std::to_string(build_jobs()), "-k", request.keeps_going ? "0" : "1"});
   add_words(command, targets);
@@ -271,6 +276,9 @@ std::vector<FailedFile> try_build(const Project& project, const BuildRequest& re
   const long oom_kills_before = grading::oom_kills();
   const FailedSteps steps = build_with_repair(project, request);
   const bool has_oom_killer_run = grading::oom_kills() > oom_kills_before;
+  if (request.may_not_link && !steps.empty() && steps.begin()->first.ends_with(request.target)) {
+    return {{.file = steps.begin()->first, .problem = "it does not link"}};
+  }
 
   const OwnCode code = steps.empty() ? OwnCode() : own_code(project, request);
   std::vector<FailedFile> failed;

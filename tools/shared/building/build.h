@@ -14,10 +14,11 @@ struct BuildRequest {
   std::string preset = "dev";
   std::string target = {};
   std::vector<std::string> files = {};  // additional targets or output files
-  std::string folder = {};   // where to look for errors, such as "stage1-sockets/starter/"
-  std::string owner;         // "your code", "the reference"
-  std::string title = {};    // progress label; defaults to the target
-  bool keeps_going = false;  // builds as much as possible despite errors
+  std::string folder = {};    // where to look for errors, such as "stage1-sockets/starter/"
+  std::string owner;          // "your code", "the reference"
+  std::string title = {};     // progress label; defaults to the target
+  bool keeps_going = false;   // builds as much as possible despite errors
+  bool may_not_link = false;  // try_build() returns the target's failure to link without showing it
   std::vector<std::string> wrapper = {};  // prefix for Ninja, such as `timeout 60`
 };
 

@@ -9,6 +9,7 @@
 
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
+#include "tools/shared/grading/my_test_parts.h"
 #include "tools/shared/grading/sealed.h"
 #include "tools/shared/project/parts.h"
 #include "tools/shared/project/plain.h"
@@ -47,6 +48,25 @@ std::map<std::string, fs::path> programs_of(const StageFolder& stage, const Grad
     if (!request.sanitizer.empty()) own += "_" + request.sanitizer;
   }
   return {{part.id == my_tests_id ? "grader" : "grader" + id, own + id}};
+}
+
+/// Builds the student's own tests with just the parts that they call, and returns that program's
+/// target. If they need more, returns `whole`, the target that has the entire stage.
+std::string narrow_my_tests(const Project& project, const StageFolder& stage, SolutionKind kind,
+                            const std::string& whole, const FileLock& lock) {
+  const std::vector<std::string> ids = parts_of_my_tests(stage, kind);
+  if (ids.empty() || kind == SolutionKind::drill) return whole;
+
+  BuildRequest narrow = solution_request(stage, kind);
+  narrow.title = "your tests";
+  narrow.target =
+      fmt::format("{}.{}.{}", fs::path(whole).stem().string(), fmt::join(ids, ""), my_tests_id);
+  narrow.may_not_link = true;
+
+  const std::vector<FailedFile> failed = try_build(project, narrow, lock);
+  if (failed.empty()) return narrow.target;
+  if (failed.front().file.ends_with(narrow.target)) return whole;
+  throw DoesNotCompile(failed.front().problem);
 }
 
 /// Whether a file that failed to build is irrelevant to `part`, being either another part's program
@@ -119,9 +139,17 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
     for (const auto& [name, program] : programs) wanted.files.push_back(program.filename());
   };
   want(shared);
-  for (const Part& part : parts) want(programs_of(stage, request, part));
 
   const FileLock lock(project, "lock", "building");
+  std::map<std::string, std::map<std::string, fs::path>> programs_by_part;
+  for (const Part& part : parts) {
+    auto& programs = programs_by_part[part.id] = programs_of(stage, request, part);
+    if (part.id == my_tests_id && !request.sealed && request.program.empty()) {
+      programs["grader"] = narrow_my_tests(project, stage, request.kind, programs["grader"], lock);
+    }
+    want(programs);
+  }
+
   const std::vector<FailedFile> failed = try_build(project, wanted, lock);
   const fs::path built = build_folder(project, "dev") / stage.folder.filename();
 
@@ -135,7 +163,7 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
     } else if (needed != failed.end()) {
       broken[part.id] = needed->problem;
     } else {
-      shared.merge(programs_of(stage, request, part));
+      shared.merge(programs_by_part[part.id]);
     }
   }
 
