@@ -6,10 +6,13 @@ timezone: AoE  # of all dates: yours, such as Europe/Berlin, or Anywhere on Eart
 
 hand_in: Commit your work and push it to the main branch of your repository before the deadline.
 
+repositories: repositories.txt  # a line for each student, such as: ann https://github.com/ann/octet
+results: results                # the folder for the term's records, gradebook and reports
+
 late:            # without this block, late work does not count
   max_days: 5    # later work does not count; these are calendar days, which end at the deadline's time
   free_days: 3   # each student has these for the whole term
-  penalty: 10    # each further day costs this percentage of the student's points
+  penalty: 10%   # each further day costs this percentage of the student's points
 
 # An assignment has parts of one stage, and the course leaves out all other parts. Weights are
 # relative. A date means the end of that day unless you add a time, as in 2027-02-14 18:00.

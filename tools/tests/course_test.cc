@@ -7,6 +7,8 @@
 #include "runtime/tests/error_of.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/files.h"
+#include "tools/shared/project/graded_tests.h"
+#include "tools/student/plan/secrets.h"
 #include "tools/student/plan/term.h"
 
 namespace octet::plan {
@@ -79,6 +81,9 @@ TEST(CourseFile, AMistakeGetsItsLineAndASentence) {
       {"02-21", "02-13", ":9: this date is before the previous deadline"},
       {"start", "timezone: Europe/Berlim\nstart", ":1: timezone must be AoE, UTC, or a zone"},
       {"start", "timezone: localtime\nstart", ":1: timezone must be"},
+      {"    weight: 1", "\tweight: 1", ":6: this line is indented with a tab"},
+      {"start", "late: {max_days: 1, free_days: 0, penalty: 0.1}\nstart",
+       "write either 10% or 0.1%"},
       {"name: b", "name: a", ":7: an earlier assignment has this name"},
       {"[1b]", "[1z]", ":8: this tree has no stage or part \"1z\""},
       {"[1b]", "[1a]", ":8: 1a is assigned already"},
@@ -100,6 +105,24 @@ TEST(CourseFile, AMistakeGetsItsLineAndASentence) {
         error_of<lab::Failure>([&] { read_course(folder.path() / "c", stages); });
     EXPECT_PRED_FORMAT2(testing::IsSubstring, message, error);
   }
+}
+
+TEST(CourseFile, HasPercentSignsAccentsAndNoBreakSpaces) {
+  const TemporaryFolder folder;
+  lab::write_file(
+      folder.path() / "c",
+      "start: 2027-02-01\nlate: {max_days: 1, free_days: 0, penalty: 0.5 %}\n"
+      "assignments:\n\u00a0 - {name:\u00a0Übung-1, parts: [1a], due: 2027-02-14, weight: 20%}");
+
+  const Course course = read_course(folder.path() / "c", lab::Project(OCTET_ROOT).stages());
+  EXPECT_EQ(course.late_penalty, 0.5);
+  EXPECT_EQ(course.assignment("Übung-1").weight, 20);
+}
+
+TEST(PublicTests, IncludeAllOfOurs) {
+  for (const lab::StageFolder& stage : lab::Project(OCTET_ROOT).stages())
+    EXPECT_EQ(private_tests(OCTET_ROOT, lab::tests_of(OCTET_ROOT, stage)), TestNames())
+        << public_tests_file;
 }
 
 TEST(CourseFile, ADayEndsAtMidnight) {

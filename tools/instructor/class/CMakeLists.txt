@@ -21,7 +21,7 @@ endif()
 add_library(octet_classroom STATIC ${sources})
 target_link_libraries(octet_classroom
   PUBLIC octet_lab octet_plan
-  PRIVATE octet_exam_key octet_files octet_jailed octet_keys octet_kgrams octet_quiz octet_view octet_strict
+  PRIVATE octet_exam_key octet_files octet_jailed octet_keys octet_kgrams octet_quiz octet_release octet_view octet_strict
           LibArchive::LibArchive OpenSSL::Crypto Utf8proc::Utf8proc ${csv})
 target_compile_definitions(octet_classroom PRIVATE OCTET_COMPILER="${CMAKE_CXX_COMPILER}")
 add_templates(octet_classroom octet::classroom reports/templates)

@@ -17,6 +17,7 @@
 #include "tools/instructor/class/intake.h"
 #include "tools/instructor/class/reports/reports.h"
 #include "tools/instructor/class/search/version_search.h"
+#include "tools/instructor/class/submissions/contained.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/process/interrupt.h"
 #include "tools/shared/process/parallel.h"
@@ -52,8 +53,7 @@ class ClassRun {
   void record() {
     Intake intake(project_, job_);
     if (job_.no_fetch) {
-      intake.resolve_course();
-      intake.accept();
+      intake.accept_course();
     } else {
       listed_ = intake.collect(budgets_, unfetched_);
     }
@@ -62,6 +62,8 @@ class ClassRun {
   /// Throws Failure if a submission could not be recorded.
   void finish_snapshot() {
     fetch_again();
+    std::ignore = run_contained([&] { update_books(project_, job_, {}, Occasion::snapshot); });
+
     std::string problems;
     for (const auto& [name, student] : records_.assignments.at(job_.assignment.name)) {
       std::string problem = student.problem;
@@ -81,14 +83,23 @@ class ClassRun {
     if (!records_.assignments.contains(job_.assignment.name))
       throw lab::Failure("no submissions have been recorded yet; leave out --no-fetch");
 
+    // Hidden tests must not run without their precautions just because an edit has lost them.
+    if (job_.accepted.empty()) {
+      if (const Books books = read_books(project_, job_); !books.losses.empty())
+        throw UnacceptedChanges(books);
+    }
+
     previous_ = folder_.read_scores(job_.assignment.name);
     scores_.collected = last_collection(job_.assignment.name, records_);
     scores_.setup = setup_of(job_, scores_.grader);
 
     const plan::Names names = students_of(job_.course, records_);
     std::map<std::string, plan::Names> members;  // by the first partner
-    for (const std::string& name : names)
+    for (const std::string& name : names) {
       members[*whole_team(name, job_.assignment, records_).begin()].insert(name);
+      if (publication_of(name, job_.assignment, records_).final_grade() == nullptr)
+        open_.insert(name);
+    }
 
     int position = 0;
     for (const auto& [first, team] : members) {
@@ -122,7 +133,7 @@ class ClassRun {
     });
     if (waiting.empty()) return;
 
-    write_reports();
+    write_reports("still being graded");
     fmt::print("all others are done; still working on {}, unless you press Ctrl-C\n",
                fmt::join(waiting, ", "));
     std::fflush(stdout);
@@ -140,16 +151,16 @@ class ClassRun {
     look_up(budgets_.whole());
   }
 
-  /// Writes the reports, then throws Failure if any student is still without a score.
+  /// Writes the reports, then throws NoResult if any student is still without a score.
   void report() {
-    write_reports();
+    write_reports(job_.delegate ? "no job has graded it" : budgets_.advice());
 
     const std::vector<std::string> all = faults();
     if (all.empty()) return;
     std::fflush(stdout);
     fmt::print(stderr, "{}\n", fmt::join(all, "\n"));
-    throw lab::Failure(fmt::format("{} no score yet; fix the problem and rerun this command",
-                                   count_of(all.size(), "student has", "students have")));
+    throw lab::NoResult(fmt::format("{} no score yet; fix the problem and rerun this command",
+                                    count_of(all.size(), "student has", "students have")));
   }
 
  private:
@@ -260,27 +271,23 @@ class ClassRun {
   /// Updates the gradebook with the scores so far, and writes the reports of those who are done.
   void publish() {
     if (job_.shard.count > 1) return;
-    plan::Names done;
-    {
-      const std::lock_guard lock(mutex_);
-      folder_.save_scores(job_.assignment.name, scores_);
-      done = std::exchange(unreported_, {});
-    }
-    write_early_reports(project_, job_, done);
+    std::unique_lock lock(mutex_);
+    const News news{.scores = scores_, .reopened = open_};
+    const plan::Names done = std::exchange(unreported_, {});
+    lock.unlock();
+    write_early_reports(project_, job_, news, done);
   }
 
-  void write_reports() {
-    const std::string reason = job_.delegate ? "no job has graded it" : budgets_.advice();
+  /// `reason` explains why an unfinished team has no score.
+  void write_reports(const std::string& reason) {
     for (const VersionSearch& team : teams_) team.add_to(scores_, reason);
     if (job_.shard.count > 1) return;
 
     unreported_.clear();
     scores_.slow = slow_students();
-    folder_.save_scores(job_.assignment.name, scores_);
-
     if (withholds_tests_)
       fmt::print("reports withhold hidden tests unless you add --early, because {}\n", why_open_);
-    write_all_reports(project_, job_);
+    write_all_reports(project_, job_, {.scores = scores_, .reopened = open_});
   }
 
   /// Returns a line for each student whose work we could not read or grade.
@@ -289,7 +296,7 @@ class ClassRun {
     for (const VersionSearch& team : teams_) {
       for (const std::string& name : team.members()) {
         const TeamWork work = work_of(name, job_.assignment, records_, scores_);
-        if (work.problem.empty()) continue;
+        if (work.problem.empty() || !open_.contains(name)) continue;
         const GradebookEntry entry =
             entry_of(job_.course, job_.assignment, name, work, scores_.versions, /*free_days=*/0);
         if (entry.is_blocked) lines.push_back(name + ": " + work.problem);
@@ -328,6 +335,7 @@ class ClassRun {
   Budgets budgets_{job_.budget};
   Grader grader_;                   // built only if something needs grading
   plan::Names listed_;              // students in this run's sources
+  plan::Names open_;                // whose grades weren't final before this run
   std::vector<Student> unfetched_;  // whose repositories were too slow at first
   std::list<VersionSearch> teams_;
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tools/instructor/class/grading/grading.h"
-#include "tools/instructor/release/hidden_tests.h"
+#include "tools/student/plan/secrets.h"
 
 namespace octet::classroom {
 
@@ -34,10 +34,12 @@ struct Job {
   bool closes = false;                    // confirm the list that the last run has shown
   bool enrolls_unknown = false;           // add unknown names to the roster instead of stopping
   std::string column = {};                // the title of the points in a table of scores
-  release::TestSplit tests = {};          // reports withhold hidden tests until the last deadline
+  plan::TestSplit tests = {};             // reports withhold hidden tests until the last deadline
   std::function<void()> delegate = {};    // if set, called instead of grading in this process
   std::function<plan::Timestamp()> clock = plan::now;
-  Grader grader = {};  // if set, replaces the compiler and the tests
+  Grader grader = {};                   // if set, replaces the compiler and the tests
+  std::set<std::string> accepted = {};  // the keys of changes that the staff accepts (books.h)
+  bool is_of_term = false;              // record the submissions for all labs that are due, too
 
   /// Returns the folder that receives this assignment's results.
   std::filesystem::path out() const { return out_of(assignment); }
@@ -48,7 +50,7 @@ struct Job {
 
 /// Records the submissions to a lab, grades all ungraded work in parallel, and writes the reports
 /// unless the job covers only one shard of the class. The gradebook is updated as results arrive,
-/// and so are the students' reports. Throws lab::Failure if a machine fault, an unreadable
+/// and so are the students' reports. Throws lab::NoResult if a machine fault, an unreadable
 /// repository or an exceeded budget leaves any student without a score.
 void grade_class(const lab::Project& project, Job job);
 

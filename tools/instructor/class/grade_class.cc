@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <ctime>
 
@@ -7,6 +8,8 @@
 #include "tools/instructor/class/marks/by_hand.h"
 #include "tools/instructor/class/marks/exam_run.h"
 #include "tools/instructor/class/reports/platform_tables.h"
+#include "tools/instructor/class/roster/people.h"
+#include "tools/instructor/class/term_run.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/process/subprocess.h"
 #include "tools/student/subcommands/subcommand.h"
@@ -26,7 +29,6 @@ struct Options {
   std::vector<std::string> submissions;
   std::string out;
   std::string deadline;
-  std::set<std::string> accepted;
   bool early = false;
   std::string shard;
   int slurm = 0;
@@ -72,6 +74,7 @@ void grade_with_slurm(const Project& project, const classroom::Job& job, const O
   if (!job.is_sealed) command += " --unsealed";
   if (job.accepts_weak_jail) command += " --weak-jail";
   if (job.regrade) command += " --regrade";
+  for (const std::string& key : job.accepted) command += " --accept " + shell_quote(key);
   if (options.early) command += " --early";
   if (job.grading.has_questions) command += " --oral";
   if (job.grading.fresh > 0) command += fmt::format(" --again {}", job.grading.fresh);
@@ -111,7 +114,7 @@ plan::Course course_of_stage(const Project& project, const Options& options) {
 
   fmt::print("the deadline is {}\n", only.zone.to_text(*due));
   only.due = *due;
-  only.accepted = options.accepted;
+  only.accepted = options.job.accepted;
   return {.assignments = {only}};
 }
 
@@ -145,7 +148,7 @@ void choose_assignment(const Project& project, const Options& options, classroom
     job.assignment = job.course.assignments.front();
   } else {
     job.course = course_in_file(project, options);
-    job.assignment = job.course.assignment(options.what);
+    if (!options.what.empty()) job.assignment = job.course.assignment(options.what);
   }
 
   if (!options.roster.empty()) {
@@ -166,26 +169,55 @@ void choose_assignment(const Project& project, const Options& options, classroom
   }
 }
 
+/// Without submissions on the command line, a lab's come from the course's list of repositories.
+void choose_files(const Options& options, classroom::Job& job) {
+  const fs::path out = options.out.empty() ? job.course.results : fs::path(options.out);
+  if (out.empty())
+    throw UsageError(
+        "name the folder for the results with --out, or in the course file, as in \"results: "
+        "results\"");
+  job.root = (fs::absolute(out) / "").lexically_normal().parent_path();
+
+  for (const std::string& source : options.submissions) job.sources.push_back(fs::absolute(source));
+  if (!job.sources.empty()) return;
+
+  const auto has_url = [](const classroom::ListedStudent& each) { return !each.remote.empty(); };
+  fs::path list = job.course.repositories;
+  if (list.empty() && !job.course.roster.empty() &&
+      std::ranges::any_of(classroom::read_students(job.course.roster), has_url))
+    list = job.course.roster;
+
+  if (job.assignment.kind == plan::AssignmentKind::lab && !list.empty()) {
+    job.sources = {fs::absolute(list)};
+  } else if (!options.what.empty() && !job.closes && !job.no_fetch) {
+    throw UsageError("name the submissions, as in ./lab grade-class " + options.what +
+                     " SUBMISSIONS");
+  }
+}
+
 int grade_submissions(const Project& project, const Options& options) {
   install_packages(project, {"grade-class.txt"});
   check_sources(options.submissions);
 
   classroom::Job job = options.job;
   choose_assignment(project, options, job);
-  job.root = (fs::absolute(options.out) / "").lexically_normal().parent_path();
+  choose_files(options, job);
+  job.no_fetch |= job.sources.empty();
   job.grading.first_fresh = static_cast<std::uint64_t>(std::time(nullptr));
   job.grading.safety_cap = job.course.safety_cap;
   job.budget *= 1 + job.grading.fresh;
   if (options.minutes) job.budget = std::chrono::minutes(*options.minutes);
   job.shard = read_shard(options.shard);
 
-  if (!options.early) job.tests = release::split_tests(job.course, job.assignment.stage);
-  for (const std::string& source : options.submissions) job.sources.push_back(fs::absolute(source));
+  if (!options.early && !job.assignment.stage.parts.empty())
+    job.tests = plan::split_tests(job.course, job.assignment.stage);
   if (options.slurm > 0) job.delegate = [&] { grade_with_slurm(project, job, options); };
 
-  if (job.assignment.kind == plan::AssignmentKind::exam) {
+  if (options.what.empty()) {
+    classroom::run_term(project, job);
+  } else if (job.assignment.kind == plan::AssignmentKind::exam && !job.sources.empty()) {
     classroom::grade_exam(project, job);
-  } else if (job.assignment.kind == plan::AssignmentKind::by_hand) {
+  } else if (job.assignment.kind != plan::AssignmentKind::lab) {
     classroom::grade_by_hand(project, job);
   } else {
     classroom::grade_class(project, job);
@@ -194,9 +226,9 @@ int grade_submissions(const Project& project, const Options& options) {
 }
 
 void define(CLI::App& app, Options& options) {
-  app.add_option("WHAT", options.what)->required();
-  app.add_option("SUBMISSIONS", options.submissions)->required();
-  app.add_option("--out", options.out)->required();
+  app.add_option("WHAT", options.what);
+  app.add_option("SUBMISSIONS", options.submissions);
+  app.add_option("--out", options.out);
 
   app.add_option("--course", options.course);
   app.add_flag("--no-course", options.has_no_course)->excludes("--course");
@@ -204,7 +236,7 @@ void define(CLI::App& app, Options& options) {
   app.add_flag("--enroll", options.job.enrolls_unknown);
   app.add_option("--column", options.job.column);
   app.add_option("--deadline", options.deadline);
-  app.add_option("--accept", options.accepted)->needs("--deadline")->allow_extra_args(false);
+  app.add_option("--accept", options.job.accepted)->allow_extra_args(false);
 
   app.add_option("--seed", options.job.grading.seed);
   app.add_option("--again", options.job.grading.fresh)->check(CLI::PositiveNumber);
@@ -224,6 +256,10 @@ void define(CLI::App& app, Options& options) {
   app.add_flag("--no-fetch", options.job.no_fetch)->excludes("--snapshot");
   app.add_flag("--early", options.early);
   app.add_flag("--close", options.job.closes)->excludes("--snapshot", "--shard", "--regrade");
+
+  for (const char* const name :
+       {"--close", "--snapshot", "--no-fetch", "--regrade", "--early", "--shard", "--slurm"})
+    app.get_option(name)->needs("WHAT");
 }
 
 const Subcommand subcommand("grade-class", define, grade_submissions);

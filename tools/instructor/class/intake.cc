@@ -24,12 +24,14 @@ Marks Intake::saved_marks() const {
 }
 
 void Intake::resolve_course() {
-  // A later assignment may name students whom we haven't met yet.
   std::set<std::string> begun = {job_.assignment.name};
   for (const auto& [name, submitted] : records_.assignments) begun.insert(name);
   for (const auto& [name, marks] : records_.marks) begun.insert(name);
 
+  // A snapshot can't be made up for later, so a wrong name in the course file must not prevent it.
+  if (job_.snapshot_only) begun.clear();
   job_.course = enrollment_->resolved(job_.course, begun);
+  job_.course.results = job_.root;
   job_.assignment = job_.course.assignment(job_.assignment.name);
 }
 
@@ -51,13 +53,16 @@ plan::Names Intake::collect(Budgets& budgets, std::vector<Student>& unfetched) {
   const std::vector<Student> listed = read_submissions();
   if (lab::DelayedInterrupt::is_pending()) return {};
 
-  // A snapshot can't be made up for later, so a wrong name in the course file must not prevent it.
-  if (!job_.snapshot_only) resolve_course();
+  resolve_course();
   check_for_namesakes(listed);
   check_for_renaming(listed);
   accept();
 
-  folder_.add(job_.assignment.name, listed, job_.clock());
+  for (const plan::Assignment& each : job_.course.assignments) {
+    const bool is_due = each.kind == plan::AssignmentKind::lab && each.due <= job_.clock();
+    if (each.name == job_.assignment.name || (job_.is_of_term && is_due))
+      folder_.add(each.name, listed, job_.clock());
+  }
   unfetched = folder_.fetch(listed, budgets, budgets.glance(), job_.clock);
 
   plan::Names names;

@@ -28,6 +28,12 @@ class Intake {
   /// lab::Failure if any name has failed to match.
   void accept();
 
+  /// Both of the above, for a run that reads no submissions.
+  void accept_course() {
+    resolve_course();
+    accept();
+  }
+
   /// Records a lab's submissions, and returns the students who have one. Sets `unfetched` to those
   /// whose repositories were too slow.
   plan::Names collect(Budgets& budgets, std::vector<Student>& unfetched);

@@ -57,7 +57,7 @@ void check_deadlines(const release::Stages& all, const release::Request& request
     for (const Question& question : seat.hand) revealed.solved_parts.push_back(question.part.id);
   }
   const std::vector<std::string> parts = release::itemized(all, revealed).solved_parts;
-  const std::string open = release::why_open(*request.course, parts, plan::now());
+  const std::string open = release::why_open(request, parts, plan::now());
   if (open.empty()) return;
 
   throw lab::UsageError(fmt::format(
@@ -121,6 +121,7 @@ std::string write_exam(const lab::Project& project, const release::Request& requ
 
   const fs::path tree = out / "octet";
   write_students_tree(project, contents, tree);
+  release::check_public_tests(project, tree, request.unhide);
   lab::write_file(tree / "README.md",
                   read_file(project.root() / "tools/instructor/exam/instructions.txt"));
 

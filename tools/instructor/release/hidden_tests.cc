@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <fnmatch.h>
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>
@@ -26,6 +25,9 @@ namespace {
 
 namespace fs = std::filesystem;
 using Names = std::set<std::string>;
+using plan::selected_tests;
+using plan::selects;
+using plan::test_files;
 
 /// Removes the tour and figures generated from `tests`, using the run descriptions in `ours`, our
 /// own copy of the lesson.
@@ -94,25 +96,6 @@ void remove_from_pages(const fs::path& tree, const lab::StageFolder& stage, cons
       lab::write_file(file, page);
     }
   }
-}
-
-std::vector<fs::path> test_files(const fs::path& tree, const lab::StageFolder& stage,
-                                 const lab::Part& part) {
-  const fs::path folder = lab::grader_of(tree / stage.folder.filename()) / part.folder;
-  if (!fs::exists(folder)) return {};
-  std::vector<fs::path> files = lab::tree_files(folder, {".cc"});
-  std::erase_if(files, [](const fs::path& file) { return !file.string().ends_with("_test.cc"); });
-  return files;
-}
-
-bool selects(const std::string& word, const lab::Part& part, const fs::path& file,
-             const std::string& test) {
-  const auto matches = [&](const std::string& text) {
-    return fnmatch(word.c_str(), text.c_str(), 0) == 0;
-  };
-  if (word.ends_with(".cc"))
-    return matches(part.folder / file.filename()) || matches(file.filename());
-  return word == part.id || matches(test);
 }
 
 /// True if `words` select the tests in `file`. Matching words are removed from `unused`.
@@ -247,32 +230,21 @@ void remove_tests_of_left_out(const fs::path& tree, const lab::StageFolder& stag
     remove_tests(tree, stage, test_files(tree, stage, part));
 }
 
-std::map<std::string, std::string> selected_tests(const std::vector<lab::StageFolder>& stages,
-                                                  const std::vector<std::string>& words) {
-  std::map<std::string, std::string> selected;
-  for (const lab::StageFolder& stage : stages) {
-    for (const lab::Part& part : stage.parts) {
-      for (const fs::path& file : test_files(stage.folder.parent_path(), stage, part)) {
-        for (const std::string& test : lab::test_names(read_file(file))) {
-          const auto selects_it = [&](const auto& word) { return selects(word, part, file, test); };
-          if (std::ranges::any_of(words, selects_it)) selected[test] = part.id;
-        }
-      }
-    }
-  }
-  return selected;
-}
+void check_public_tests(const lab::Project& project, const fs::path& tree,
+                        const std::vector<std::string>& unhide, const fs::path& course) {
+  Names unnamed;
+  for (const lab::StageFolder& stage : project.stages()) unnamed.merge(lab::tests_of(tree, stage));
+  unnamed = plan::private_tests(project.root(), unnamed);
+  if (unnamed.empty()) return;
 
-TestSplit split_tests(const plan::Course& course, const lab::StageFolder& stage) {
-  std::vector<std::string> words;
-  for (const plan::Assignment& each : course.assignments)
-    std::ranges::copy(each.hidden, std::back_inserter(words));
-
-  const std::map<std::string, std::string> hidden = selected_tests({stage}, words);
-  TestSplit tests;
-  for (const auto& [test, part] : selected_tests({stage}, {"*"}))
-    (hidden.contains(test) ? tests.hidden : tests.visible).insert(test);
-  return tests;
+  for (const auto& [test, part] : selected_tests(project.stages(), unhide)) unnamed.erase(test);
+  for (const std::string& test : course.empty() ? Names() : tests_in(Git(course), "HEAD"))
+    unnamed.erase(test);
+  if (unnamed.empty()) return;
+  throw lab::UsageError(
+      fmt::format("nothing was written, because these tests may be secret: {}; hide them in the "
+                  "course file, or add them to {} and commit",
+                  fmt::join(unnamed, ", "), plan::public_tests_file));
 }
 
 void check_new_tests(const lab::Project& project, const fs::path& course,

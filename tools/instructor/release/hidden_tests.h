@@ -1,13 +1,11 @@
 #pragma once
 
 #include <filesystem>
-#include <map>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "tools/shared/project/project.h"
-#include "tools/student/plan/course.h"
+#include "tools/student/plan/secrets.h"
 
 namespace octet::release {
 
@@ -22,15 +20,11 @@ void hide_tests(const std::filesystem::path& tree, const std::vector<lab::StageF
 /// Removes all tests of the stage's left-out parts.
 void remove_tests_of_left_out(const std::filesystem::path& tree, const lab::StageFolder& stage);
 
-/// Maps each test of `stages` that one of `words` selects to the id of its part.
-std::map<std::string, std::string> selected_tests(const std::vector<lab::StageFolder>& stages,
-                                                  const std::vector<std::string>& words);
-
-/// The test names of `stage.parts`, partitioned by whether the course hides them.
-struct TestSplit {
-  std::set<std::string> visible, hidden;
-};
-TestSplit split_tests(const plan::Course& course, const lab::StageFolder& stage);
+/// Throws UsageError if a students' tree has a test that we didn't ship, unless the instructor has
+/// listed it as public, `unhide` selects it, or the `course` repository already has it.
+void check_public_tests(const lab::Project& project, const std::filesystem::path& tree,
+                        const std::vector<std::string>& unhide,
+                        const std::filesystem::path& course = {});
 
 /// Throws UsageError if commit `release` adds a test to a part that has had hidden tests, unless
 /// one of the words in `unhide` selects it. An edit or an update of Octet can move or rename a

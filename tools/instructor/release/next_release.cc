@@ -86,7 +86,7 @@ void check_deadlines(const Request& request, const Contents& last, const Content
   if (!request.course || request.is_early) return;
 
   const Words added = without_words(next.solved_parts, last.solved_parts);
-  if (const std::string open = why_open(*request.course, added, now); !open.empty()) {
+  if (const std::string open = why_open(request, added, now); !open.empty()) {
     throw lab::UsageError(
         fmt::format("students could still hand in our solution: {}; until then, leave out "
                     "--solutions or name only other parts",
@@ -108,9 +108,9 @@ void check_still_hidden(const Stages& all, const Request& request, const Content
   Words unnamed, parts;
   for (const std::string& word : without_words(before, after)) {
     // Other words may cover the same tests. If this one matches none, we can't tell where they are.
-    std::map<std::string, std::string> revealed = selected_tests(all, {word});
+    std::map<std::string, std::string> revealed = plan::selected_tests(all, {word});
     const bool has_matches = !revealed.empty();
-    for (const auto& [test, part] : selected_tests(all, after)) revealed.erase(test);
+    for (const auto& [test, part] : plan::selected_tests(all, after)) revealed.erase(test);
     if (has_matches && revealed.empty()) continue;
 
     if (!std::ranges::contains(request.unhide, word)) unnamed.push_back(word);
@@ -127,7 +127,7 @@ void check_still_hidden(const Stages& all, const Request& request, const Content
                     fmt::join(unnamed, ", "), fmt::join(unnamed, ",")));
   }
   if (!request.course || request.is_early) return;
-  if (const std::string open = why_open(*request.course, parts, now); !open.empty())
+  if (const std::string open = why_open(request, parts, now); !open.empty())
     throw lab::UsageError(fmt::format(
         "these tests should stay hidden, because {}; to release them anyway, add --early", open));
 }
@@ -163,13 +163,20 @@ Contents next_release(const Stages& all, const Contents& last, const Request& re
   return next;
 }
 
-std::string why_open(const plan::Course& course, const Words& parts, plan::Timestamp now) {
+std::string why_open(const Request& request, const Words& parts, plan::Timestamp now) {
   const auto is_meant = [&](const lab::Part& part) {
     return std::ranges::contains(parts, part.id);
   };
-  for (const plan::Assignment& assignment : course.assignments) {
-    if (std::ranges::none_of(assignment.stage.parts, is_meant)) continue;
-    if (std::string open = assignment.why_open(now); !open.empty()) return open;
+
+  std::vector<plan::Course> courses = request.accepted;
+  if (request.course) courses.insert(courses.begin(), *request.course);
+  for (const plan::Course& course : courses) {
+    for (const plan::Assignment& assignment : course.assignments) {
+      const std::string open = assignment.why_open(now);
+      if (open.empty() || std::ranges::none_of(assignment.stage.parts, is_meant)) continue;
+      return &course == &courses.front() ? open
+                                         : open + ", in the course file that you last accepted";
+    }
   }
   return {};
 }

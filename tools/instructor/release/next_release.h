@@ -20,6 +20,8 @@ struct Request {
   std::optional<plan::Course> course = {};
   bool is_early = false;                 // release secrets even of assignments that are still open
   std::vector<std::string> unhide = {};  // hidden tests as they were written, or "hints"
+  std::vector<plan::Course> accepted =
+      {};  // earlier versions of `course`, whose deadlines hold too
 };
 
 /// Returns the itemized() contents of the release that follows `last`, which is either itemized or
@@ -29,7 +31,7 @@ Contents next_release(const Stages& all, const Contents& last, const Request& re
                       plan::Timestamp now);
 
 /// Explains why students can still hand in one of `parts` at `now`, or returns "" if they can't.
-std::string why_open(const plan::Course& course, const std::vector<std::string>& parts,
+std::string why_open(const Request& request, const std::vector<std::string>& parts,
                      plan::Timestamp now);
 
 }  // namespace octet::release

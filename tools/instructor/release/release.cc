@@ -17,6 +17,7 @@
 #include "tools/shared/process/interrupt.h"
 #include "tools/shared/project/release_list.h"
 #include "tools/student/compare/released.h"
+#include "tools/student/plan/accepted.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {
@@ -68,6 +69,9 @@ void print_result(const fs::path& out, const release::Contents& contents,
 std::string write_tree(const Project& project, const Options& options,
                        const release::Contents& contents, const fs::path& tree) {
   const std::set<std::string> unlisted = write_students_tree(project, contents, tree);
+  release::check_public_tests(project, tree, options.request.unhide,
+                              options.update ? options.out : "");
+
   std::string warnings;
   if (!unlisted.empty()) {
     warnings = fmt::format("Not released, because {} does not list them:\n  {}\n",
@@ -117,23 +121,24 @@ int make_tree(const Project& project, const Options& options, const fs::path& ou
   return 0;
 }
 
-/// Lists changed and removed files and new tests individually, and summarizes the other new files
-/// by top-level folder.
+/// New parts affect many pages and build files, so we then only count the files in each top-level
+/// folder.
 void print_changes(const release::Draft& draft, bool adds_parts) {
-  std::map<fs::path, int> added;
+  std::map<std::string, int> counts;
   for (const std::string& change : draft.changes) {
     const fs::path file = change.substr(2);
-    const bool is_new_test = !adds_parts && file.string().ends_with("_test.cc");
-    if (change[0] == 'A' && is_new_test) {
-      fmt::print("new     {}\n", file.string());
-    } else if (change[0] == 'A') {
-      ++added[*file.begin()];
+    const std::string verb = change[0] == 'A'   ? "new     "
+                             : change[0] == 'D' ? "removed "
+                                                : "changed ";
+    if (change[0] == 'A' && (adds_parts || !change.ends_with("_test.cc"))) {
+      ++counts[verb + file.begin()->string()];
+    } else if (change[0] == 'M' && adds_parts) {
+      ++counts["updated for the new parts"];
     } else {
-      fmt::print("{} {}\n", change[0] == 'D' ? "removed" : "changed", file.string());
+      fmt::print("{}{}\n", verb, file.string());
     }
   }
-  for (const auto& [location, count] : added)
-    fmt::print("new     {} ({} files)\n", location.string(), count);
+  for (const auto& [what, count] : counts) fmt::print("{} ({} files)\n", what, count);
 
   if (draft.kept.empty()) return;
   fmt::print(
@@ -151,8 +156,7 @@ void warn_of_history(const std::vector<std::string>& tests) {
 }
 
 void warn_of_open_solutions(const release::Request& request, const release::Contents& last) {
-  if (!request.course) return;
-  const std::string open = release::why_open(*request.course, last.solved_parts, plan::now());
+  const std::string open = release::why_open(request, last.solved_parts, plan::now());
   if (!open.empty()) fmt::print(stderr, "students already have our solution, although {}\n", open);
 }
 
@@ -211,7 +215,7 @@ int make_autograder(const Project& project, const Options& options, const fs::pa
       .left_out = from_file ? release::all_but(project.stages(), course.parts())
                             : options.request.leave_out,
       .safety_cap = course.safety_cap};
-  release::write_autograder(project, stage, contents, release::split_tests(course, stage),
+  release::write_autograder(project, stage, contents, plan::split_tests(course, stage),
                             options.autograder, out);
 
   fmt::print("{} is the autograder of stage {}\n", out.string(), stage.number);
@@ -274,6 +278,19 @@ std::optional<plan::Course> choose_course(const Project& project, const Options&
   return course;
 }
 
+/// A new draft of the course file loses all of its hidden tests at once.
+void check_still_secret(const Project& project, const release::Request& request) {
+  plan::TestNames tests = plan::revealed_tests(project, *request.course, plan::now());
+  for (const auto& [test, part] : plan::selected_tests(project.stages(), request.unhide))
+    tests.erase(test);
+  if (tests.empty() || request.is_early) return;
+
+  throw UsageError(
+      fmt::format("these tests are no longer hidden, although their assignment was still open: {}; "
+                  "restore the course file, or add --early",
+                  fmt::join(tests, ", ")));
+}
+
 int run_release(const Project& project, Options options) {
   if (!options.check.empty()) return check(project, options.check);
 
@@ -285,12 +302,19 @@ int run_release(const Project& project, Options options) {
   release::Request& request = options.request;
   if (!options.through.empty()) request.through = project.stage(options.through).number;
   request.course = choose_course(project, options);
+  if (request.course) {
+    check_still_secret(project, request);
+    request.accepted = plan::accepted_courses(project, *request.course);
+  }
 
   const DelayedInterrupt interrupt("run the same command again");
   const fs::path out = (fs::absolute(options.out) / "").lexically_normal().parent_path();
   if (!options.gradescope.empty()) return make_autograder(project, options, out);
   if (!options.seating.empty()) return make_exam(project, options, out);
-  return options.update ? update(project, options, out) : make_tree(project, options, out);
+  const int status =
+      options.update ? update(project, options, out) : make_tree(project, options, out);
+  if (request.course) plan::remember_course(project, *request.course);
+  return status;
 }
 
 void define(CLI::App& app, Options& options) {

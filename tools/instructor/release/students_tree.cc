@@ -172,7 +172,7 @@ std::set<std::string> write_students_tree(const lab::Project& project, const Con
 }
 
 void write_autograder(const lab::Project& project, const lab::StageFolder& stage, Contents contents,
-                      const TestSplit& tests, const AutograderOptions& options,
+                      const plan::TestSplit& tests, const AutograderOptions& options,
                       const fs::path& zip) {
   contents.through = stage.number;
   contents.solutions = stage.number - 1;

@@ -25,7 +25,7 @@ struct AutograderOptions {
 /// and our solutions to earlier stages. `contents` provides the course's parts and policies.
 /// Students won't see hidden tests until grades are published.
 void write_autograder(const lab::Project& project, const lab::StageFolder& stage, Contents contents,
-                      const TestSplit& tests, const AutograderOptions& options,
+                      const plan::TestSplit& tests, const AutograderOptions& options,
                       const std::filesystem::path& zip);
 
 }  // namespace octet::release

@@ -76,13 +76,18 @@ std::string with_line_feeds(std::string_view text) {
 
 }  // namespace
 
-std::string read_text(const fs::path& file, std::size_t max_bytes) {
-  const std::optional<std::string> text = to_utf8(read_bounded(file, max_bytes));
-  if (!text) throw Failure(file.string() + " is not a text file; save it as text or CSV in UTF-8");
+std::optional<std::string> decode_text(std::string bytes) {
+  const std::optional<std::string> text = to_utf8(std::move(bytes));
+  if (!text) return std::nullopt;
 
   constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
   const std::size_t start = text->starts_with(byte_order_mark) ? byte_order_mark.size() : 0;
   return with_line_feeds(std::string_view(*text).substr(start));
+}
+
+std::string read_text(const fs::path& file, std::size_t max_bytes) {
+  if (std::optional<std::string> text = decode_text(read_bounded(file, max_bytes))) return *text;
+  throw Failure(file.string() + " is not a text file; save it as text or CSV in UTF-8");
 }
 
 }  // namespace octet::lab

@@ -2,9 +2,11 @@
 
 #include <yaml-cpp/eventhandler.h>
 
+#include <ranges>
 #include <sstream>
 #include <utility>
 
+#include "tools/shared/files/files.h"
 #include "tools/shared/files/text_file.h"
 
 namespace octet::lab {
@@ -100,22 +102,43 @@ class LimitChecker : public YAML::EventHandler {
   std::map<YAML::anchor_t, std::size_t> sizes_;  // of the anchors whose values are complete
 };
 
+/// Text that was pasted from a web page often has no-break spaces.
+std::string with_plain_spaces(const std::string& text) {
+  using namespace std::string_view_literals;
+  return text | std::views::split("\u00a0"sv) | std::views::join_with(' ') |
+         std::ranges::to<std::string>();
+}
+
+/// A tab in the indentation makes yaml-cpp complain about something else, often in another line.
+void check_indentation(const std::filesystem::path& file, const std::string& text) {
+  int number = 0;
+  for (const std::string& line : lines_of(text)) {
+    ++number;
+    const std::size_t indentation = line.find_first_not_of(" \t");
+    if (indentation == line.npos || line.find('\t') > indentation) continue;
+    throw Failure(fmt::format("{}:{}: this line is indented with a tab; YAML needs spaces",
+                              file.string(), number));
+  }
+}
+
 }  // namespace
 
-YamlValue YamlValue::load(const std::filesystem::path& file, std::size_t max_bytes) try {
+YamlValue YamlValue::load(const std::filesystem::path& file, std::size_t max_bytes) {
   if (!exists(file) || is_directory(file)) throw Failure("there is no file " + file.string());
-  const std::string text = read_text(file, max_bytes);
+  const std::string text = with_plain_spaces(read_text(file, max_bytes));
 
-  std::istringstream in(text);
-  YAML::Parser parser(in);
-  LimitChecker checker(file, max_bytes);
-  while (parser.HandleNextDocument(checker)) {
+  try {
+    std::istringstream in(text);
+    YAML::Parser parser(in);
+    LimitChecker checker(file, max_bytes);
+    while (parser.HandleNextDocument(checker)) {
+    }
+    return {YAML::Load(text), file, "the file", 0};
+  } catch (const YAML::Exception& error) {
+    check_indentation(file, text);
+    throw Failure(fmt::format("{}:{}: this is not valid YAML: {}", file.string(),
+                              error.mark.line + 1, error.msg));
   }
-
-  return {YAML::Load(text), file, "the file", 0};
-} catch (const YAML::Exception& error) {
-  throw Failure(fmt::format("{}:{}: this is not valid YAML: {}", file.string(), error.mark.line + 1,
-                            error.msg));
 }
 
 }  // namespace octet::lab

@@ -62,7 +62,12 @@ std::vector<std::string> given_files(const Project& project, const StageFolder& 
     if (other.number > stage.number) continue;
     paths.push_back(other.folder / "api");
     for (const Part& part : other.compiled_parts()) {
+      const auto links_it = [&](const Part& graded) {
+        return std::ranges::contains(graded.links, part.folder);
+      };
       if (!std::ranges::contains(stage.uses, part.id)) continue;
+      if (std::ranges::none_of(stage.parts, links_it)) continue;
+
       if (has_reference(project, part.id)) {
         add_headers(other.folder / name_of(SolutionKind::reference) / part.folder, paths);
       } else {

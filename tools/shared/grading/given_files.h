@@ -15,7 +15,7 @@ std::string header_target(const StageFolder& stage);
 
 /// Returns the paths readable when compiling a submission. Since a submission could make the
 /// compiler print any of these, we include just the files released for this stage and the headers
-/// of the earlier parts that it uses.
+/// of the earlier parts that `stage.parts` link.
 std::vector<std::string> given_files(const Project& project, const StageFolder& stage);
 
 }  // namespace octet::lab

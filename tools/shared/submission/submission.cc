@@ -17,6 +17,7 @@
 #include "runtime/support/open_without_links.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/console/errors.h"
+#include "tools/shared/files/text_file.h"
 #include "tools/shared/files/utf16.h"
 #include "tools/shared/submission/places.h"
 
@@ -77,6 +78,7 @@ std::optional<std::string> read_source(const fs::path& folder, const fs::path& f
                             "read " + printable_line(file.string()));
   }
   text.resize(static_cast<std::size_t>(count));
+  if (is_utf16(text)) text = decode_text(text).value_or(text);
 
   if (text.find("graders/harness/my_test.h\"") != std::string::npos) {
     return "is a test, so it is not used";

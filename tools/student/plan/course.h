@@ -28,6 +28,11 @@ struct Extension {
   std::string where;  // "course.yaml:31"
 };
 
+/// Takes an assignment out of a student's total.
+struct Excusal {
+  std::string where;
+};
+
 /// Manual override that the staff has applied to a submission.
 struct Correction {
   std::optional<double> points = {};  // replaces the score from the tests
@@ -68,6 +73,7 @@ struct Assignment {
   int points = 0;                       // unless it is a lab
   std::filesystem::path exam_key = {};  // an exam's key.yaml
   std::string teams_where = {};         // "course.yaml:31"
+  ByStudent<Excusal> excused = {};
 
   bool has_deadline() const { return due != Timestamp::max(); }
 
@@ -109,7 +115,11 @@ struct Course {
   /// The most that a part can earn after a safety violation, in percent of its points; 100 disables
   /// the cap.
   int safety_cap = grading::default_safety_cap;
-  std::filesystem::path roster = {};  // the file that lists the students, if there is one
+  std::filesystem::path roster = {};        // the file that lists the students, if there is one
+  std::filesystem::path repositories = {};  // likewise for their URLs, unless the roster has them
+  std::filesystem::path results = {};       // the folder of the term's records and reports
+  std::filesystem::path releases = {};      // the students' tree
+  std::string text = {};                    // the contents of `file`
 
   /// Throws lab::UsageError if no assignment has this name.
   const Assignment& assignment(const std::string& name) const;

@@ -2,8 +2,10 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <charconv>
 #include <regex>
 
+#include "tools/shared/files/text_file.h"
 #include "tools/shared/files/yaml_value.h"
 #include "tools/shared/project/parts.h"
 #include "tools/student/plan/course.h"
@@ -41,6 +43,28 @@ Timestamp read_due(const YamlValue& value, const TimeZone& zone, Timestamp earli
   check_year(value, zone.date_of(*due));
   if (*due < earliest) value.fail(fmt::format("this date is before {}", what_is_earliest));
   return *due;
+}
+
+/// Reads a number that may have a percent sign.
+template <class Number>
+Number read_percent(const YamlValue& value, Number max) {
+  static const std::regex percentage(R"(([\d.]+) *%)");
+  const std::string text = value.text();
+  std::smatch found;
+  if (!std::regex_match(text, found, percentage)) return value.number(max);
+
+  const std::string digits = found[1];
+  const char* const end = digits.data() + digits.size();
+  Number number = 0;
+  const auto [rest, error] = std::from_chars(digits.data(), end, number);
+  return error == std::errc() && rest == end && number <= max ? number : value.number(max);
+}
+
+double read_penalty(const YamlValue& value) {
+  const double percent = read_percent(value, 100.0);
+  if (percent == 0 || percent >= 1 || value.text().ends_with('%')) return percent;
+  value.fail(fmt::format("a penalty of {0:g} is ambiguous; write either {1:g}% or {0:g}%", percent,
+                         100 * percent));
 }
 
 std::vector<Team> read_teams(const YamlValue& list) {
@@ -128,15 +152,16 @@ Correction read_correction(const std::string& student, const YamlValue& value, d
 /// Tells the kinds apart by their keys, and rejects any keys that don't apply.
 AssignmentKind read_kind(const YamlValue& value) {
   if (value.find("exam")) {
-    value.entries({"name", "exam", "due", "weight", "extensions", "corrections"});
+    value.entries({"name", "exam", "due", "weight", "extensions", "corrections", "excused"});
     return AssignmentKind::exam;
   }
   if (value.find("points") && !value.find("parts")) {
-    value.entries({"name", "points", "due", "weight", "teams", "extensions", "corrections"});
+    value.entries(
+        {"name", "points", "due", "weight", "teams", "extensions", "corrections", "excused"});
     return AssignmentKind::by_hand;
   }
   value.entries({"name", "parts", "due", "weight", "hidden", "teams", "extensions", "corrections",
-                 "accepted"});
+                 "excused", "accepted"});
   return AssignmentKind::lab;
 }
 
@@ -162,7 +187,8 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
   const YamlValue name = value.at("name");
   if (name.text().size() > max_name_length)
     name.fail(fmt::format("this name exceeds the limit of {} characters", max_name_length));
-  if (!std::regex_match(name.text(), std::regex(R"([A-Za-z][\w-]*)"))) {
+  static const std::regex word(R"(([A-Za-z]|[^\x00-\x7f])([\w-]|[^\x00-\x7f])*)");
+  if (!std::regex_match(name.text(), word)) {
     name.must_be("one word that begins with a letter, such as raft-1");
   }
   if (std::ranges::contains(course.assignments, name.text(), &Assignment::name)) {
@@ -177,7 +203,7 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
                  : read_due(value.at("due"), zone, course.assignments.back().due,
                             "the previous deadline; list the assignments by date"),
       .zone = zone,
-      .weight = value.at("weight").number(1000.0),
+      .weight = read_percent(value.at("weight"), 1000.0),
       .kind = kind};
   read_contents(value, course, stages, assignment);
 
@@ -191,6 +217,8 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
   for (const auto& [student, correction] : value.or_empty("corrections").entries()) {
     assignment.corrections[student] = read_correction(student, correction, assignment.max_points());
   }
+  for (const YamlValue& student : value.or_empty("excused").list())
+    assignment.excused[student.text()] = {student.where()};
   for (const YamlValue& hash : value.or_empty("accepted").list()) {
     if (hash.text().size() != hash_digits)
       hash.must_be("a full hash, as ./lab grade-class prints it");
@@ -204,9 +232,10 @@ Assignment read_assignment(const YamlValue& value, const Course& course, const S
 Course read_course(const std::filesystem::path& file, const Stages& stages) {
   const YamlValue top = YamlValue::load(file);
   top.entries({"start", "timezone", "assignments", "late", "teams", "dropped", "hints",
-               "leaderboard", "tutor_instructions", "safety_cap", "breaks", "hand_in", "roster"});
+               "leaderboard", "tutor_instructions", "safety_cap", "breaks", "hand_in", "roster",
+               "repositories", "results", "releases"});
 
-  Course course{.file = file, .start = read_day(top.at("start"))};
+  Course course{.file = file, .start = read_day(top.at("start")), .text = lab::read_text(file)};
   for (const YamlValue& day : top.or_empty("breaks").list()) course.breaks.push_back(read_day(day));
   if (const auto value = top.find("hand_in")) course.hand_in = value->text();
   if (const auto value = top.find("timezone")) {
@@ -215,19 +244,27 @@ Course read_course(const std::filesystem::path& file, const Stages& stages) {
       value->must_be("AoE, UTC, or a zone that the package tzdata installs, such as Europe/Berlin");
   }
 
-  if (const auto value = top.find("roster")) course.roster = file.parent_path() / value->text();
+  const auto path_of = [&](const char* key) {
+    const std::optional<YamlValue> value = top.find(key);
+    return value ? file.parent_path() / value->text() : std::filesystem::path();
+  };
+  course.roster = path_of("roster");
+  course.repositories = path_of("repositories");
+  course.results = path_of("results");
+  course.releases = top.find("releases") ? path_of("releases") : file.parent_path() / "../course";
+
   for (const YamlValue& name : top.or_empty("dropped").list()) course.dropped.insert(name.text());
   if (const auto value = top.find("hints")) course.hints = value->flag();
   if (const auto value = top.find("leaderboard")) course.leaderboard = value->flag();
   if (const auto value = top.find("tutor_instructions")) course.tutor_instructions = value->flag();
-  if (const auto value = top.find("safety_cap")) course.safety_cap = value->number(100);
+  if (const auto value = top.find("safety_cap")) course.safety_cap = read_percent(*value, 100);
 
   int max_late_days = 0;
   if (const auto late = top.find("late")) {
     late->entries({"max_days", "free_days", "penalty"});
     max_late_days = late->at("max_days").number(30);
     course.free_late_days = late->at("free_days").number(max_days_in_term);
-    course.late_penalty = late->at("penalty").number(100.0);
+    course.late_penalty = read_penalty(late->at("penalty"));
   }
 
   const std::vector<Team> teams = read_teams(top.or_empty("teams"));

@@ -140,6 +140,19 @@ std::vector<Release> releases_of(const Course& course, const std::vector<Week>& 
   return releases;
 }
 
+Release due_release(const Course& course, const std::vector<lab::StageFolder>& stages,
+                    Timestamp time) {
+  const std::vector<Week> weeks =
+      schedule(tasks_of(course, stages), hours_per_week(course), course.start, course.breaks);
+  const Date today = course.zone.value_or(TimeZone()).date_of(time);
+
+  Release due{.day = course.start};
+  for (const Release& release : releases_of(course, weeks)) {
+    if (release.day <= today) due = release;
+  }
+  return due;
+}
+
 std::string deadlines_of(const Course& course) {
   std::string text;
   for (const Assignment& assignment : course.assignments) {

@@ -30,6 +30,10 @@ struct Release {
 /// start of the first week after all of its late days and extensions.
 std::vector<Release> releases_of(const Course& course, const std::vector<Week>& weeks);
 
+/// Returns the last of the course's releases that is due by `time`, which has no stage if none is.
+Release due_release(const Course& course, const std::vector<lab::StageFolder>& stages,
+                    Timestamp time);
+
 /// Generates deadlines.txt for a students' tree, with one line per lab such as
 /// "2027-02-14 23:59 +0100  sockets: 1a, 1b".
 std::string deadlines_of(const Course& course);

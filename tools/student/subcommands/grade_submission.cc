@@ -56,6 +56,39 @@ int compile_and_grade(const GradingJob& job, const Submission& submission) {
   return grade_with(job, grader);
 }
 
+/// Beside a course file, we grade as a student would see it: with the course's safety cap, and
+/// without the hidden tests of an open assignment unless --test asks for them.
+GradingJob with_course_setup(GradingJob job) {
+  const char* const file = fs::exists("course.yaml") ? "course.yaml" : "course.yml";
+  if (!fs::exists(file)) return job;
+
+  const Captured ran = capture(
+      {build_tool(job.project, "lab_course_setup"), file, std::to_string(job.stage.number)});
+  if (ran.status != 0) throw Failure(ran.output);
+  const auto setup = nlohmann::json::parse(ran.output);
+  job.settings.safety_cap = setup.at("safety_cap").get<int>();
+
+  std::vector<std::string>& tests = job.selection.tests;
+  if (!tests.empty() && !job.selection.step) return job;
+
+  std::vector<std::string> visible = tests;
+  const std::vector<std::string> parts = ids_of(job.parts());
+  for (const auto& [test, part] : setup.at("parts").items()) {
+    if (tests.empty() && std::ranges::contains(parts, part.get<std::string>()))
+      visible.push_back(test);
+  }
+
+  std::size_t hidden = 0;
+  for (const std::string test : setup.at("hidden")) hidden += std::erase(visible, test);
+  if (hidden == 0) return job;
+
+  const std::string advice = "to run them anyway, add --test '*'";
+  if (visible.empty()) throw Failure("your course still hides all of these tests; " + advice);
+  fmt::print(stderr, "leaving out the tests that your course still hides; {}\n", advice);
+  tests = visible;
+  return job;
+}
+
 /// Formats a score of zero, such as "0/25". As on a scorecard, the total counts challenge points
 /// only if no core part is graded.
 std::string zero_score(const std::vector<Part>& parts) {
@@ -87,7 +120,7 @@ int grade_submission(const GradingJob& job) {
     remarks = remarks_on(submission, job);
     if (!remarks.empty()) fmt::print(stderr, "{}\n", remarks);
 
-    const int status = compile_and_grade(job, submission);
+    const int status = compile_and_grade(with_course_setup(job), submission);
     gradescope::add_remarks(job.settings.gradescope, remarks);
     return status;
   } catch (const DoesNotCompile& compile_error) {

@@ -68,8 +68,8 @@ Command grading_command(Command command, const GradingJob& job, const fs::path& 
   pass("--junit", job.settings.junit);
   pass("--gradescope", job.settings.gradescope);
   pass("--json", job.settings.json);
-  pass("--safety-cap",
-       std::to_string(job.settings.has_safety_cap ? safety_cap_of(job.project) : 100));
+  const int safety_cap = job.settings.safety_cap.value_or(safety_cap_of(job.project));
+  pass("--safety-cap", std::to_string(job.settings.has_safety_cap ? safety_cap : 100));
   pass("--traces", traces);
   if (const std::optional<int> step = job.selection.step) {
     const std::size_t count = steps_of(job.stage, job.parts().front()).size();

@@ -25,7 +25,8 @@ struct GradingJob {
   /// How the grader runs the tests and where it writes the results.
   struct Settings {
     bool only_lists = false;
-    bool has_safety_cap = true;  // false for --step and drills
+    bool has_safety_cap = true;     // false for --step and drills
+    std::optional<int> safety_cap;  // from a course file
     bool accepts_weak_jail = false;
     Command forwarded;  // passed through to the grader
     std::string json;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "tools/instructor/class/gradebook/free_days.h"
 #include "tools/instructor/class/gradebook/marked_work.h"
@@ -35,47 +36,90 @@ Choices choices_of(const plan::Course& course, const plan::Assignment& assignmen
   return choices;
 }
 
+/// Stands in for an entry that we can't compute at the moment, as after a change of its URL.
+GradebookEntry entry_from(const PublishedGrade& grade, const GradebookEntry& pending) {
+  return {
+      .status = Status::final,
+      .points = grade.points,
+      .rule = grade.rule,
+      .warnings = {"the final grade stands; otherwise it would be pending (" + pending.waits_for +
+                   ")"},
+      .free_days = grade.free_days,
+      .score = RawScore{.points = grade.raw_points, .commit = grade.commit, .file = grade.file}};
+}
+
 class RowMaker {
  public:
   RowMaker(const plan::Course& course, const Records& records,
            const std::map<std::string, RawScores>& scores, const Gradebook& book)
-      : course_(course), records_(records), scores_(scores), graded_(book.assignments) {}
+      : course_(course), records_(records), scores_(scores), graded_(book.assignments) {
+    for (const plan::Assignment* const each : graded_) {
+      if (each->kind == plan::AssignmentKind::lab)
+        labs_[each->name] = work_of_class(*each, records, scores.at(each->name));
+    }
+  }
 
   GradebookRow row_of(const std::string& student) const {
     std::vector<Choices> choices;
     std::vector<std::vector<Spending>> options;
+    int budget = course_.free_late_days;
     for (const plan::Assignment* const assignment : graded_) {
-      choices.push_back(choices_in(*assignment, student));
+      const Choices& all = choices.emplace_back(choices_in(*assignment, student));
+      budget -= all.front().free_days;
       options.emplace_back();
-      for (const GradebookEntry& entry : choices.back())
-        options.back().push_back({entry.free_days, worth_of(entry, *assignment)});
+      for (const GradebookEntry& entry : all)
+        options.back().push_back(
+            {entry.free_days - all.front().free_days, worth_of(entry, *assignment)});
     }
 
-    const std::vector<std::size_t> chosen = best_spending(options, course_.free_late_days);
+    const std::vector<std::size_t> chosen = best_spending(options, std::max(budget, 0));
     GradebookRow row{.free_days_left = course_.free_late_days};
     for (std::size_t i = 0; i < choices.size(); ++i) {
       row.entries.push_back(choices[i][chosen[i]]);
-      row.free_days_left -= row.entries.back().free_days;
+      row.free_days_left = std::max(0, row.free_days_left - row.entries.back().free_days);
     }
 
-    if (const plan::Assignment* const rival = first_unsettled(row)) {
-      for (std::size_t i = 0; i < choices.size(); ++i) {
-        if (choices[i].size() > 1) wait_for(*rival, row.entries[i]);
-      }
+    const plan::Assignment* const rival = first_unsettled(row);
+    for (std::size_t i = 0; i < choices.size(); ++i) {
+      if (rival != nullptr && choices[i].size() > 1) wait_for(*rival, row.entries[i]);
+      keep_final(*graded_[i], student, row.entries[i]);
     }
-    row.total = total_of(row);
+
+    row.total = total_of(row.entries, graded_);
+    row.is_final = std::ranges::count(row.entries, Status::final, &GradebookEntry::status) ==
+                   std::ssize(course_.assignments);
     return row;
   }
 
  private:
   Choices choices_in(const plan::Assignment& assignment, const std::string& student) const {
-    if (assignment.kind == plan::AssignmentKind::lab) {
-      const RawScores& scores = scores_.at(assignment.name);
-      return choices_of(course_, assignment, student,
-                        work_of(student, assignment, records_, scores), scores.versions);
-    }
-    const auto [work, scores] = marked_work(student, assignment, records_);
-    return choices_of(course_, assignment, student, work, scores);
+    const bool is_lab = assignment.kind == plan::AssignmentKind::lab;
+    const MarkedWork marked = is_lab ? MarkedWork() : marked_work(student, assignment, records_);
+    const TeamWork& work = is_lab ? labs_.at(assignment.name).at(student) : marked.work;
+    const Choices choices =
+        choices_of(course_, assignment, student, work,
+                   is_lab ? scores_.at(assignment.name).versions : marked.scores);
+
+    const PublishedGrade* const grade = work.publication.final_grade();
+    const GradebookEntry& best = choices.back();
+    if (grade == nullptr || best.outcome() || contradicts(best, assignment, *grade) ||
+        best.is_excused)
+      return choices;
+    return {entry_from(*grade, best)};
+  }
+
+  /// New questions about a final grade go on the closing list, but don't unsettle it.
+  void keep_final(const plan::Assignment& assignment, const std::string& student,
+                  GradebookEntry& entry) const {
+    const Publication publication = publication_of(student, assignment, records_);
+    const PublishedGrade* const grade = publication.final_grade();
+    if (grade == nullptr || entry.status == Status::final || contradicts(entry, assignment, *grade))
+      return;
+
+    entry.status = Status::final;
+    entry.points = grade->points;
+    entry.waits_for.clear();
+    if (entry.rule.empty()) entry.rule = grade->rule;
   }
 
   /// Returns the first assignment whose need for free days can still change, or null.
@@ -96,24 +140,36 @@ class RowMaker {
         fmt::format("its free late days can still move to {} if that raises the total", rival.name);
   }
 
-  std::optional<double> total_of(const GradebookRow& row) const {
-    double sum = 0;
-    double weights = 0;
-    for (std::size_t i = 0; i < row.entries.size(); ++i) {
-      if (!row.entries[i].points) return std::nullopt;
-      sum += worth_of(row.entries[i], *graded_[i]);
-      weights += graded_[i]->weight;
-    }
-    return weights == 0 ? 0 : rounded(100 * sum / weights);
-  }
-
   const plan::Course& course_;
   const Records& records_;
   const std::map<std::string, RawScores>& scores_;
   const std::vector<const plan::Assignment*>& graded_;
+  std::map<std::string, plan::ByStudent<TeamWork>> labs_;  // by name
 };
 
 }  // namespace
+
+bool contradicts(const GradebookEntry& entry, const plan::Assignment& assignment,
+                 const PublishedGrade& grade) {
+  if (entry.is_excused || grade.is_excused) return entry.is_excused != grade.is_excused;
+  return assignment.full_points() != grade.full_points ||
+         entry.outcome().value_or(grade.points) != grade.points;
+}
+
+std::optional<double> total_of(const std::vector<GradebookEntry>& entries,
+                               const std::vector<const plan::Assignment*>& assignments) {
+  double sum = 0;
+  double weights = 0;
+  for (const auto& [entry, assignment] : std::views::zip(entries, assignments)) {
+    if (entry.is_excused) continue;
+    if (!entry.points) return std::nullopt;
+    sum += worth_of(entry, *assignment);
+    weights += assignment->weight;
+  }
+
+  if (std::ranges::all_of(entries, &GradebookEntry::is_excused)) return std::nullopt;
+  return weights == 0 ? 0 : rounded(100 * sum / weights);
+}
 
 Gradebook make_gradebook(const plan::Course& course, const Records& records,
                          const std::map<std::string, RawScores>& scores) {

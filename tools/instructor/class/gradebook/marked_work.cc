@@ -16,6 +16,7 @@ std::optional<Mark> mark_of(const std::string& student, const plan::Team& team,
   for (const std::string& partner : team) {
     if (!marks.contains(partner)) continue;
     const Mark mark = *mark_of(partner, team, marks);
+    if (mark.is_excused) continue;
     if (shared && shared->points != mark.points)
       return Mark{.problem =
                       "the partners have different scores, so this student needs a separate one"};
@@ -42,6 +43,8 @@ MarkedWork marked_work(const std::string& student, const plan::Assignment& assig
     work.class_collected = std::max(work.class_collected, each.time);
 
   const std::optional<Mark> mark = mark_of(student, work.team, marks);
+  work.is_excused = assignment.excused.contains(student) ||
+                    (mark && mark->is_excused && !assignment.correction_for(student).points);
   if (!mark || mark->is_absent) {
     work.absence = mark ? mark->problem : "no score has been recorded";
     if (assignment.has_deadline()) work.known_until = work.class_collected;

@@ -7,7 +7,7 @@
 namespace octet::classroom {
 
 struct MarkedWork {
-  TeamWork work;
+  TeamWork work = {};
   VersionScores scores = {};
 };
 

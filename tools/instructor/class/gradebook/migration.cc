@@ -1,6 +1,7 @@
 #include "tools/instructor/class/gradebook/migration.h"
 
 #include <algorithm>
+#include <regex>
 
 #include "tools/instructor/class/gradebook/record_format.h"
 #include "tools/instructor/class/gradebook/scores_of_5_2.h"
@@ -33,14 +34,20 @@ std::vector<OldGrade> read_old_grades(const fs::path& reasons) {
       return number_in(table->cell(row, {title})).value_or(0);
     };
     const std::string rule = table->cell(row, {"rule"});
-    grades.push_back({table->cell(row, {"student"}),
-                      table->cell(row, {"assignment"}),
-                      {.points = number("points"),
-                       .rule = rule.substr(0, rule.find(';')),
-                       .raw_points = number("points of the tests"),
-                       .commit = table->cell(row, {"commit"})},
-                      table->cell(row, {"status"}),
-                      rule});
+    static const std::regex lateness(R"(^\d+ days? late \((\d{1,3}) free\))");
+    std::smatch free;
+    grades.push_back(
+        {table->cell(row, {"student"}),
+         table->cell(row, {"assignment"}),
+         {.points = number("points"),
+          .rule = rule.substr(0, rule.find(';')),
+          .raw_points = number("points of the tests"),
+          .commit = table->cell(row, {"commit"}),
+          .file = table->cell(row, {"result"}),
+          .full_points = static_cast<int>(number("of")),
+          .free_days = std::regex_search(rule, free, lateness) ? std::stoi(free[1]) : 0},
+         table->cell(row, {"status"}),
+         rule});
   }
   return grades;
 }
@@ -67,12 +74,25 @@ class Migration {
     for (const fs::path& file : json_files_in("scores")) scores_[file] = read_scores(file);
   }
 
-  bool is_needed() const { return is_needed_; }
+  /// records.json comes last, so that an interruption makes us start over.
+  void run() {
+    if (oldest_ == record_format) return;
+    const std::vector<OldGrade> grades = read_old_grades(results_ / "reasons.csv");
+    if (oldest_ == 1) add_roster(grades);
+    keep_grades(grades);
 
-  void convert() {
+    store(folder_ / "roster.json", roster_.in_order());
+    store(folder_ / "published.json", publications_);
+    for (const auto& [file, notes] : notes_) store(file, notes);
+    for (const auto& [file, marks] : marks_) store(file, marks);
+    for (const auto& [file, scores] : scores_) store(file, scores);
+    store(folder_ / "records.json", records_);
+  }
+
+ private:
+  void add_roster(const std::vector<OldGrade>& grades) {
     for (const fs::path& upload : fs::directory_iterator(folder_ / "uploads"))
       read_notes(upload / "notes.json");
-    const std::vector<OldGrade> grades = read_old_grades(results_ / "reasons.csv");
 
     enroll_everyone(grades);
     merge_spellings();
@@ -85,21 +105,8 @@ class Migration {
       if (records_.assignments.contains(file.stem()) && scores.setup.empty())
         scores.collected = last_collection(file.stem(), records_);
     }
-    if (publications_.empty()) keep_grades(grades);
   }
 
-  /// records.json comes last, so that an interruption makes us start over.
-  void save() const {
-    store(folder_ / "roster.json", roster_.in_order());
-    store(folder_ / "published.json", publications_);
-
-    for (const auto& [file, notes] : notes_) store(file, notes);
-    for (const auto& [file, marks] : marks_) store(file, marks);
-    for (const auto& [file, scores] : scores_) store(file, scores);
-    store(folder_ / "records.json", records_);
-  }
-
- private:
   std::vector<fs::path> json_files_in(const char* name) const {
     std::vector<fs::path> files;
     for (const fs::path& file : fs::directory_iterator(folder_ / name)) {
@@ -112,14 +119,14 @@ class Migration {
   Value read(const fs::path& file) {
     const std::optional<RecordFile> record = read_record(file);
     if (!record) return {};
-    is_needed_ |= record->version < record_format;
+    oldest_ = std::min(oldest_, record->version);
     return parse_whole<Value>(record->data, file);
   }
 
   RawScores read_scores(const fs::path& file) try {
     RecordFile record = read_record(file).value();
-    if (record.version == record_format) return parse_whole<RawScores>(record.data, file);
-    is_needed_ = true;
+    oldest_ = std::min(oldest_, record.version);
+    if (record.version > 1) return parse_whole<RawScores>(record.data, file);
 
     json versions = json::object();
     for (auto& [id, score] : record.data.at("versions").items()) {
@@ -140,7 +147,7 @@ class Migration {
 
   void read_notes(const fs::path& file) {
     std::optional<RecordFile> record = read_record(file);
-    if (!record || record->version == record_format) return;
+    if (!record || record->version > 1) return;
 
     std::set<std::string> ungraded = {unlisted_files};
     for (const json& doubt : record->data.value("doubts", json::object())) ungraded.insert(doubt);
@@ -207,20 +214,33 @@ class Migration {
     return explanation.substr(begin, explanation.find(';', begin + 1) - begin);
   }
 
-  void keep_grades(const std::vector<OldGrade>& grades) {
+  /// Before format 3, only reasons.csv said which grades were final.
+  void keep_grades(std::vector<OldGrade> grades) {
+    for (auto& [assignment, students] : publications_) {
+      for (auto& [student, publication] : students) publication.final_since = {};
+    }
+
+    // In format 1, a student who had changed her name had a second row, with a 0.
+    std::ranges::stable_sort(grades, std::greater(), [](auto& each) { return each.grade.points; });
+    std::set<const Publication*> done;
     const plan::Timestamp time = last_observation();
-    for (const OldGrade& each : grades) {
+    for (OldGrade& each : grades) {
       if (each.status == "pending") continue;
-      Publication& publication = publications_[each.assignment][ids_.at(each.student)];
+      Publication& publication = publications_[each.assignment][id_of(each.student)];
+      if (!done.insert(&publication).second) continue;
 
-      // A student who had changed her name had a second row, with a 0.
-      const std::vector<PublishedGrade>& known = publication.grades;
-      if (!known.empty() && known.front().points >= each.grade.points) continue;
-
-      publication = {.grades = {each.grade}};
-      publication.grades.front().time = time;
+      each.grade.time = time;
+      publication.add(each.grade);
       if (each.status == "final") publication.final_since = time;
     }
+  }
+
+  /// Our tables put an apostrophe before a name that looks like a formula.
+  std::string id_of(const std::string& name) const {
+    if (ids_.contains(name)) return ids_.at(name);
+    plan::Names found = roster_.matches({name});
+    if (found.empty()) found = roster_.matches({name.substr(name.starts_with('\'') ? 1 : 0)});
+    return found.size() == 1 ? roster_.students().at(*found.begin()).id : name;
   }
 
   plan::Timestamp last_observation() const {
@@ -234,7 +254,7 @@ class Migration {
 
   const fs::path results_;
   const fs::path folder_ = results_ / "_records";
-  bool is_needed_ = false;
+  int oldest_ = record_format;
 
   Roster roster_;
   Publications publications_;
@@ -248,10 +268,7 @@ class Migration {
 }  // namespace
 
 void migrate_records(const fs::path& results) {
-  Migration migration(results);
-  if (!migration.is_needed()) return;
-  migration.convert();
-  migration.save();
+  Migration(results).run();
 }
 
 }  // namespace octet::classroom

@@ -42,10 +42,14 @@ class Policy {
         correction_(assignment.correction_for(student)) {}
 
   GradebookEntry entry(int free_days) const {
+    if (work_.is_excused)
+      return {.status = Status::final, .rule = "excused", .is_excused = true, .is_settled = true};
+
     const Version* const version = best_version(free_days);
     const GradebookEntry best = version ? entry_for(*version, free_days) : without_work();
 
     GradebookEntry entry = correction_.points ? corrected(best, free_days) : with_status(best);
+    entry.is_settled = entry.status == Status::final;
     add_decisions(entry);
     if (entry.score && !entry.score->comment.empty()) entry.rule += "; " + entry.score->comment;
     add_warnings(entry);
@@ -185,8 +189,6 @@ class Policy {
   /// Returns the questions that the staff hasn't answered, and notes any answer in the entry's
   /// rule.
   std::vector<Question> unconfirmed(GradebookEntry& entry) const {
-    if (was_final(*entry.points)) return {};
-
     std::vector<Question> open;
     std::optional<plan::Timestamp> closed;
     for (Question& question : questions_about(assignment_, work_, standings_)) {
@@ -200,15 +202,15 @@ class Policy {
 
     if (closed && open.empty())
       entry.rule += "; confirmed by the staff on " + assignment_.zone.to_text(*closed);
-    return open;
+    return was_final(*entry.points) ? std::vector<Question>() : open;
   }
 
-  /// Whether these points were final before there was closing, and we have seen no new work since.
+  /// Whether these points are recorded as final, and we have seen no new work since.
   bool was_final(double points) const {
     const Publication& published = work_.publication;
     const auto is_old = [&](const Version& each) { return each.seen <= published.final_since; };
-    return published.final_since != plan::Timestamp() &&
-           published.grades.front().points == points && std::ranges::all_of(work_.versions, is_old);
+    return published.final_grade() != nullptr && published.final_grade()->points == points &&
+           std::ranges::all_of(work_.versions, is_old);
   }
 
   GradebookEntry corrected(const GradebookEntry& best, int free_days) const {

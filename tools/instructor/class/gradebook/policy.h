@@ -13,7 +13,7 @@ namespace octet::classroom {
 enum class Status {
   pending,      // no points assigned yet
   provisional,  // late work or an open question can still change the points
-  final         // only the staff can change the points
+  final         // recorded, so that only the staff can change the points
 };
 
 const char* to_text(Status status);
@@ -21,7 +21,7 @@ const char* to_text(Status status);
 /// One student's grade for one assignment.
 struct GradebookEntry {
   Status status = Status::pending;
-  std::optional<double> points = {};       // unset while pending
+  std::optional<double> points = {};       // unset if pending or excused
   std::string rule = {};                   // explains how `points` was derived from the raw score
   std::string waits_for = {};              // why the grade isn't final
   std::vector<std::string> warnings = {};  // for the staff
@@ -29,6 +29,8 @@ struct GradebookEntry {
   std::optional<RawScore> score = {};      // raw score of the selected version
   std::vector<std::string> sources = {};   // the lines of the course file that apply
   bool is_blocked = false;                 // we need more from the staff than a confirmation
+  bool is_excused = false;
+  bool is_settled = false;  // neither grading nor closing is left to do
 
   /// What closing the assignment would confirm, and the points that she would then have. There are
   /// no questions while further work can count.
@@ -36,6 +38,9 @@ struct GradebookEntry {
   double points_if_closed = 0;
 
   std::vector<std::string> changes = {};  // a sentence for each earlier grade (publication.h)
+
+  /// The points that she has or would have after closing, if we know them.
+  std::optional<double> outcome() const { return questions.empty() ? points : points_if_closed; }
 
   /// Everything that explains the entry to the staff, in one line.
   std::string explanation() const;

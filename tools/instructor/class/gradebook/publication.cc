@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <ranges>
+
 namespace octet::classroom {
 namespace {
 
@@ -16,37 +18,54 @@ std::vector<std::string> changes_in(const std::vector<PublishedGrade>& grades,
   std::vector<std::string> changes;
   for (std::size_t i = 1; i < grades.size(); ++i) {
     const PublishedGrade& before = grades[i - 1];
-    changes.push_back(fmt::format("it was {} points ({}) until {}, and changed because {}",
-                                  before.points, before.rule, zone.to_text(grades[i].time),
+    changes.push_back(fmt::format("it was {} ({}) until {}, and changed because {}",
+                                  amount_of(before), before.rule, zone.to_text(grades[i].time),
                                   cause_of_change(before, grades[i])));
   }
-  if (!entry.points && !grades.empty()) {
-    changes.push_back(fmt::format("it was {} points ({}) before it became pending again",
-                                  grades.back().points, grades.back().rule));
+  if (entry.status == Status::pending && !grades.empty()) {
+    changes.push_back(fmt::format("it was {} ({}) before it became pending again",
+                                  amount_of(grades.back()), grades.back().rule));
   }
   return changes;
 }
 
 }  // namespace
 
+std::string amount_of(const PublishedGrade& grade) {
+  return grade.is_excused ? "excused" : fmt::format("{} points", grade.points);
+}
+
 std::vector<std::string> publish(Gradebook& book, Publications& publications, plan::Timestamp now) {
   std::vector<std::string> news;
   for (auto& [student, row] : book.rows) {
-    for (std::size_t i = 0; i < row.entries.size(); ++i) {
-      const plan::Assignment& assignment = *book.assignments[i];
-      GradebookEntry& entry = row.entries[i];
-      std::vector<PublishedGrade>& grades = publications[assignment.name][student].grades;
+    for (auto [entry, assignment] : std::views::zip(row.entries, book.assignments)) {
+      Publication& publication = publications[assignment->name][student];
+      const std::vector<PublishedGrade>& grades = publication.grades;
+      const std::size_t count = grades.size();
 
-      if (entry.points && !grades.empty() && grades.back().points != *entry.points) {
-        news.push_back(fmt::format("{}: {} points in {} (was {})", student, *entry.points,
-                                   assignment.name, grades.back().points));
-      }
-      if (entry.points && (grades.empty() || grades.back().points != *entry.points)) {
+      // A final grade that we couldn't recompute keeps its old evidence.
+      if (entry.is_settled || entry.status == Status::provisional) {
         const RawScore score = entry.score.value_or(RawScore());
-        grades.push_back({now, *entry.points, entry.rule, score.points, score.commit});
+        publication.add({now, entry.points.value_or(0), entry.rule, score.points, score.commit,
+                         score.file, assignment->full_points(), entry.free_days, entry.is_excused});
       }
-      entry.changes = changes_in(grades, entry, assignment.zone);
+      if (count > 0 && grades.size() > count) {
+        news.push_back(fmt::format("{}: {} in {} (was {})", student, amount_of(grades.back()),
+                                   assignment->name, amount_of(grades[count - 1])));
+      }
+
+      if (entry.status != Status::final) {
+        publication.final_since = {};
+      } else if (publication.final_grade() == nullptr || grades.size() > count) {
+        publication.final_since = now;
+      }
+      entry.changes = changes_in(grades, entry, assignment->zone);
     }
+  }
+
+  for (auto& [name, students] : publications) {
+    if (book.has(name)) continue;
+    for (auto& [student, publication] : students) publication.final_since = {};
   }
   return news;
 }

@@ -9,8 +9,11 @@
 /// and confirmed.
 namespace octet::classroom {
 
-/// Adds each new grade in `book` to `publications`, and explains the earlier ones in its entries.
-/// Returns a line for each grade that has just changed.
+/// Returns "19 points" or "excused".
+std::string amount_of(const PublishedGrade& grade);
+
+/// Records each grade in `book` and whether it is final, and explains the earlier ones in its
+/// entries. Returns a line for each grade that has just changed.
 std::vector<std::string> publish(Gradebook& book, Publications& publications, plan::Timestamp now);
 
 /// Records that the staff has been shown the assignment's open questions.

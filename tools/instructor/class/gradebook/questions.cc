@@ -35,7 +35,7 @@ class Questions {
     }
   }
 
-  /// A change matters unless she had full marks by then.
+  /// A change to a lab matters unless she had full marks by then.
   void ask_about_changes() {
     std::set<std::string> changes;
     std::set<std::string> hashes;
@@ -43,7 +43,8 @@ class Questions {
       const RawScore* const score = standings_.score_or_bound_of(version);
       const std::optional<int> days = days_if_in_time(version);
       if (score == nullptr || score->ungraded.empty() || !days) continue;
-      if (standings_.has_reached(assignment_.max_points(), *days)) continue;
+      const bool is_lab = assignment_.kind == plan::AssignmentKind::lab;
+      if (is_lab && standings_.has_reached(assignment_.max_points(), *days)) continue;
 
       changes.insert(score->ungraded.begin(), score->ungraded.end());
       hashes.insert(version.hash());
@@ -59,6 +60,14 @@ class Questions {
     all_.push_back({Question::Kind::ungraded_changes,
                     fmt::format("changes in {:.10}", fmt::join(hashes, " ")),
                     fmt::format("not graded: {}", fmt::join(shown, ", "))});
+  }
+
+  void ask_about_sharing() {
+    if (work_.shares_with.empty()) return;
+    const std::string text =
+        fmt::format("has the same commit or upload as {}, who is not a declared partner",
+                    fmt::join(work_.shares_with, " and "));
+    all_.push_back({Question::Kind::shared_work, text, text});
   }
 
   void ask_about_absence() {
@@ -122,6 +131,7 @@ std::vector<Question> questions_about(const plan::Assignment& assignment, const 
   questions.ask_about_dates();
   questions.ask_about_changes();
   questions.ask_about_absence();
+  questions.ask_about_sharing();
   return questions.all();
 }
 

@@ -10,7 +10,7 @@ namespace octet::classroom {
 /// A gap in our evidence for a grade, which keeps it from becoming final until the staff confirms
 /// it.
 struct Question {
-  enum class Kind { absence, unverified_date, ungraded_changes };
+  enum class Kind { absence, unverified_date, ungraded_changes, shared_work };
 
   Kind kind = Kind::absence;
   std::string key;   // changes with the facts, so that a confirmation covers only what was shown

@@ -13,12 +13,14 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Branch, name, commit)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Snapshot, time, branches, is_rewritten)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RepositoryRecord, snapshots, problem)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Upload, digest, time, is_marked_late)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StudentRecord, remotes, uploads, first_seen, group,
-                                                collected, problem, account, list)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StudentRecord, remotes, former_remotes, uploads,
+                                                first_seen, group, collected, problem, account,
+                                                list)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Mark, points, late_days, comment, problem, time,
-                                                is_absent, ungraded, partner)
+                                                is_absent, ungraded, partner, is_excused)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Records, repositories, assignments, fetches, runs)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PublishedGrade, time, points, rule, raw_points, commit)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PublishedGrade, time, points, rule, raw_points,
+                                                commit, file, full_points, free_days, is_excused)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Publication, grades, shown, confirmed, final_since)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RawScore, points, is_upper_bound, problem, commit,
                                                 file, remarks, warning, has_work, ungraded, signs,

@@ -27,7 +27,7 @@ struct RecordFile {
   nlohmann::json data;
 };
 
-inline constexpr int record_format = 2;
+inline constexpr int record_format = 3;
 
 /// Returns nullopt if the file doesn't exist.
 std::optional<RecordFile> read_record(const std::filesystem::path& file);

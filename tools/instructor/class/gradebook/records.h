@@ -40,6 +40,7 @@ struct Upload {
 /// What one student has submitted for one assignment.
 struct StudentRecord {
   std::set<std::string> remotes = {};
+  std::set<std::string> former_remotes = {};               // which later lists have replaced
   std::vector<Upload> uploads = {};                        // oldest first
   std::map<std::string, plan::Timestamp> first_seen = {};  // by upload digest
   plan::Team group = {};                                   // her group on the learning platform
@@ -61,16 +62,21 @@ struct Mark {
   bool is_absent = false;                  // if so, `problem` says what we lack
   std::vector<std::string> ungraded = {};  // as in RawScore
   std::string partner = {};                // if set, her mark counts instead of this one
+  bool is_excused = false;
 };
 using Marks = plan::ByStudent<Mark>;
 
-/// A grade that has appeared in the gradebook.
+/// A grade that has appeared in the gradebook, with its evidence.
 struct PublishedGrade {
   plan::Timestamp time = {};
   double points = 0;
   std::string rule = {};
   double raw_points = 0;  // before any penalty or correction
   std::string commit = {};
+  std::string file = {};  // see RawScore
+  int full_points = 0;
+  int free_days = 0;
+  bool is_excused = false;
 };
 
 /// What we have told the staff about one student's grade for one assignment, and their answers.
@@ -78,9 +84,21 @@ struct Publication {
   std::vector<PublishedGrade> grades = {};                // oldest first, each with other points
   std::set<std::string> shown = {};                       // the keys of the last list's questions
   std::map<std::string, plan::Timestamp> confirmed = {};  // by key
+  plan::Timestamp final_since = {};                       // set while the last grade is final
 
-  /// If set, a version of Octet without closing had made the first grade final by this time.
-  plan::Timestamp final_since = {};
+  const PublishedGrade* final_grade() const {
+    return final_since == plan::Timestamp() || grades.empty() ? nullptr : &grades.back();
+  }
+
+  /// If the points are those of the last grade, only its evidence changes.
+  void add(PublishedGrade grade) {
+    if (!grades.empty() && grades.back().points == grade.points &&
+        grades.back().is_excused == grade.is_excused) {
+      grade.time = grades.back().time;
+      grades.pop_back();
+    }
+    grades.push_back(std::move(grade));
+  }
 };
 using Publications = std::map<std::string, plan::ByStudent<Publication>>;  // by assignment
 

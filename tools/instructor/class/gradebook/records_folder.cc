@@ -89,11 +89,8 @@ void RecordsFolder::save_publications(const Publications& publications) const {
   store(folder_ / "published.json", renamed(publications, read_roster().ids_by_label()));
 }
 
-void RecordsFolder::add_marks(const std::string& assignment, const Marks& marks) const {
-  const fs::path file = folder_ / "marks" / (assignment + ".json");
-  Marks all = renamed(marks, read_roster().ids_by_label());
-  all.merge(load<Marks>(file));
-  store(file, all);
+void RecordsFolder::save_marks(const std::string& assignment, const Marks& marks) const {
+  store(folder_ / "marks" / (assignment + ".json"), renamed(marks, read_roster().ids_by_label()));
 }
 
 void RecordsFolder::add(const std::string& assignment, const std::vector<Student>& students,
@@ -178,11 +175,8 @@ fs::path RecordsFolder::mirror_of(const std::string& remote) const {
 void RecordsFolder::add_student(const Student& student, plan::Timestamp now,
                                 StudentRecord& record) const {
   if (!student.remotes.empty()) {
-    if (!std::ranges::includes(student.remotes, record.remotes)) {
-      fmt::print(stderr,
-                 "{}'s repository URL has changed, so snapshots of the old one no longer count\n",
-                 student.name);
-    }
+    std::ranges::set_difference(record.remotes, student.remotes,
+                                std::inserter(record.former_remotes, record.former_remotes.end()));
     record.remotes = student.remotes;
     record.list = student.list;
   }

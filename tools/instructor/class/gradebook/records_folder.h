@@ -15,7 +15,8 @@ namespace octet::classroom {
 /// Stores the records and a copy of every submission under `_records/` in the results folder:
 ///
 ///     roster.json           the students, by whose IDs all other files are keyed
-///     published.json        the Publications
+///     course.yaml           the course file as the staff has last accepted it
+///     published.json        the Publications, which include the final grades
 ///     records.json          the Records, replaced atomically once the submissions are saved
 ///     repositories/DIGEST/  a bare repository with the commits of all snapshots
 ///     uploads/DIGEST/       the files of an upload
@@ -42,6 +43,7 @@ class RecordsFolder {
   Roster read_roster() const;
   void save_roster(const Roster& roster) const;
   void save_publications(const Publications& publications) const;
+  void save_marks(const std::string& assignment, const Marks& marks) const;
 
   /// Adds these students' uploads and the addresses of their repositories.
   void add(const std::string& assignment, const std::vector<Student>& students,
@@ -52,9 +54,6 @@ class RecordsFolder {
   std::vector<Student> fetch(const std::vector<Student>& students, Budgets& budgets,
                              Budgets::Duration limit,
                              const std::function<plan::Timestamp()>& clock) const;
-
-  /// Replaces the marks of these students, and keeps everyone else's.
-  void add_marks(const std::string& assignment, const Marks& marks) const;
 
   /// Returns the bare repository that holds the snapshots of `remote`.
   std::filesystem::path mirror_of(const std::string& remote) const;

@@ -9,10 +9,6 @@
 namespace octet::classroom {
 namespace {
 
-bool overlap(const std::set<std::string>& one, const std::set<std::string>& other) {
-  return std::ranges::any_of(one, [&](const std::string& each) { return other.contains(each); });
-}
-
 int late_days_at(plan::Timestamp time, const TeamWork& work) {
   return static_cast<int>(std::ranges::lower_bound(work.cutoffs, time) - work.cutoffs.begin());
 }
@@ -107,6 +103,40 @@ void add_repository(const std::string& remote, const plan::Assignment& assignmen
   }
 }
 
+bool was_listed_for_others(const std::string& remote, const plan::Team& team,
+                           const Records& records) {
+  for (const auto& [assignment, submitted] : records.assignments) {
+    for (const auto& [name, record] : submitted) {
+      const bool has_it = record.remotes.contains(remote) || record.former_remotes.contains(remote);
+      if (has_it && !team.contains(name)) return true;
+    }
+  }
+  return false;
+}
+
+/// A URL that a classmate has had too was probably listed by mistake, so it only dates the commits
+/// that she still has.
+void add_former_repository(const std::string& remote, const plan::Assignment& assignment,
+                           const Records& records, const RawScores& scores, TeamWork& work) {
+  if (!scores.histories.contains(remote)) return;
+  History history = scores.histories.at(remote);
+  if (was_listed_for_others(remote, work.team, records)) {
+    std::erase_if(history.commits, [&](const Commit& commit) {
+      return !std::ranges::contains(work.versions, commit.hash, &Version::commit);
+    });
+  }
+  add_commits(remote, history, assignment, records, work);
+}
+
+void keep_earliest_sightings(std::vector<Version>& commits) {
+  std::map<std::string, plan::Timestamp> earliest;
+  for (const Version& version : commits) {
+    plan::Timestamp& seen = earliest.emplace(version.commit, version.seen).first->second;
+    seen = std::min(seen, version.seen);
+  }
+  std::erase_if(commits, [&](const Version& each) { return each.seen > earliest.at(each.commit); });
+}
+
 std::string absence_in(const TeamWork& work) {
   if (!work.late_commit.empty())
     return fmt::format("the work arrived too late to count (commit {:.10})", work.late_commit);
@@ -135,20 +165,33 @@ plan::Team whole_team(const std::string& student, const plan::Assignment& assign
   return team;
 }
 
+Remotes remotes_of(const plan::Team& team, const plan::Assignment& assignment,
+                   const Records& records) {
+  Remotes remotes;
+  for (const auto& [name, submitted] : records.assignments) {
+    for (const std::string& member : team) {
+      if (!submitted.contains(member)) continue;
+      if (name == assignment.name) remotes.current.insert_range(submitted.at(member).remotes);
+      remotes.all.insert_range(submitted.at(member).remotes);
+      remotes.all.insert_range(submitted.at(member).former_remotes);
+    }
+  }
+  return remotes.current.empty() ? Remotes() : remotes;
+}
+
 TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
                  const Records& records, const RawScores& scores) {
   const AssignmentRecord& submitted = records.assignments.at(assignment.name);
   TeamWork work{.team = whole_team(student, assignment, records)};
   work.cutoffs = assignment.cutoffs_for(work.team);
   work.class_collected = scores.collected;
+  work.is_excused = assignment.excused.contains(student);
   work.publication = publication_of(student, assignment, records);
 
-  std::set<std::string>& remotes = work.remotes;
   std::vector<Version> uploads;
   for (const std::string& member : work.team) {
     if (!submitted.contains(member)) continue;
     const StudentRecord& record = submitted.at(member);
-    remotes.insert(record.remotes.begin(), record.remotes.end());
     work.known_until = std::max(work.known_until, record.collected);
     if (!record.problem.empty()) work.problem = record.problem;
     for (const Upload& upload : record.uploads) {
@@ -162,21 +205,20 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
     }
   }
 
-  if (!remotes.empty()) work.known_until = plan::Timestamp::max();
+  const Remotes remotes = remotes_of(work.team, assignment, records);
+  work.remotes = remotes.current;
+  if (!remotes.current.empty()) work.known_until = plan::Timestamp::max();
   if (!records.fetches.empty()) work.last_fetch = *records.fetches.rbegin();
-  for (const std::string& remote : remotes)
+  for (const std::string& remote : remotes.current)
     add_repository(remote, assignment, records, scores, work);
+  for (const std::string& remote : remotes.all) {
+    if (!remotes.current.contains(remote))
+      add_former_repository(remote, assignment, records, scores, work);
+  }
+  keep_earliest_sightings(work.versions);
+
   if (scores.unfinished.contains(student)) work.problem = scores.unfinished.at(student);
   if (!assignment.has_deadline()) work.known_until = plan::Timestamp::max();
-
-  if (work.team.size() > assignment.team_of(student).size())
-    work.warnings.emplace_back(
-        "shares a submission with someone outside the team in the course file");
-  for (const auto& [name, other] : submitted) {
-    if (!overlap(remotes, other.remotes) || work.team.contains(name)) continue;
-    work.warnings.push_back(
-        fmt::format("has the same repository as {}, who is not a declared partner", name));
-  }
 
   std::ranges::move(uploads, std::back_inserter(work.versions));
   for (const lab::Part& part : assignment.stage.parts) {
@@ -185,6 +227,31 @@ TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
   }
   work.absence = absence_in(work);
   return work;
+}
+
+plan::ByStudent<TeamWork> work_of_class(const plan::Assignment& assignment, const Records& records,
+                                        const RawScores& scores) {
+  // Everyone has the commits of our releases, but those earn no points.
+  plan::ByStudent<TeamWork> all;
+  std::map<std::string, plan::Names> owners;  // by Version::id
+  for (const auto& [student, enrolled] : records.roster.students()) {
+    all[student] = work_of(student, assignment, records, scores);
+    for (const Version& version : all[student].versions) {
+      const auto score = scores.versions.find(version.id);
+      if (score != scores.versions.end() && !score->second.is_upper_bound &&
+          score->second.points > 0)
+        owners[version.id].insert(student);
+    }
+  }
+
+  for (const auto& [id, students] : owners) {
+    for (const std::string& student : students) {
+      plan::Names& others = all[student].shares_with;
+      std::ranges::set_difference(students, assignment.team_of(student),
+                                  std::inserter(others, others.end()));
+    }
+  }
+  return all;
 }
 
 plan::Timestamp last_collection(const std::string& assignment, const Records& records) {

@@ -42,15 +42,17 @@ struct TeamWork {
   plan::Team team = {};                       // includes the student
   std::vector<plan::Timestamp> cutoffs = {};  // the deadline, and the end of each late day
   std::vector<Version> versions = {};         // each source's oldest first
-  std::set<std::string> remotes = {};
-  std::string late_commit = {};            // the newest one after the last cutoff
-  plan::Timestamp known_until = {};        // the records might not include work after this time
-  std::string problem = {};                // why we could not read or grade all of it
+  std::set<std::string> remotes = {};         // those that are listed now
+  plan::Names shares_with = {};      // classmates outside her declared team who have the same work
+  std::string late_commit = {};      // the newest one after the last cutoff
+  plan::Timestamp known_until = {};  // the records might not include work after this time
+  std::string problem = {};          // why we could not read or grade all of it
   std::vector<std::string> warnings = {};  // for the staff
   plan::Timestamp last_fetch = {};         // when we last tried to fetch anyone's repository
   plan::Timestamp class_collected = {};    // when we last collected anyone's work for grading
   std::string absence = {};                // what we lack, if there are no versions
-  Publication publication = {};            // of this student
+  bool is_excused = false;
+  Publication publication = {};  // of this student
 };
 
 /// Returns the transitive closure of partnerships from the course file and platform groups. Sharing
@@ -58,11 +60,23 @@ struct TeamWork {
 plan::Team whole_team(const std::string& student, const plan::Assignment& assignment,
                       const Records& records);
 
+struct Remotes {
+  std::set<std::string> current, all;
+};
+
+/// Returns the team's URLs for the assignment and, if there are any, all that it has had this term.
+Remotes remotes_of(const plan::Team& team, const plan::Assignment& assignment,
+                   const Records& records);
+
 /// Collects every upload by `student`'s team for an assignment, which has to be in `records`, and
-/// every commit in `scores.histories` that isn't too late. Neither further work nor a later
-/// deadline ever removes a version, makes it later, or weakens its evidence.
+/// every commit in `scores.histories` that isn't too late. Neither further work, nor a later
+/// deadline, nor a new URL ever removes a version, makes it later, or weakens its evidence.
 TeamWork work_of(const std::string& student, const plan::Assignment& assignment,
                  const Records& records, const RawScores& scores);
+
+/// Calls work_of() for everyone on the roster, and also finds the work that they share.
+plan::ByStudent<TeamWork> work_of_class(const plan::Assignment& assignment, const Records& records,
+                                        const RawScores& scores);
 
 /// Returns when we last collected anyone's work for an assignment that is in `records`.
 plan::Timestamp last_collection(const std::string& assignment, const Records& records);

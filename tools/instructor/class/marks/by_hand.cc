@@ -12,58 +12,61 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string late_days_text(const Mark& mark) {
-  return count_of(static_cast<std::size_t>(mark.late_days), "late day");
+std::string describe(const Mark& mark) {
+  if (mark.is_excused) return "an excusal";
+  return fmt::format("{} points with {}", mark.points,
+                     count_of(static_cast<std::size_t>(mark.late_days), "late day"));
 }
 
-/// Returns why a score can't be added, or "" if it can.
-std::string conflict_of(const std::string& student, const Mark& mark, const Marks& saved) {
-  const auto old = saved.find(student);
-  if (old == saved.end() || !old->second.partner.empty()) return {};
-  if (old->second.points == mark.points && old->second.late_days == mark.late_days) return {};
-  return fmt::format("{} already has {} points with {}; to replace them, add --regrade", student,
-                     old->second.points, late_days_text(old->second));
-}
-
-Marks record_marks(const lab::Project& project, Job& job) {
+News read_marks(const lab::Project& project, Job& job) {
   Intake intake(project, job);
   Enrollment& enrollment = intake.enrollment();
   intake.resolve_course();
-  const Marks saved = job.regrade ? Marks() : intake.saved_marks();
+  Marks saved = intake.saved_marks();
+  std::erase_if(saved, [](auto& each) {
+    return !each.second.partner.empty() || !each.second.problem.empty();
+  });
 
-  Marks marks;
+  News news{.marks = Marks()};
   for (const fs::path& file : job.sources) {
     for (auto& [who, where, mark] : read_scores(fs::proximate(file), job.assignment, job.column)) {
       const std::string student = enrollment.find(who, where);
-      if (student.empty()) continue;
+      if (student.empty() || (mark && !mark->problem.empty() && saved.contains(student))) continue;
 
-      // A correction settles a cell that isn't a score, such as Canvas's EX for an excused student.
-      if (!mark.problem.empty() && job.assignment.correction_for(student).points) continue;
+      // A correction settles a cell that isn't a score.
+      if (!mark) {
+        if (!job.assignment.correction_for(student).points) enrollment.reject(where, mark.error());
+        continue;
+      }
 
-      mark.time = job.clock();
-      std::string problem = mark.problem.empty() ? conflict_of(student, mark, saved) : mark.problem;
-      if (!marks.emplace(student, mark).second) problem = student + " already has a score";
-      if (!problem.empty()) enrollment.reject(where, problem);
+      mark->time = job.clock();
+      if (!news.marks->emplace(student, *mark).second)
+        enrollment.reject(where, student + " already has a score");
+      if (!saved.contains(student) || describe(saved.at(student)) == describe(*mark)) continue;
+
+      news.reopened.merge(job.assignment.team_of(student));
+      if (job.regrade) continue;
+      enrollment.reject(
+          where, fmt::format("{} already has {}; to give her {} instead, add --regrade", student,
+                             describe(saved.at(student)), describe(*mark)));
     }
   }
 
   intake.accept();
-  RecordsFolder(job.root).add_marks(job.assignment.name, marks);
-  return marks;
+  return news;
 }
 
 }  // namespace
 
 void grade_by_hand(const lab::Project& project, Job job) {
   claim_for_term(job.root, job.course);
-  const Marks marks = record_marks(project, job);
+  const News news = read_marks(project, job);
+  write_all_reports(project, job, news);
 
-  for (const auto& [student, mark] : marks) {
-    if (mark.late_days > 0)
-      fmt::print("{}: {} points with {}\n", student, mark.points, late_days_text(mark));
+  for (const auto& [student, mark] : *news.marks) {
+    if (mark.late_days > 0 || mark.is_excused) fmt::print("{}: {}\n", student, describe(mark));
   }
-  fmt::print("recorded {}\n", count_of(marks.size(), "score"));
-  write_all_reports(project, job);
+  fmt::print("recorded {}\n", count_of(news.marks->size(), "score"));
 }
 
 }  // namespace octet::classroom

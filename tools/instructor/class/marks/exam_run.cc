@@ -130,6 +130,8 @@ class ExamRun {
             "its incident.yaml describes another bug; check the folder and the key";
       } else if (!collected_.contains(repair.student) && !repair.dealt.empty()) {
         repair.verdict.reason = "the folders are unchanged";
+      } else if (!job_.course.file.empty() && !repair.dealt.empty() && !is_edited(repair)) {
+        repair.verdict = {Verdict::Kind::fail, "the folder is unchanged"};
       } else {
         read(folder_of(repair), repair);
       }
@@ -151,10 +153,7 @@ class ExamRun {
       for (const Repair* const repair : identical) task.students.insert(repair->student);
     }
 
-    const auto publish = [&] {
-      save_marks();
-      write_early_reports(project_, job_, {});
-    };
+    const auto publish = [&] { write_early_reports(project_, job_, {.marks = marks()}, {}); };
     Budgets budgets(job_.budget);
     const std::vector<Task> slow = run_tasks(tasks, budgets, budgets.turn(), publish);
     if (lab::DelayedInterrupt::is_pending()) return;
@@ -162,7 +161,7 @@ class ExamRun {
     for (Repair* const repair : ungraded_) {
       if (!repair->has_run) repair->verdict.reason = budgets.advice();
     }
-    if (!slow.empty()) publish();
+    if (!slow.empty()) std::ignore = run_contained(publish);
     run_tasks(slow, budgets, budgets.whole(), publish);
   }
 
@@ -178,12 +177,10 @@ class ExamRun {
           !job_.assignment.correction_for(repair.student).points)
         without_result.insert(repair.student);
     }
-    fs::create_directories(job_.out());
-    write_private(job_.out() / "exam.csv", table);
 
-    save_marks();
+    write_all_reports(project_, job_, {.marks = marks()});
+    write_private(job_.out() / "exam.csv", table);
     fmt::print("{}/exam.csv\n", fs::proximate(job_.out()).string());
-    write_all_reports(project_, job_);
 
     if (without_result.empty()) return;
     throw lab::NoResult(
@@ -331,12 +328,6 @@ class ExamRun {
       if (mark.is_absent) mark.problem = repair.verdict.reason;
     }
     return marks;
-  }
-
-  void save_marks() const {
-    const RecordsFolder records(job_.root);
-    const lab::FileLock lock(project_, records.lock_file().c_str(), "with the records");
-    records.add_marks(job_.assignment.name, marks());
   }
 
   const lab::Project& project_;

@@ -15,9 +15,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Moodle writes "Assignment: report (Real)", and Canvas "report (7002)".
+/// Moodle writes "report (Real)" or "Assignment: report (Real)", and Canvas "report (7002)".
 bool is_title_of(const std::string& name, const std::string& title) {
-  if (title == name || title.ends_with(": " + name + " (real)")) return true;
+  if (title == name || title == name + " (real)" || title.ends_with(": " + name + " (real)"))
+    return true;
   const std::string id = parenthesized_end(title);
   return number_in(id) && title == fmt::format("{} ({})", name, id);
 }
@@ -62,8 +63,9 @@ class ScoreTable {
 
       if (const std::optional<Identity> who = student_in(table_, row)) {
         all.push_back({*who, table_.where(row), mark_in(row)});
-      } else if (number_in(points) && !table_.has({"sis login id"})) {
-        throw lab::Failure(table_.where(row) + ": this score belongs to no student");
+        if (all.back().mark) add_doubts(row, *all.back().mark);
+      } else if (!is_from_canvas(table_)) {
+        report_ignored(table_.where(row), "a score that belongs to no student");
       }
     }
     return all;
@@ -83,29 +85,59 @@ class ScoreTable {
                                    assignment_.max_points()));
   }
 
-  Mark mark_in(const Row& row) const {
+  std::expected<Mark, std::string> mark_in(const Row& row) const {
     const std::string points_cell = table_.cell(row, {points_title_});
+    if (folded(points_cell) == "ex" || folded(points_cell) == "excused")
+      return Mark{.is_excused = true};
+    if (folded(table_.cell(row, {"status"})) == "ungraded")
+      return Mark{.problem =
+                      "its status is Ungraded; finish marking it, and import the scores again"};
+
     const std::optional<double> points = number_in(points_cell);
     if (!points || *points < 0 || *points > assignment_.max_points()) {
-      return {.problem = fmt::format("points must be a number from 0 to {}, not \"{:.40}\"",
-                                     assignment_.max_points(), printable_line(points_cell))};
+      return std::unexpected(fmt::format("points must be a number from 0 to {}, not \"{:.40}\"",
+                                         assignment_.max_points(), printable_line(points_cell)));
     }
 
     const std::optional<double> days = late_days_in(row);
     if (!days || *days < 0 || *days > plan::max_days_in_term || *days != std::floor(*days)) {
-      return {.problem = fmt::format("late_days must be a whole number from 0 to {}",
-                                     plan::max_days_in_term)};
+      return std::unexpected(
+          fmt::format("late_days must be a whole number from 0 to {}", plan::max_days_in_term));
     }
 
-    const std::string comment = table_.cell(row, {"comment", "feedback comments"});
+    const std::string comment =
+        table_.cell(row, {"comment", "comments", "feedback", "feedback comments"});
     constexpr std::size_t max_decimals = 2;
     if (comment.size() <= max_decimals && number_in(comment))
-      return {.problem = "the comment is only a number; write 9.5 rather than 9,5"};
-    return {.points = *points, .late_days = static_cast<int>(*days), .comment = comment};
+      return std::unexpected("the comment is only a number; write 9.5 rather than 9,5");
+    return Mark{.points = *points, .late_days = static_cast<int>(*days), .comment = comment};
+  }
+
+  void add_doubts(const Row& row, Mark& mark) const {
+    if (mark.is_excused || !mark.problem.empty()) return;
+    const std::string status = table_.cell(row, {"status"});
+    if (!status.empty() && folded(status) != "graded")
+      mark.ungraded.push_back("the status " + printable_line(status));
+
+    // A platform's other columns are about other assignments, or about single questions.
+    const auto is_from_moodle = [](const std::string& title) { return title.ends_with(" (real)"); };
+    if (is_from_canvas(table_) || table_.has({"submission id", "total lateness (h:m:s)"}) ||
+        std::ranges::any_of(table_.titles, is_from_moodle))
+      return;
+
+    for (const std::size_t column : table_.unused_columns()) {
+      const std::string title = "the column " + printable_line(table_.written_titles[column]);
+      report_ignored(table_.file, title);
+
+      const std::string& cell = row.cells[column];
+      const bool may_be_late = !cell.empty() && table_.titles[column].contains("late");
+      if (number_in(cell).value_or(may_be_late ? 1 : 0) != 0) mark.ungraded.push_back(title);
+    }
   }
 
   std::optional<double> late_days_in(const Row& row) const {
-    const std::string days = table_.cell(row, {"late_days", "late days"});
+    const std::string days = table_.cell(row, {"late_days", "late days", "late-days", "latedays",
+                                               "days late", "days_late", "late (days)"});
     if (!days.empty()) return number_in(days);
 
     const std::string lateness =
@@ -117,18 +149,6 @@ class ScoreTable {
   const std::string points_title_;
   const plan::Assignment& assignment_;
 };
-
-/// In the staff's own table, an unknown column is more likely a misspelled one.
-void warn_of_ignored_columns(const Table& table) {
-  if (!table.has({"student"}) || !table.has({"points"})) return;
-  constexpr std::string_view known[] = {"student",   "points",  "late_days",
-                                        "late days", "comment", ""};
-  for (const std::string& title : table.titles) {
-    if (!std::ranges::contains(known, title))
-      fmt::print(stderr, "{}: ignoring the column {}\n", table.file.string(),
-                 printable_line(title));
-  }
-}
 
 }  // namespace
 
@@ -153,7 +173,6 @@ std::vector<ScoreRow> read_scores(const fs::path& file, const plan::Assignment& 
     throw lab::Failure(fmt::format("{} has both {} and {}; choose one with --column", file.string(),
                                    titles[0], titles[1]));
   }
-  warn_of_ignored_columns(*table);
   return ScoreTable(std::move(*table), titles.front(), assignment).scores();
 }
 

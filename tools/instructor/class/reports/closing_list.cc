@@ -22,10 +22,11 @@ bool is_on_closing_list(const GradebookEntry& entry) {
 }
 
 ClosingList closing_list(const plan::ByStudent<GradebookEntry>& entries) {
-  // The first three are in the order of Question::Kind.
+  // The first four are in the order of Question::Kind.
   ClosingList list = {{"Absent"},
                       {"Dates that we couldn't verify"},
                       {"Changes that we didn't grade"},
+                      {"Work that is shared outside a declared team"},
                       {"No score yet, even after closing"}};
 
   for (const auto& [name, entry] : entries) {
@@ -42,7 +43,7 @@ ClosingList closing_list(const plan::ByStudent<GradebookEntry>& entries) {
 std::string closing_advice(const ClosingList& list) {
   if (!list.front().items.front().students.front().points) return {};
   return "Collect what is missing, and add a correction where you disagree.\n"
-         "To confirm the points in parentheses, repeat the command with --close.";
+         "To confirm the points in parentheses, grade this assignment with --close.";
 }
 
 std::string as_text(const ClosingList& list, const std::string& assignment) {

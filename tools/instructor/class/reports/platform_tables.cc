@@ -4,12 +4,15 @@
 
 #include <algorithm>
 
+#include "tools/instructor/class/reports/page_data.h"
 #include "tools/shared/files/csv_cell.h"
 
 namespace octet::classroom {
 namespace {
 
 using lab::csv_cell;
+
+constexpr const char* excused = "EX";
 
 /// If all that we have is a name from the staff's list, they have chosen it to be a login or an
 /// address.
@@ -25,16 +28,17 @@ std::string titles_of(const Sheet& sheet) {
   return text;
 }
 
-std::string points_of(const SheetRow& row) {
+std::string points_of(const SheetRow& row, const char* if_excused = excused) {
   std::string text;
-  for (const std::optional<double>& points : row.points) text += fmt::format(",{}", *points);
+  for (const std::string& points : row.points)
+    text += "," + (points == excused ? if_excused : points);
   return text;
 }
 
 }  // namespace
 
 bool SheetRow::is_complete() const {
-  return std::ranges::all_of(points, [](const auto& each) { return each.has_value(); });
+  return !std::ranges::contains(points, "");
 }
 
 Sheet sheet_of(const Gradebook& book, const std::vector<const plan::Assignment*>& assignments,
@@ -42,7 +46,7 @@ Sheet sheet_of(const Gradebook& book, const std::vector<const plan::Assignment*>
   Sheet sheet;
   for (const plan::Assignment* const assignment : assignments) {
     const auto has_points = [&](const auto& row) {
-      return book.entry(row.first, assignment->name).points.has_value();
+      return book.entry(row.first, assignment->name).status != Status::pending;
     };
     if (std::ranges::any_of(book.rows, has_points))
       sheet.columns.emplace_back(assignment->name, assignment->full_points());
@@ -50,10 +54,11 @@ Sheet sheet_of(const Gradebook& book, const std::vector<const plan::Assignment*>
 
   for (const auto& [student, entries] : book.rows) {
     SheetRow row{roster.students().at(student).identity};
-    for (const auto& [assignment, full] : sheet.columns)
-      row.points.push_back(book.entry(student, assignment).points);
-    if (std::ranges::any_of(row.points, [](const auto& each) { return each.has_value(); }))
-      sheet.rows.push_back(std::move(row));
+    for (const auto& [assignment, full] : sheet.columns) {
+      const GradebookEntry& entry = book.entry(student, assignment);
+      row.points.push_back(entry.is_excused ? excused : points_text(entry.points));
+    }
+    if (!std::ranges::all_of(row.points, &std::string::empty)) sheet.rows.push_back(std::move(row));
   }
   return sheet;
 }
@@ -79,8 +84,9 @@ std::string moodle_table(const Sheet& sheet) {
   for (const SheetRow& row : sheet.rows) {
     if (!row.is_complete()) continue;
     const Identity who = for_platforms(row.student);
-    text += fmt::format("{},{},{},{}{}\n", csv_cell(who.name), csv_cell(who.email),
-                        csv_cell(who.login), csv_cell(who.sis_id), points_of(row));
+    text +=
+        fmt::format("{},{},{},{}{}\n", csv_cell(who.name), csv_cell(who.email), csv_cell(who.login),
+                    csv_cell(who.sis_id), points_of(row, /*if_excused=*/"-"));
   }
   return text;
 }
@@ -98,8 +104,7 @@ std::string gradescope_table(const Sheet& sheet) {
     text += fmt::format("{},,{},{}", csv_cell(who.name),
                         csv_cell(who.sis_id.empty() ? who.login : who.sis_id), csv_cell(who.email));
     for (std::size_t i = 0; i < row.points.size(); ++i) {
-      text += fmt::format(",{},{},,{}", row.points[i] ? fmt::to_string(*row.points[i]) : "",
-                          sheet.columns[i].second, punctual);
+      text += fmt::format(",{},{},,{}", row.points[i], sheet.columns[i].second, punctual);
     }
     text += fmt::format(",{}\n", punctual);
   }

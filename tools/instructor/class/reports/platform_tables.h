@@ -13,7 +13,7 @@ namespace octet::classroom {
 
 struct SheetRow {
   Identity student;
-  std::vector<std::optional<double>> points = {};  // unset where the grade is pending
+  std::vector<std::string> points = {};  // "EX" if she is excused, and "" while pending
 
   bool is_complete() const;
 };

@@ -145,11 +145,13 @@ void write_lab_pages(const lab::Project& project, const plan::Assignment& assign
 
 }  // namespace
 
-void write_all_reports(const lab::Project& project, const Job& job) {
+Books write_all_reports(const lab::Project& project, const Job& job, const News& news) {
   fs::create_directories(job.out());
-  const Books books = update_books(project, job, ShowsList::yes);
+  Books books = update_books(project, job, news, Occasion::end);
   print_remarks(project, job, books);
-  for (const fs::path& table : books.tables) fmt::print("{}\n", fs::proximate(table).string());
+  if (!job.is_of_term || job.assignment.name.empty()) {
+    for (const fs::path& table : books.tables) fmt::print("{}\n", fs::proximate(table).string());
+  }
 
   for (const plan::Assignment* const assignment : books.gradebook.assignments) {
     if (assignment->kind == plan::AssignmentKind::lab) {
@@ -158,16 +160,19 @@ void write_all_reports(const lab::Project& project, const Job& job) {
       write_mark_pages(*assignment, job, books);
     }
   }
+  if (job.assignment.name.empty()) return books;
   fmt::print("{}/class.html\n", fs::proximate(job.out()).string());
 
   std::fflush(stdout);
   const ClosingList list = closing_list(books.gradebook.column(job.assignment.name));
   const std::string text = as_text(list, job.assignment.name);
   fmt::print(stderr, "{}", isatty(STDERR_FILENO) != 0 ? wrap_text(text, 80) : text);
+  return books;
 }
 
-void write_early_reports(const lab::Project& project, const Job& job, const plan::Names& students) {
-  const Books books = update_books(project, job, ShowsList::no);
+void write_early_reports(const lab::Project& project, const Job& job, const News& news,
+                         const plan::Names& students) {
+  const Books books = update_books(project, job, news, Occasion::progress);
   if (job.assignment.kind != plan::AssignmentKind::lab) {
     write_mark_pages(job.assignment, job, books);
     return;

@@ -10,10 +10,11 @@ namespace octet::classroom {
 
 /// Ends a run: writes the tables, the pages of the job's assignment and those of any other whose
 /// grades have changed, and prints the list of what waits for the staff.
-void write_all_reports(const lab::Project& project, const Job& job);
+Books write_all_reports(const lab::Project& project, const Job& job, const News& news);
 
 /// Writes the tables and these students' reports, while the others are still being graded.
-void write_early_reports(const lab::Project& project, const Job& job, const plan::Names& students);
+void write_early_reports(const lab::Project& project, const Job& job, const News& news,
+                         const plan::Names& students);
 
 /// Writes results.csv and the HTML reports for a lab.
 void write_pages(const Class& all, const SimilarCode& similar, const ResultsFolder& results);

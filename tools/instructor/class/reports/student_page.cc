@@ -20,6 +20,7 @@ nlohmann::json grade_data(const std::string& assignment, const std::string& stud
           {"points", points_text(entry.points)},
           {"full_points", full_points},
           {"status", to_text(entry.status)},
+          {"is_excused", entry.is_excused},
           {"rule", entry.rule},
           {"changes", entry.changes},
           {"has_early_feedback", false},

@@ -20,6 +20,10 @@ std::string cell_of(std::optional<double> points) {
   return points ? fmt::format("{}", *points) : "";
 }
 
+std::string cell_of(const GradebookEntry& entry) {
+  return entry.is_excused ? "excused" : cell_of(entry.points);
+}
+
 }  // namespace
 
 std::string results_table(const Class& all) {
@@ -53,14 +57,24 @@ std::string gradebook_table(const Gradebook& book) {
     std::vector<std::string> open;
     for (std::size_t i = 0; i < row.entries.size(); ++i) {
       const GradebookEntry& entry = row.entries[i];
-      text += "," + cell_of(entry.points);
+      text += "," + cell_of(entry);
       if (entry.status != Status::final)
         open.push_back(book.assignments[i]->name + " is " + to_text(entry.status));
     }
 
-    if (open.empty()) open.emplace_back(to_text(Status::final));
+    if (open.empty())
+      open.emplace_back(to_text(row.is_final ? Status::final : Status::provisional));
     text += fmt::format(",{},{},{}\n", cell_of(row.total), row.free_days_left,
                         fmt::join(open, " and "));
+  }
+  return text;
+}
+
+std::string registrar_table(const Gradebook& book, const Roster& roster) {
+  std::string text = "student number,student,final total\n";
+  for (const auto& [student, row] : book.rows) {
+    text += fmt::format("{},{},{}\n", csv_cell(roster.students().at(student).identity.sis_id),
+                        csv_cell(student), row.is_final ? cell_of(row.total) : "");
   }
   return text;
 }
@@ -74,7 +88,7 @@ std::string reasons_table(const Gradebook& book) {
       const GradebookEntry& entry = row.entries[i];
       const RawScore score = entry.score.value_or(RawScore());
       text += fmt::format("{},{},{},{},{},{},{},{},{},{}\n", csv_cell(student), assignment.name,
-                          cell_of(entry.points), assignment.full_points(), assignment.weight,
+                          cell_of(entry), assignment.full_points(), assignment.weight,
                           entry.score ? cell_of(score.points) : "", score.commit, score.file,
                           csv_cell(entry.explanation()), to_text(entry.status));
     }

@@ -14,6 +14,9 @@ std::string results_table(const Class& all);
 /// Returns gradebook.csv, with the points per assignment, the weighted total and the status.
 std::string gradebook_table(const Gradebook& book);
 
+/// Returns registrar.csv, with each student's number and, once it is final, her total.
+std::string registrar_table(const Gradebook& book, const Roster& roster);
+
 /// Returns reasons.csv, which justifies each gradebook entry with the commit, result and rule used.
 std::string reasons_table(const Gradebook& book);
 

@@ -80,32 +80,40 @@ std::string Enrollment::match(const Identity& who, const std::string& where, boo
   return {};
 }
 
-plan::Course Enrollment::resolved(plan::Course course, const std::set<std::string>& assignments) {
+plan::Course Enrollment::resolved(plan::Course course, const std::set<std::string>& begun) {
   for (plan::Assignment& assignment : course.assignments) {
-    if (!assignments.contains(assignment.name)) continue;
-    assignment.teams = resolved_teams(assignment);
-    assignment.extensions = resolved_keys(assignment.extensions);
-    assignment.corrections = resolved_keys(assignment.corrections);
+    const bool is_strict = begun.contains(assignment.name);
+    assignment.teams = resolved_teams(assignment, is_strict);
+    assignment.extensions = resolved_keys(assignment.extensions, is_strict);
+    assignment.excused = resolved_keys(assignment.excused, is_strict);
+    assignment.corrections = resolved_keys(assignment.corrections, is_strict);
     for (auto& [student, correction] : assignment.corrections) correction.student = student;
   }
 
   // A student may have left before we learned of her, so an unknown name is no error here.
   plan::Names dropped;
   for (const std::string& name : course.dropped) {
-    if (!roster_.matches({name}).empty()) dropped.insert(find({name}, course.file));
+    if (!roster_.matches({name}).empty())
+      dropped.insert(label_of(name, course.file, !begun.empty()));
   }
   course.dropped = std::move(dropped);
   return course;
 }
 
-std::vector<plan::Team> Enrollment::resolved_teams(const plan::Assignment& assignment) {
+std::string Enrollment::label_of(const std::string& name, const std::string& where,
+                                 bool is_strict) {
+  return is_strict || roster_.matches({name}).size() == 1 ? find({name}, where) : name;
+}
+
+std::vector<plan::Team> Enrollment::resolved_teams(const plan::Assignment& assignment,
+                                                   bool is_strict) {
   std::vector<plan::Team> teams;
   plan::Names all;
   for (const plan::Team& names : assignment.teams) {
     plan::Team& team = teams.emplace_back();
     for (const std::string& name : names) {
-      const std::string student = find({name}, assignment.teams_where);
-      if (!all.insert(student).second && !student.empty())
+      const std::string student = label_of(name, assignment.teams_where, is_strict);
+      if (!all.insert(student).second && !student.empty() && is_strict)
         reject(assignment.teams_where, student + " is in a team already");
       team.insert(student);
     }
@@ -114,11 +122,12 @@ std::vector<plan::Team> Enrollment::resolved_teams(const plan::Assignment& assig
 }
 
 template <class Decision>
-plan::ByStudent<Decision> Enrollment::resolved_keys(const plan::ByStudent<Decision>& decisions) {
+plan::ByStudent<Decision> Enrollment::resolved_keys(const plan::ByStudent<Decision>& decisions,
+                                                    bool is_strict) {
   plan::ByStudent<Decision> all;
   for (const auto& [name, decision] : decisions) {
-    const std::string student = find({name}, decision.where);
-    if (!all.emplace(student, decision).second && !student.empty())
+    const std::string student = label_of(name, decision.where, is_strict);
+    if (!all.emplace(student, decision).second && !student.empty() && is_strict)
       reject(decision.where, student + " appears twice; keep one");
   }
   return all;

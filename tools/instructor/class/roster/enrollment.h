@@ -27,8 +27,9 @@ class Enrollment {
   std::string admit_uploader(const Identity& who, const std::string& where);
   std::string admit_listed(const Identity& who, const std::string& where);
 
-  /// Replaces the names in the course's decisions by labels, for the given assignments.
-  plan::Course resolved(plan::Course course, const std::set<std::string>& assignments);
+  /// Replaces the names in the course's decisions by labels. Assignments that haven't `begun` may
+  /// name students whom we have yet to meet.
+  plan::Course resolved(plan::Course course, const std::set<std::string>& begun = {});
 
   void reject(const std::string& where, const std::string& problem);
 
@@ -38,14 +39,16 @@ class Enrollment {
   const Roster& roster() const { return roster_; }
   const plan::Names& newcomers() const { return newcomers_; }
   bool is_first_collection() const { return is_first_collection_; }
-  bool enrolls_unknown() const { return enrolls_unknown_; }
+  const std::filesystem::path& file() const { return file_; }
 
  private:
   void read_roster_file(const plan::Names& dropped);
   std::string match(const Identity& who, const std::string& where, bool may_be_new);
-  std::vector<plan::Team> resolved_teams(const plan::Assignment& assignment);
+  std::string label_of(const std::string& name, const std::string& where, bool is_strict);
+  std::vector<plan::Team> resolved_teams(const plan::Assignment& assignment, bool is_strict);
   template <class Decision>
-  plan::ByStudent<Decision> resolved_keys(const plan::ByStudent<Decision>& decisions);
+  plan::ByStudent<Decision> resolved_keys(const plan::ByStudent<Decision>& decisions,
+                                          bool is_strict);
 
   Roster roster_;
   const std::filesystem::path file_;

@@ -16,11 +16,13 @@ struct ListedStudent {
   std::string where = {};   // "roster.csv:3"
 };
 
+bool is_from_canvas(const Table& table);
+
 /// True if the table has a column for students' names or IDs.
 bool names_students(const Table& table);
 
-/// Returns nullopt for the rows that platforms add to their students, such as Canvas's test
-/// student.
+/// Returns nullopt for a row that isn't a student's, such as an assistant's or a total. Throws
+/// lab::Failure if we don't know its role.
 std::optional<Identity> student_in(const Table& table, const Row& row);
 
 /// Reads either a table with titles, or a file that has a name, a git URL or both on each line.

@@ -45,7 +45,8 @@ bool is_current(const History& history, const std::vector<Snapshot>& snapshots) 
 
 void TeamScores::find_versions() {
   const bool is_first_call = work_.team.empty();
-  for (const std::string& remote : remotes_of(whole_team(member_, assignment_, context_.records))) {
+  const plan::Team team = whole_team(member_, assignment_, context_.records);
+  for (const std::string& remote : remotes_of(team, assignment_, context_.records).all) {
     const std::vector<Snapshot>& snapshots = context_.records.repositories.at(remote).snapshots;
     if (is_first_call && can_recall() && context_.previous.histories.contains(remote))
       scores_.histories[remote] = context_.previous.histories.at(remote);
@@ -98,15 +99,6 @@ void TeamScores::add_to(RawScores& scores) const {
     if (known->second.is_upper_bound && is_tighter) known->second = score;
   }
   for (const auto& [remote, history] : scores_.histories) scores.histories[remote] = history;
-}
-
-std::set<std::string> TeamScores::remotes_of(const plan::Team& team) const {
-  const AssignmentRecord& submitted = context_.records.assignments.at(assignment_.name);
-  std::set<std::string> remotes;
-  for (const std::string& member : team) {
-    if (submitted.contains(member)) remotes.merge(std::set(submitted.at(member).remotes));
-  }
-  return remotes;
 }
 
 /// Questions for an oral check aren't part of a score, so asking for them reopens every version.

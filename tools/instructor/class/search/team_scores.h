@@ -1,6 +1,5 @@
 #pragma once
 
-#include <set>
 #include <string>
 
 #include "tools/instructor/class/class_run.h"
@@ -48,7 +47,6 @@ class TeamScores {
   void add_to(RawScores& scores) const;
 
  private:
-  std::set<std::string> remotes_of(const plan::Team& team) const;
   bool can_recall() const;
   void recall_scores();
   void store(const Version& version, const Attempt& attempt, const AttemptResults& results);

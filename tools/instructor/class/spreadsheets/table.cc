@@ -11,6 +11,7 @@
 #include <memory>
 
 #include "runtime/parse.h"
+#include "runtime/text/untrusted_text.h"
 #include "tools/shared/console/errors.h"
 #include "tools/shared/files/text_file.h"
 
@@ -32,7 +33,7 @@ std::optional<Reading> read_with(char separator, const fs::path& file, const std
                                  const std::function<bool(const Table&)>& is_wanted) {
   const auto [rows, malformed_line] = split_csv(text, separator);
   for (std::size_t i = 0; i < std::min(rows.size(), max_rows_above_titles + 1); ++i) {
-    Table table{file, {}};
+    Table table{file, {}, rows[i].cells};
     for (const std::string& title : rows[i].cells) table.titles.push_back(folded(title));
     if (!is_wanted(table)) continue;
 
@@ -48,15 +49,17 @@ std::size_t without_empty_end(const std::vector<std::string>& cells) {
   return size;
 }
 
-/// If rows could omit or add cells, an unquoted decimal comma would go unnoticed.
-void check_shape(const Table& table) {
+/// A row may omit its last cells, but an extra one is probably from an unquoted decimal comma.
+void fill_rows(Table& table) {
   const std::size_t columns = without_empty_end(table.titles);
-  for (const Row& row : table.rows) {
-    if (row.cells.size() >= columns && without_empty_end(row.cells) <= columns) continue;
-    throw lab::Failure(fmt::format(
-        "{}: there are {} cells for {} columns; keep the separators of empty cells, and put "
-        "quotation marks around a cell that contains a separator, such as \"9,5\"",
-        table.where(row), row.cells.size(), columns));
+  for (Row& row : table.rows) {
+    if (without_empty_end(row.cells) > columns) {
+      throw lab::Failure(
+          fmt::format("{}: there are {} cells for {} columns; put quotation marks around a cell "
+                      "that contains a separator, such as \"9,5\"",
+                      table.where(row), row.cells.size(), columns));
+    }
+    row.cells.resize(table.titles.size());
   }
 }
 
@@ -94,9 +97,24 @@ std::string Table::cell(const Row& row, const Titles& column) const {
     if (found == titles.end()) continue;
     if (std::ranges::count(titles, title) > 1)
       throw lab::Failure(fmt::format("{} has two columns named {}", file.string(), title));
+    used.insert(title);
     return row.cells.at(found - titles.begin());
   }
   return {};
+}
+
+std::vector<std::size_t> Table::unused_columns() const {
+  std::vector<std::size_t> columns;
+  for (std::size_t i = 0; i < titles.size() && !rows.empty(); ++i) {
+    if (!titles[i].empty() && !used.contains(titles[i])) columns.push_back(i);
+  }
+  return columns;
+}
+
+void report_ignored(const std::string& where, const std::string& what) {
+  static std::set<std::string> reported;
+  const std::string line = fmt::format("{}: ignoring {}", where, printable_line(what));
+  if (reported.insert(line).second) fmt::print(stderr, "{}\n", line);
 }
 
 std::string Table::where(const Row& row) const {
@@ -123,7 +141,7 @@ std::optional<Table> read_table(const fs::path& file,
         "{}:{}: a quotation mark is never closed, or stands inside a cell without being doubled",
         file.string(), *best->malformed_line));
   }
-  check_shape(best->table);
+  fill_rows(best->table);
   return std::move(best->table);
 }
 

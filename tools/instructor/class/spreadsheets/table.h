@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,16 +27,24 @@ using Titles = std::vector<std::string>;
 struct Table {
   std::filesystem::path file;
   std::vector<std::string> titles;  // folded
-  std::vector<Row> rows = {};       // below the titles
+  std::vector<std::string> written_titles = {};
+  std::vector<Row> rows = {};               // below the titles
+  mutable std::set<std::string> used = {};  // the titles that cell() has read
 
   bool has(const Titles& column) const;
 
   /// Returns "" if there is no such column. Throws lab::Failure if its title appears twice.
   std::string cell(const Row& row, const Titles& column) const;
 
+  /// Returns the positions of the columns that cell() hasn't read.
+  std::vector<std::size_t> unused_columns() const;
+
   /// Returns a location such as "scores.csv:3".
   std::string where(const Row& row) const;
 };
+
+/// Tells the staff about a row or a column that we pass over, once per command.
+void report_ignored(const std::string& where, const std::string& what);
 
 /// Reads the table whose titles satisfy `is_wanted`, skipping any notes above them, or returns
 /// nullopt if the file has no such row. Throws lab::Failure if a row doesn't fit the titles.

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <fnmatch.h>
 #include <openssl/evp.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 #include <mutex>
 
 #include "tools/shared/process/subprocess.h"
+#include "tools/shared/project/release_list.h"
 
 namespace octet::classroom {
 namespace {
@@ -19,31 +19,12 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t sha1_bytes = 20;
 
-/// The files that ./lab release writes without having them in our tree.
-bool is_written_by_release(const fs::path& file) {
-  constexpr const char* patterns[] = {
-      "*/AGENTS.md",     "*/CLAUDE.md",      "*/HANDING-IN.md",
-      "*/deadlines.txt", "*/safety-cap.txt", "*/hints.json",
-      "*/measured.json", "*/withheld.json",  "*/reference/steps/*.diff"};
-  const std::string path = "/" + file.string();
-  return std::ranges::any_of(patterns,
-                             [&](const char* each) { return fnmatch(each, path.c_str(), 0) == 0; });
-}
-
 bool is_source_code(std::string_view path) {
   return path.ends_with(".cc") || path.ends_with(".h") || path.ends_with(".py");
 }
 
 bool is_in_reference(std::string_view path) {
   return path.starts_with("reference/") || path.find("/reference/") != path.npos;
-}
-
-/// The staff may have committed submissions, which must not pass for our own files.
-bool is_in_our_folders(std::string_view path) {
-  constexpr std::string_view folders[] = {"bench/",   "checker/", "cmake/", "docs/",  "graders/",
-                                          "runtime/", "stage",    "tools/", "viewer/"};
-  return path.find('/') == path.npos ||
-         std::ranges::any_of(folders, [&](const auto& each) { return path.starts_with(each); });
 }
 
 }  // namespace
@@ -67,26 +48,36 @@ GivenFiles::GivenFiles(const fs::path& root) {
   // Each line is ":MODE MODE OLD_BLOB NEW_BLOB STATUS\tPATH". Without a history, we know no files.
   constexpr std::size_t digits = 2 * sha1_bytes;
   constexpr std::size_t new_blob = std::string_view(":100644 100644 ").size() + digits + 1;
+  std::multimap<std::string, std::string> files;  // from paths to blobs
   lab::run_lines({"git", "-C", root, "log", "--format=", "--raw", "--root", "--no-abbrev",
                   "--no-renames", "--diff-merges=first-parent", "--relative"},
                  [&](std::string_view line) {
                    const std::size_t tab = line.find('\t');
                    if (line.starts_with(':') && tab != line.npos)
-                     add(line.substr(tab + 1), line.substr(new_blob, digits));
+                     files.emplace(line.substr(tab + 1), line.substr(new_blob, digits));
                  });
-}
+  if (files.empty()) return;
 
-void GivenFiles::add(std::string_view path, std::string_view blob) {
-  if (!is_in_our_folders(path)) return;
-  paths_.emplace(path);
-  (is_in_reference(path) ? solution_blobs_ : blobs_).emplace(blob);
+  // The staff may have committed submissions, so only folders that we release can be ours.
+  const lab::ReleaseList list{lab::Project(root)};
+  const auto folder_of = [](const std::string& path) { return path.substr(0, path.find('/') + 1); };
+  for (const auto& [path, blob] : files) {
+    if (!folders_.contains(folder_of(path)) && list.first_stage_of(path) < lab::ReleaseList::never)
+      folders_.insert(folder_of(path));
+  }
+
+  for (const auto& [path, blob] : files) {
+    if (!folders_.contains(folder_of(path))) continue;
+    paths_.insert(path);
+    (is_in_reference(path) ? solution_blobs_ : blobs_).insert(blob);
+  }
 }
 
 bool GivenFiles::contains(const fs::path& file, const std::string& blob) const {
   const std::string& path = file.native();
   if (is_in_reference(path) && solution_blobs_.contains(blob)) return true;
   if (blobs_.contains(blob) && !solution_blobs_.contains(blob)) return true;
-  if (!is_source_code(path)) return has_path(file) || is_written_by_release(file);
+  if (!is_source_code(path)) return has_path(file) || path.contains("/reference/steps/");
   return blobs_.contains(blob) && has_path(file);
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <set>
 #include <string>
 #include <unordered_set>
 
@@ -23,10 +24,13 @@ class GivenFiles {
   /// Whether we have had a file at this path, ignoring any folders that wrap the student's tree.
   bool has_path(const std::filesystem::path& file) const;
 
+  /// The top-level folders from which tools/released.txt releases anything, such as "runtime/".
+  const std::set<std::string>& folders() const { return folders_; }
+
  private:
   explicit GivenFiles(const std::filesystem::path& root);
-  void add(std::string_view path, std::string_view blob);
 
+  std::set<std::string> folders_;
   std::unordered_set<std::string> paths_;
   std::unordered_set<std::string> blobs_;
   std::unordered_set<std::string> solution_blobs_;  // these are ours only inside reference/

@@ -99,12 +99,16 @@ void check_is_class(const std::vector<Entry>& entries, const fs::path& of,
 }
 
 /// A report or a loose file beside an archive is no version of the work, but part of that upload.
-void add_other_files(const std::vector<Attempt>& others, std::vector<Attempt>& attempts) {
+void add_other_files(const std::vector<Attempt>& others, const lab::StageFolder& stage,
+                     std::vector<Attempt>& attempts) {
   if (attempts.empty()) {
     attempts = others;
     return;
   }
-  for (const Attempt& other : others) attempts.back().ungraded.push_back(other.ungraded.front());
+  for (const Attempt& other : others) {
+    const std::string& file = other.ungraded.front();
+    if (!is_note(file, stage)) attempts.back().ungraded.push_back(file);
+  }
 }
 
 class ClassReader {
@@ -115,6 +119,8 @@ class ClassReader {
   void add_repositories(const fs::path& list) {
     std::map<std::string, std::string> lines;  // by student
     for (const auto& [who, remote, where] : read_students(list)) {
+      if (remote.empty() && fs::weakly_canonical(list) == fs::weakly_canonical(enrollment_.file()))
+        continue;
       if (remote.empty()) {
         throw lab::Failure(
             fmt::format("{}: \"{:.60}\" has no git URL; expected one line per student: NAME URL",
@@ -236,7 +242,7 @@ class ClassReader {
       }
     }
 
-    for (const auto& [name, files] : others) add_other_files(files, readable[name]);
+    for (const auto& [name, files] : others) add_other_files(files, stage_, readable[name]);
     for (auto& [name, all] : readable)
       std::ranges::move(all, std::back_inserter(students_[name].attempts));
   }

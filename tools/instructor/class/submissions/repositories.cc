@@ -11,6 +11,7 @@
 #include "runtime/process/child_process.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/submissions/archive.h"
+#include "tools/instructor/class/submissions/given_files.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/process/subprocess.h"
 #include "tools/shared/process/time_limit.h"
@@ -45,9 +46,10 @@ std::vector<std::string> run_git(const lab::Command& arguments) {
 /// solution. Skipping them makes a commit hundreds of times smaller.
 std::vector<std::string> irrelevant_folders(const lab::StageFolder& stage) {
   std::vector<std::string> patterns = {fmt::format("**/stage[!{}]-*", stage.number)};
-  for (const char* given :
-       {"bench", "checker", "cmake", "docs", "graders", "library", "runtime", "tools", "viewer"})
-    patterns.emplace_back(given);
+  for (const std::string& given : GivenFiles::of(stage.folder.parent_path()).folders()) {
+    if (!given.empty() && !given.starts_with("stage"))
+      patterns.push_back(fs::path(given).parent_path());
+  }
   for (const char* given : {"api", "apps", "lessons", "my-tests", "reference"})
     patterns.push_back(stage.folder.filename() / given);
   return patterns;

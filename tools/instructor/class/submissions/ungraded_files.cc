@@ -1,6 +1,7 @@
 #include "tools/instructor/class/submissions/ungraded_files.h"
 
 #include <algorithm>
+#include <regex>
 #include <set>
 
 #include "runtime/read_file.h"
@@ -63,6 +64,24 @@ std::optional<fs::path> part_of_other_stage(const fs::path& file, const lab::Sta
 
 }  // namespace
 
+bool is_note(const fs::path& file, const lab::StageFolder& stage) {
+  static const std::regex note(
+      R"(.*\.(md|txt|rst|org|tex|pdf|docx?|odt|pptx|xlsx|csv|json|log|png|jpe?g|gif|svg)|readme|notes|todo|licen[sc]e)",
+      std::regex::icase);
+  const std::string name = file.filename();
+  constexpr std::size_t max_name = 255;
+  if (name.size() > max_name || !std::regex_match(name, note)) return false;
+
+  // An editor can append .txt to the name of a source file, or replace its extension.
+  const fs::path stem = file.stem();
+  if (stem.extension() == ".cc" || stem.extension() == ".h" || stem.extension() == ".cpp")
+    return false;
+  return file.extension() != ".txt" ||
+         std::ranges::none_of(stage.parts, [&](const lab::Part& part) {
+           return fs::exists((stage.folder / "starter" / part.folder / stem) += ".cc");
+         });
+}
+
 std::vector<SubmittedFile> files_in_folder(const fs::path& folder) {
   constexpr std::size_t max_entries = 100'000;
   std::vector<SubmittedFile> files;
@@ -100,7 +119,8 @@ std::vector<std::string> ungraded_files(const std::vector<SubmittedFile>& files,
   for (const SubmittedFile& file : files) {
     if (compiled.contains(file.path)) {
       graded_blobs.insert(file.blob);
-    } else if (!given.contains(file.path, file.blob) && !is_no_solution(file.path)) {
+    } else if (!given.contains(file.path, file.blob) && !is_no_solution(file.path) &&
+               !is_note(file.path, stage)) {
       const std::optional<fs::path> part = part_of_other_stage(file.path, stage);
       if (part && given.has_path(file.path)) begun_elsewhere.insert(*part);
       others.push_back(&file);

@@ -15,7 +15,7 @@ std::optional<UploadName> parse_upload_name(const std::string& name, bool is_fol
       R"((.+?)(_LATE|_late)?_(\d+)_(?:(\d+)_.+|(link|text)\.html|assignsubmission_(file)?.*))");
   enum Group { full_name = 1, late_mark, student_id, canvas_file_id, canvas_text, moodle_file };
   std::smatch found;
-  static const std::regex anonymous(R"(anon(_LATE)?_[A-Za-z0-9]{5}_\d+_.+)");
+  static const std::regex anonymous(R"((LATE_)?anon(_LATE)?_[A-Za-z0-9]{5}_\d+_.+)");
   if (!std::regex_match(name, found, pattern))
     return std::regex_match(name, anonymous) ? std::optional(UploadName()) : std::nullopt;
 

@@ -81,7 +81,7 @@ TEST_F(Closing, AnAbsentStudentIsPendingHoweverManyOthersAreThere) {
   // Her section turns up after all.
   solve("mail/cem", "1a", 40);
   EXPECT_HAS(grade_on(22), "claims 40 points");
-  EXPECT_EQ(echo_of("cem"), "pending");
+  EXPECT_EQ(echo_of("cem"), "0 final");
   EXPECT_EQ(echo_of("ann"), "40 final");
 }
 
@@ -96,11 +96,15 @@ TEST_F(Closing, ASectionThatWasCollectedTooEarlyIsOnTheList) {
 }
 
 TEST_F(Closing, AnyChangeThatWeDidNotGradeIsOnTheList) {
-  const fs::path files[] = {
-      "ann/stage1-x-mine/starter/1a/1a.cc", "bob/solution.7z",
-      "cem/stage1-x/starter/1a/1a (1).cc",  "dan/stage1-x/starter/1a/unused.h",
-      "eva/stage1-x/api/given.h",           "fay/stage2-x/starter/2a/1a.cc",
-      "gus/stage1-x/starter/1b/1a.cc",      "hal/stage1-x/starter/1a/tests/1a.cc"};
+  const fs::path files[] = {"ann/stage1-x-mine/starter/1a/1a.cc",
+                            "bob/solution.7z",
+                            "cem/stage1-x/starter/1a/1a (1).cc",
+                            "dan/stage1-x/starter/1a/unused.h",
+                            "eva/stage1-x/api/given.h",
+                            "fay/stage2-x/starter/2a/1a.cc",
+                            "gus/stage1-x/starter/1b/1a.cc",
+                            "hal/stage1-x/starter/1a/tests/1a.cc",
+                            "ida/1a.cc.txt"};
   for (const fs::path& file : files) {
     const std::string student = *file.begin();
     push(student.c_str(), 5, "1a", 10);
@@ -118,7 +122,7 @@ TEST_F(Closing, AnyChangeThatWeDidNotGradeIsOnTheList) {
 }
 
 TEST_F(Closing, FullMarksNeedNoReviewOfOtherFiles) {
-  write_with_folders(path("ann/notes.pdf"), "x");
+  write_with_folders(path("ann/other.7z"), "x");
   push("ann", 6, "1a", 40);
   snapshot_on(8);
   grade_on(20);
@@ -127,6 +131,7 @@ TEST_F(Closing, FullMarksNeedNoReviewOfOtherFiles) {
 
 TEST_F(Closing, OurFilesAndHerOtherWorkAreAccountedFor) {
   write_with_folders(path("tree/runtime/node.h"), "int old;");
+  write_with_folders(path("tree/library/festival.cc"), "int festival;");
   write_with_folders(path("tree/README.md"), "for the staff");
   write_with_folders(path("tree/stage1-x/reference/1a/1a.cc"), "40");
   commit("tree", noon(1));
@@ -136,7 +141,8 @@ TEST_F(Closing, OurFilesAndHerOtherWorkAreAccountedFor) {
   const std::pair<const char*, const char*> files[] = {
       {"runtime/node.h", "int old;"},
       {"README.md", "for students"},
-      {"HANDING-IN.md", "Push."},
+      {"library/festival.cc", "int festival;"},
+      {"stage1-x/starter/1a/NOTES.txt", "Try a heap."},
       {"stage1-x/reference/1a/1a.cc", "40"},
       {"stage1-x/my-tests/mine_test.cc", "int test;"},
       {"stage1-x/starter/1a/1a.cc", "20\n#include \"helper.h\""},

@@ -105,7 +105,8 @@ TEST_F(MarkedTerm, ALaterFileReplacesOnlyItsOwnScores) {
   enter("student,points\nann,10\ncem,7\n");
   EXPECT_HAS(enter("student,points\ncem,9\nann,\n"), "cem already has 7 points");
   EXPECT_EQ(enter("student,points\ncem,9\nann,\n", {.regrade = true}), "");
-  EXPECT_HAS(read("gradebook.csv"), "\nbob,40,10,91.67,1,final\ncem,40,9,87.5,1,final\n");
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nbob,40,10,91.67,1,provisional\ncem,40,9,87.5,1,provisional\n");
 }
 
 TEST_F(MarkedTerm, TheTermsTeamsDoNotShareAnOralCheck) {
@@ -125,7 +126,6 @@ TEST_F(MarkedTerm, AWrongLineChangesNothing) {
       {"cem,5 or 6,", "from 0 to 12"},
       {"cem,5,0.5", "late_days must be a whole number"},
       {"cem,5,0,x", "4 cells for 3 columns"},
-      {"cem,5", "2 cells for 3 columns"},
       {"cem,\"5", "never closed"},
       {"Ann,3,", "ann already has a score"}};
   for (const auto& [line, message] : cases) {
@@ -161,12 +161,31 @@ TEST_F(MarkedTerm, ThePlatformsExportsAreTablesOfScores) {
       "Ann,Lee,ann,a@x,7.50,80\nBob,Ray,bob,b@x,-,-\n";
   const char* const gradescope =
       "First Name,Last Name,SID,Email,Total Score,Max Points,Status,Lateness (H:M:S)\n"
-      "Ann,Lee,ann,a@x,7.5,12.0,Graded,00:00:00\nBob,Ray,bob,b@x,,12.0,Missing,\n";
+      "Ann,Lee,ann,a@x,7.5,12.0,Graded,00:00:00\nBob,Ray,bob,b@x,,12.0,Missing\n";
 
   for (const char* const table : {canvas, moodle, gradescope}) {
     fs::remove(path("results/_records/marks/oral.json"));
     EXPECT_EQ(enter(table, {.assignment = "oral"}), "");
-    EXPECT_HAS(read("gradebook.csv"), "\nann,40,7.5,81.25,1,final\nbob,40,,,1,oral is pending\n");
+    EXPECT_HAS(read("gradebook.csv"),
+               "\nann,40,7.5,81.25,1,provisional\nbob,40,,,1,oral is pending\n");
+  }
+}
+
+TEST_F(MarkedTerm, WhatWeDoNotUnderstandKeepsAScoreFromBecomingFinal) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"Name,Points,Days late,Comment\ncem,12,3\nTotal,12", "9.6,12,1,12,,,3 days late"},
+      {"Name,Points,Delay\ncem,12,3", "not graded: the column Delay,provisional"},
+      {"Name,Points,Late?\ncem,12,yes", "not graded: the column Late?,provisional"},
+      {"Name,Points,Reader\ncem,12,Kim", "on time,final"},
+      {"Name,oral (Real)\ncem,12", "on time,final"},
+      {"Name,Total Score,Status\ncem,5,Ungraded", "import the scores again\",pending"},
+      {"Name,Points,Status\ncem,5,Disputed", "not graded: the status Disputed,provisional"},
+      {"Name,Points\ncem,EX", "cem,oral,excused,"}};
+  for (const auto& [table, reason] : cases) {
+    for (const char* const file : {"marks/oral.json", "published.json"})
+      fs::remove(path("results/_records") / file);
+    EXPECT_EQ(enter(table, {.assignment = "oral"}), "");
+    EXPECT_HAS(read("reasons.csv"), reason);
   }
 }
 
@@ -183,7 +202,7 @@ TEST_F(MarkedTerm, AMissingScoreBecomesZeroOnlyByClosing) {
   EXPECT_HAS(read("oral/class.html"), "no score has been recorded");
 
   enter("student,points\nann,11\ncem,6\n", {.assignment = "oral", .closes = true});
-  EXPECT_HAS(read("gradebook.csv"), "\nbob,40,0,50,1,final\ncem,40,6,75,1,final\n");
+  EXPECT_HAS(read("gradebook.csv"), "\nbob,40,0,50,1,provisional\ncem,40,6,75,1,provisional\n");
 }
 
 TEST_F(MarkedTerm, EachFixedBugEarnsAPointForItsStudentAlone) {
@@ -193,7 +212,8 @@ TEST_F(MarkedTerm, EachFixedBugEarnsAPointForItsStudentAlone) {
 
   EXPECT_EQ(grade_midterm(), 2);  // identical folders are graded once
   EXPECT_HAS(read("gradebook.csv"),
-             "\nann,40,2,83.33,1,final\nbob,40,1,66.67,1,final\ncem,40,,,1,midterm is pending\n");
+             "\nann,40,2,83.33,1,provisional\nbob,40,1,66.67,1,provisional\ncem,40,,,1,midterm is "
+             "pending\n");
   EXPECT_HAS(read("midterm/students/ann.html"), "bug-2 in 1a is not fixed (A.One fails)");
   EXPECT_HAS(read("midterm/exam.csv"), "\ncem,bug-2,1a,no result,");
 }
@@ -211,7 +231,8 @@ TEST_F(MarkedTerm, FoldersThatAreAsDealtNeitherScoreZeroNorReplaceAResult) {
 
   write_with_folders(path("exam/ann/bug-1/1a/1a.cc"), "dealt");
   grade_midterm();
-  EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\nbob,40,,,1,midterm is pending\n");
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nann,40,1,66.67,1,provisional\nbob,40,,,1,midterm is pending\n");
 }
 
 TEST_F(MarkedTerm, WithoutDigestsOnlyAFixedBugShowsThatAnExamWasCollected) {
@@ -222,7 +243,8 @@ TEST_F(MarkedTerm, WithoutDigestsOnlyAFixedBugShowsThatAnExamWasCollected) {
 
   for (const int expected_runs : {2, 0}) {
     EXPECT_EQ(grade_midterm(), expected_runs);
-    EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\nbob,40,,,1,midterm is pending\n");
+    EXPECT_HAS(read("gradebook.csv"),
+               "\nann,40,1,66.67,1,provisional\nbob,40,,,1,midterm is pending\n");
   }
 }
 
@@ -232,7 +254,8 @@ TEST_F(MarkedTerm, TheFolderOfAnotherBugHasNoResult) {
   write_with_folders(path("exam/bob/bug-3/incident.yaml"), "part: 1b");
 
   EXPECT_THROW(grade_midterm(), lab::NoResult);
-  EXPECT_HAS(read("gradebook.csv"), "\nann,40,2,83.33,1,final\nbob,40,,,1,midterm is pending\n");
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nann,40,2,83.33,1,provisional\nbob,40,,,1,midterm is pending\n");
   EXPECT_HAS(read("reasons.csv"), "describes another bug");
 }
 
@@ -249,7 +272,7 @@ TEST_F(MarkedTerm, AnExamResumesAfterAMachineFault) {
   EXPECT_HAS(read("gradebook.csv"), "\nann,40,,,1,midterm is pending\n");
 
   EXPECT_EQ(grade_midterm(), 1);
-  EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,final\n");
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,1,66.67,1,provisional\n");
 }
 
 TEST_F(MarkedTerm, AnUnknownNameInAnExamChangesNothing) {

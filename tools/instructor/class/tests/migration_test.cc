@@ -100,6 +100,24 @@ TEST(Migration, TheGradesOfVersion53StayFinalAndARenamedStudentGetsOneRow) {
   EXPECT_EQ(term.gradebook(course_of_5_3()), gradebook);
 }
 
+TEST(Migration, TheFinalGradesOfVersion54BecomeRecords) {
+  const OldTerm term("5.4.0");
+  plan::Course course{
+      .assignments = {with_part(assignment("hw", "2027-01-10 04:08", "UTC", 0), "2a", 22),
+                      by_hand(assignment("oral", "2027-01-10 04:08", "UTC", 0))}};
+  course.assignments.front().corrections["Cem Ak (cem)"].points = 19;
+  const std::string gradebook = term.gradebook(course);
+
+  EXPECT_TRUE(
+      gradebook.ends_with("\nAnn Kim (ann),15.4,10.5,78.75,0,final\nBob Ray (bob),0,,,0,oral is "
+                          "pending\nCem Ak (cem),19,,,0,oral is pending\n"))
+      << gradebook;
+
+  // Ann's grade no longer depends on our being able to compute it.
+  term.replace("_records/scores/hw.json", " 2a=22", " 2a=1");
+  EXPECT_EQ(term.gradebook(course), gradebook);
+}
+
 TEST(Migration, CanBeRepeatedAfterACrash) {
   const OldTerm term("5.3.0");
   const std::string records = read_file(term.results() / "_records/records.json");
@@ -123,7 +141,7 @@ TEST(Migration, ANewerFormatIsRefused) {
                                  "_records/published.json", "_records/scores/clocks.json"}) {
     const OldTerm term("5.3.0");
     term.gradebook(course_of_5_3());
-    term.replace(file, "\"format_version\": 2", "\"format_version\": 3");
+    term.replace(file, "\"format_version\": 3", "\"format_version\": 4");
     EXPECT_THROW(term.gradebook(course_of_5_3()), lab::RefusedFile) << file;
   }
 }

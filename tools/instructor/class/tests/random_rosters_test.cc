@@ -81,6 +81,7 @@ class RandomRosters : public TermTest, public testing::WithParamInterface<std::u
 
       const fs::path work = fmt::format("work{}", person.id);
       solve(work, "1a", person.points);
+      write_with_folders(path(work) / "stage1-x/starter/1b/1b.cc", std::to_string(person.id));
       if (person.has_stray_file) write_with_folders(path(work) / "solution.7z", "7z");
       const std::string file = fmt::format("name{}_{}_1_x.tar", below(100), person.id);
       lab::must_run({"tar", "-C", path(work), "-cf", path("mail") / file, "."});

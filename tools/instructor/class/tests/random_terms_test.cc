@@ -134,7 +134,7 @@ class RealTerm {
       if (how == Run::machine_fault) {
         grade_class(term_.project(), job);
       } else {
-        term_.grade(job);
+        term_.accept(job);
       }
     } catch (const lab::Failure&) {
       if (how != Run::machine_fault && unreachable.empty()) throw;
@@ -365,10 +365,12 @@ TEST(RandomTerms, DoingMoreNeverLowersATotal) {
     std::map<std::string, RawScores> scores;
 
     const auto hand_in = [&](const plan::Assignment& assignment, const plan::Names& students) {
-      const Upload upload{std::to_string(random.below(1'000'000'000)),
-                          noon(1 + below(max_days + 2))};
-      scores[assignment.name].versions[upload.digest + " 1a=20"].points = below(21);
+      const std::uint64_t work = random.below(1'000'000'000);
+      const plan::Timestamp time = noon(1 + below(max_days + 2));
+      const int points = below(21);
       for (const std::string& student : students) {
+        const Upload upload{fmt::format("{}{}", student, work), time};
+        scores[assignment.name].versions[upload.digest + " 1a=20"].points = points;
         StudentRecord& record = records.assignments[assignment.name][student];
         record.uploads.push_back(upload);
         record.first_seen[upload.digest] = record.collected = noon(28);

@@ -109,9 +109,9 @@ TEST(Tables, EscapesFormulasInNames) {
 
 Sheet sample_sheet() {
   return {.columns = {{"hw", 20}, {"quiz", 5}},
-          .rows = {{{"bob"}, {1, 2}},
-                   {{.name = "Ann Lee", .email = "a@x", .canvas_id = "12"}, {3, 4.5}},
-                   {{"cem@x"}, {5, std::nullopt}}}};
+          .rows = {{{"bob"}, {"1", "2"}},
+                   {{.name = "Ann Lee", .email = "a@x", .canvas_id = "12"}, {"3", "EX"}},
+                   {{"cem@x"}, {"5", ""}}}};
 }
 
 TEST(Tables, CanvasFindsStudentsByNumberOrLoginAndGetsNoBlankGrade) {
@@ -119,14 +119,14 @@ TEST(Tables, CanvasFindsStudentsByNumberOrLoginAndGetsNoBlankGrade) {
             "Student,ID,SIS User ID,SIS Login ID,Section,hw,quiz\n"
             "Points Possible,,,,,20,5\n"
             "bob,,,bob,,1,2\n"
-            "Ann Lee,12,,a@x,,3,4.5\n");
+            "Ann Lee,12,,a@x,,3,EX\n");
 }
 
 TEST(Tables, MoodleFindsStudentsByAddressOrLoginAndGetsNoBlankGrade) {
   EXPECT_EQ(moodle_table(sample_sheet()),
             "Full name,Email address,Username,ID number,hw,quiz\n"
             "bob,,bob,,1,2\n"
-            "Ann Lee,a@x,,,3,4.5\n");
+            "Ann Lee,a@x,,,3,-\n");
 }
 
 TEST(Tables, GradescopeHasFourColumnsForEachAssignment) {

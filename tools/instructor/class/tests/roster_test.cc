@@ -47,6 +47,22 @@ TEST(ReadStudents, AListMayComeFromAnEditorOrASpreadsheet) {
   }
 }
 
+TEST(ReadStudents, EveryOtherRowIsSkippedOrStopsTheCommand) {
+  const Fixture fixture;
+  const auto read = [&](const std::string& rows) {
+    write_with_folders(fixture.path("list"),
+                       "name,login,role,status\nAnn,a\nBob,b,Student\n" + rows);
+    return read_students(fixture.path("list"));
+  };
+
+  EXPECT_EQ(read("Dan,d,Reader\nEva,e,hta\n2 students\nTotal").size(), 2u);
+  for (const char* const row : {"Dan,d,Mentor", "Dan,d,,Withdrawn", "Printed on Monday"})
+    EXPECT_HAS(error_of<lab::Failure>([&] { read(row); }), "list:4: ");
+
+  write_with_folders(fixture.path("list"), "Vorname;Nachname\nAnn;Lee");
+  EXPECT_HAS(error_of<lab::Failure>([&] { read_students(fixture.path("list")); }), "list:1: ");
+}
+
 TEST(Roster, MatchesAnyIdOrNameOfExactlyTheRightStudents) {
   Roster roster;
   roster.add({.name = "Wei Chen", .login = "wc1", .email = "w@x", .canvas_id = "11"});
@@ -79,7 +95,7 @@ TEST_F(OneRoster, ARenamedStudentKeepsHerGradesAndDecisions) {
 
   set_roster("Name,Email\nAnn Kim,a@x\n", correction);
   grade_on(21);
-  EXPECT_TRUE(read("gradebook.csv").ends_with("status\nAnn Kim (a@x),35,87.5,0,final\n"));
+  EXPECT_TRUE(read("gradebook.csv").ends_with("status\nAnn Kim (a@x),35,87.5,0,provisional\n"));
   EXPECT_FALSE(fs::exists(path("results/echo/students/Ann Lee (a@x).html")));
 }
 
@@ -156,7 +172,8 @@ TEST_F(OneRoster, AnUnknownNameAnywhereStopsTheCommandButNoSnapshot) {
   EXPECT_EQ(read("reasons.csv") + read("_records/roster.json"), before);
 
   enrolls_unknown = true;
-  EXPECT_EQ(error_in(), "");
+  accept(job_on(20));
+  EXPECT_HAS(read("gradebook.csv"), "\ncen,");
 }
 
 }  // namespace

@@ -4,6 +4,8 @@
 
 #include "runtime/read_file.h"
 #include "tools/instructor/class/class_run.h"
+#include "tools/instructor/class/reports/books.h"
+#include "tools/instructor/class/term_run.h"
 #include "tools/instructor/class/tests/fixture.h"
 #include "tools/shared/project/parts.h"
 
@@ -36,6 +38,8 @@ class Term {
     }
 
     write_with_folders(path("tree/build/dev/stages.json"), stages.dump());
+    write_with_folders(path("tree/tools/released.txt"),
+                       "1 ./ *.md\n1 runtime/ *\n1 library/ *\n1 STAGE/** *\n");
     record_digests();
   }
 
@@ -95,12 +99,23 @@ class Term {
   void grade(Job job) const {
     job.delegate = nullptr;
     job.grader = [id = job.assignment.stage.parts.front().id](const Attempt& attempt,
-                                                              const GradingOptions&) {
+                                                              const GradingOptions& options) {
       AttemptResults grade = fake_grade(attempt, id);
-      grade.tests.push_back({"A.Hidden", id});
+      if (options.tests.empty()) grade.tests.push_back({"A.Hidden", id});
       return grade;
     };
-    grade_class(project(), job);
+    (job.is_of_term ? run_term : grade_class)(project(), job);
+  }
+
+  /// Runs the job, and again with the key of any changes that stop it. Returns those changes.
+  std::string accept(Job job) const {
+    const std::string changes = error_of<UnacceptedChanges>([&] { grade(job); });
+    if (changes.empty()) return changes;
+
+    const std::string option = "--accept ";
+    job.accepted = {changes.substr(changes.find(option) + option.size(), 8)};
+    grade(job);
+    return changes;
   }
 
   /// Runs the job, and then again to close its assignment.

@@ -122,7 +122,7 @@ TEST_F(TermTest, AGradeOutlivesItsHistoryAndItsRepository) {
 
   fs::remove_all(path("ann"));
   EXPECT_HAS(grade_on(21), "not fetched");
-  EXPECT_HAS(read("gradebook.csv"), "\nann,30,75,0,final\n");
+  EXPECT_HAS(read("gradebook.csv"), "\nann,30,75,0,provisional\n");
 }
 
 TEST_F(TermTest, NoResultIsPending) {
@@ -151,7 +151,8 @@ TEST_F(TermTest, ALateUploadDoesNotPenalizeOnTimeWork) {
   for (const char* folder : {"mail/ann", "mail/bob", "mail/cem"}) solve(folder, "1a", 35);
   set_course("due: 2027-02-07, corrections: {ann: &x {late_days: 2, reason: x}, bob: *x, cem: *x}");
   close_on(20);
-  EXPECT_HAS(read("gradebook.csv"), "\nann,30,75,0,final\nbob,30,75,0,final\ncem,28,70,0,final\n");
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nann,30,75,0,provisional\nbob,30,75,0,provisional\ncem,28,70,0,provisional\n");
 }
 
 TEST_F(TermTest, WorkThatCanvasMarksAsLateNeedsACorrection) {
@@ -174,8 +175,8 @@ TEST_F(TermTest, AGroupOnGradescopeSharesItsExtension) {
 
   set_course("due: 2027-02-07, extensions: {B (b@x): 2027-02-10}", "timezone: Europe/Berlin");
   export_on(20);
-  grade_on(20);
-  EXPECT_HAS(read("gradebook.csv"), "\nA (a@x),36,90,0,final\n");
+  EXPECT_HAS(close_on(20), "has the same commit or upload as B (b@x)");
+  EXPECT_HAS(read("gradebook.csv"), "\nA (a@x),36,90,0,provisional\n");
 }
 
 TEST_F(TermTest, AnOldExportMakesNothingFinal) {
@@ -193,7 +194,7 @@ TEST_F(TermTest, ASecondLateFolderIsReported) {
   solve("mail/ann", "1a", 40);
   grade_on(20);
   solve("mail/ann", "1a", 39);
-  EXPECT_HAS(grade_on(21), "several undated submissions");
+  EXPECT_HAS(accept(job_on(21)), "several undated submissions");
 }
 
 TEST_F(TermTest, WorkThatMissedTheClassRunCountsOnlyIfAccepted) {
@@ -210,7 +211,8 @@ TEST_F(TermTest, WorkThatMissedTheClassRunCountsOnlyIfAccepted) {
   set_course("due: 2027-02-07, corrections: {cem: {late_days: 0, reason: x}}, accepted: [" + hash +
              "]");
   grade_on(21);
-  EXPECT_HAS(read("gradebook.csv"), "\nbob,40,100,0,final\ncem,10,25,0,echo is provisional\n");
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nbob,40,100,0,provisional\ncem,10,25,0,echo is provisional\n");
   EXPECT_HAS(read("reasons.csv"), "on time; the staff accepted the date of " + hash.substr(0, 10));
 }
 
@@ -220,8 +222,8 @@ TEST_F(TermTest, AllSpellingsOfANameShareARow) {
     solve(name, "1a", 20);
     close_on(20);
   }
-  EXPECT_TRUE(
-      read("gradebook.csv").ends_with("status\nGÜL,20,50,0,final\nLee (a@x),20,50,0,final\n"));
+  EXPECT_TRUE(read("gradebook.csv")
+                  .ends_with("status\nGÜL,20,50,0,provisional\nLee (a@x),20,50,0,provisional\n"));
 }
 
 TEST_F(TermTest, ReportsWithholdHiddenTestsUntilTheLastLateDay) {
@@ -263,8 +265,7 @@ TEST_F(TermTest, HandingInAClassmatesRepositoryMakesNoTeam) {
   write_with_folders(path("list"), fmt::format("ann {0}\neve {0}\n", path("ann").string()));
 
   close(both);
-  EXPECT_HAS(read("gradebook.csv"), "\nann,40,100,0,final\neve,0,0,0,final\n");
-  EXPECT_HAS(read("reasons.csv"), "has the same repository as ann");
+  EXPECT_HAS(read("gradebook.csv"), "\nann,40,100,0,provisional\neve,0,0,0,provisional\n");
   EXPECT_LACKS(read("echo/students/ann.html"), "Misconduct");
 }
 
@@ -282,7 +283,7 @@ TEST_F(TermTest, ACompileErrorInAnUnassignedPartIsNoFinalZero) {
   }
 
   grade_class(project(), echo);
-  EXPECT_HAS(read("gradebook.csv"), "\nann,0,0,0,final\nbob,,,0,echo is pending\n");
+  EXPECT_HAS(read("gradebook.csv"), "\nann,0,0,0,provisional\nbob,,,0,echo is pending\n");
   EXPECT_HAS(read("reasons.csv"), "may belong to another assignment");
 }
 
@@ -293,7 +294,8 @@ TEST_F(TermTest, ACorrectionAlwaysReachesItsStudent) {
   push("ann", 6, "1a", 10);
   listed.insert("dan");  // whose repository does not exist
   EXPECT_HAS(grade_on(20), "the correction gives 0 points, but the tests give 10: cem");
-  EXPECT_HAS(read("gradebook.csv"), "\nann,30,75,0,final\ncem,0,0,0,final\ndan,20,50,0,final\n");
+  EXPECT_HAS(read("gradebook.csv"),
+             "\nann,30,75,0,provisional\ncem,0,0,0,provisional\ndan,20,50,0,provisional\n");
 }
 
 TEST_F(TermTest, TheCodeThatCountsIsExamined) {

@@ -34,9 +34,11 @@ with tempfile.TemporaryDirectory() as folder:
     timeout = ["timeout", "--signal=INT", "--kill-after=15", f"{seconds_left:.0f}s"]
     command = [*timeout, "./lab", "grade", parts[0][0], *options, "--json", str(results)]
     status = subprocess.run(command, check=False).returncode
-    if status == TIMED_OUT:
-        print(f"::warning::Grading stopped after {MAX_MINUTES} minutes, and unfinished tests earned no points.")
     report = json.loads(results.read_text() or "{}") if results.exists() else {}
+    if status == TIMED_OUT and not report.get("complete"):
+        if not any(test["seeds_run"] > 0 and not test["passed"] for test in report.get("tests", [])):
+            sys.exit(f"time ran out after {MAX_MINUTES} minutes, before any test had failed, so there is no score")
+        print(f"::warning::Grading stopped after {MAX_MINUTES} minutes, and unfinished tests earned no points.")
     if status not in (0, 1, TIMED_OUT) or "score" not in report:
         sys.exit("grading failed without producing a score; see the output above")
     graded = report["parts"]

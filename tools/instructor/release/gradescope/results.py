@@ -14,14 +14,23 @@ OUT_OF_TIME = (
     "The autograder ran out of time, so the unfinished tests earned no points. "
     "Look for a test that hangs, and tell your instructor if you find none."
 )
+TOO_SLOW = "The autograder ran out of time before any test had failed, so there is no score yet. Tell your instructor."
 NO_SCORE = "Grading failed because of a problem on our side, so this submission has no score yet."
 
 
-def read(file: Path) -> Results:
+def load(file: Path) -> Results:
     results: Results = json.loads(file.read_bytes() or "{}") if file.exists() else {}
-    if file.with_suffix(".stopped").exists():
-        results["output"] = f"{OUT_OF_TIME}\n\n{results.get('output', '')}"
     return results
+
+
+def read(file: Path) -> Results:
+    results = load(file)
+    details = load(file.with_suffix(".tests"))
+    if not file.with_suffix(".stopped").exists() or details.get("complete"):
+        return results
+    if not any(test["seeds_run"] > 0 and not test["passed"] for test in details.get("tests", [])):
+        return {"output": TOO_SLOW}
+    return results | {"output": f"{OUT_OF_TIME}\n\n{results.get('output', '')}"}
 
 
 def withhold(full: Results, visible: Results) -> Results:
@@ -34,7 +43,7 @@ full, *visible = (read(Path(name)) for name in sys.argv[1:])
 if "score" not in full:
     # Gradescope rejects results without a score, which is the only way to report a failure instead of a grade.
     print(full.get("output", NO_SCORE), file=sys.stderr)
-    results = {"output": NO_SCORE}
+    results = {"output": TOO_SLOW if full.get("output") == TOO_SLOW else NO_SCORE}
 elif visible:
     results = withhold(full, visible[0])
 else:

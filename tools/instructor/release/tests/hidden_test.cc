@@ -21,7 +21,7 @@ TEST(Hiding, RemovesTheFileAndDeclaresItsWeight) {
     EXPECT_TRUE(fixture.has(sums / "easy_test.cc")) << word;
     EXPECT_EQ(fixture.declared("1a").hidden_weight, 40) << word;
     const plan::Course course{.file = {}, .assignments = {{.hidden = {word}}}};
-    EXPECT_EQ(split_tests(course, fixture.project().stage("1")).hidden,
+    EXPECT_EQ(plan::split_tests(course, fixture.project().stage("1")).hidden,
               std::set<std::string>{"Sums.Hard"});
   }
 }
@@ -182,6 +182,23 @@ TEST(Release, ANewTestBesideHiddenOnesHasToBeNamed) {
                       error_for_new_test({"hard_test.cc"}, /*unhide=*/{}));
   EXPECT_EQ(error_for_new_test({"hard_test.cc"}, /*unhide=*/{"moved_test.cc"}), "");
   EXPECT_EQ(error_for_new_test(/*hidden=*/{}, /*unhide=*/{}), "");
+}
+
+TEST(Release, ATestThatWeDidNotShipHasToBeNamed) {
+  const ReleaseFixture fixture;
+  fixture.write(plan::public_tests_file, "Sums.E*  # ours\n");
+  fixture.commit();
+  fixture.release({.through = 1});
+  const auto error_with = [&](const Words& unhide, const fs::path& course) {
+    return error_of<lab::UsageError>(
+        [&] { check_public_tests(fixture.project(), fixture.course(), unhide, course); });
+  };
+
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "secret: Sums.Hard;", error_with({}, /*course=*/""));
+  EXPECT_EQ(error_with({"hard_test.cc"}, /*course=*/""), "");
+  EXPECT_EQ(error_with({}, fixture.course()), "");
+  EXPECT_EQ(plan::split_tests({}, fixture.project().stage("1")).hidden,
+            plan::TestNames{"Sums.Hard"});
 }
 
 TEST(Release, AnUpdateFindsTheHiddenWeightWhereVersion530DeclaredIt) {
