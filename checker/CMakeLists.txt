@@ -1,6 +1,7 @@
 # Checks client histories for linearizability and transaction isolation.
 add_library(octet_history STATIC
   edn.cc
+  exact_json.cc
   jepsen_entries.cc
   trace_operations.cc
   linearizability/check_history.cc
@@ -44,6 +45,7 @@ optimize(octet_history)  # keeps long histories fast in development builds
 add_unit_tests(history_test
   linearizability/tests/brute_force.cc
   linearizability/tests/evidence_test.cc
+  linearizability/tests/exactness_test.cc
   linearizability/tests/linearizability_test.cc
   linearizability/tests/random_history.cc
   linearizability/tests/read_test.cc

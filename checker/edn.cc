@@ -3,10 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "runtime/parse.h"
+#include "runtime/trace/exact_number.h"
 
 namespace octet::checker {
 namespace {
@@ -29,24 +30,19 @@ bool is_line_break(char character) {
 }
 
 std::string canonical_word(std::string_view word) {
-  const bool is_number = word.find_first_not_of("+-0123456789.eEN") == std::string_view::npos &&
-                         word.find_first_of("0123456789") <= 1;
-  if (!is_number) return std::string(word);
+  const bool has_suffix = word.ends_with('N') || word.ends_with('M');  // of arbitrary precision
+  return trace::exact_number(word.substr(0, word.size() - (has_suffix ? 1 : 0)))
+      .value_or(std::string(word));
+}
 
-  if (word.starts_with('+')) word.remove_prefix(1);
-  if (word.ends_with('N')) word.remove_suffix(1);
-  if (word.find_first_of(".eE") == std::string_view::npos) return std::string(word);
-
-  const auto number = nlohmann::json::parse(word, nullptr, /*allow_exceptions=*/false);
-  if (!number.is_number()) return std::string(word);
-  const auto value = number.get<double>();
-  return std::trunc(value) == value ? fmt::format("{:.0f}", value) : fmt::format("{}", value);
+bool is_plain_word(const Form& form) {
+  return form.kind == Form::Kind::word && !form.is_keyword;
 }
 
 }  // namespace
 
 bool is_nil(const Form& form) {
-  return form.kind == Form::Kind::nil || (form.kind == Form::Kind::word && form.text == "null");
+  return form.kind == Form::Kind::nil || (is_plain_word(form) && form.text == "null");
 }
 
 std::optional<std::int64_t> integer_of(const Form& form) {
@@ -55,7 +51,8 @@ std::optional<std::int64_t> integer_of(const Form& form) {
 }
 
 std::string canonical_text(const Form& form) {
-  if (form.kind == Form::Kind::word) return canonical_word(form.text);
+  if (is_plain_word(form)) return canonical_word(form.text);
+  if (form.is_keyword) return std::string(form.text);
   if (form.kind != Form::Kind::text) {
     throw ParseError("a key or value must be a number, a string or a keyword");
   }
@@ -65,6 +62,19 @@ std::string canonical_text(const Form& form) {
       nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, /*allow_exceptions=*/false);
   if (!text.is_string()) throw ParseError("strings may use only JSON escape sequences");
   return text.get<std::string>();
+}
+
+std::string notation_of(const Form& form) {
+  std::string notation(form.tag);
+  if (form.kind == Form::Kind::text) notation += '"';
+  if (form.is_keyword) notation += ':';
+  return notation;
+}
+
+std::string_view difference_between(std::string_view notation, std::string_view other) {
+  if (notation.ends_with('"') != other.ends_with('"')) return "with and without quotes";
+  if (notation.ends_with(':') != other.ends_with(':')) return "with and without a colon";
+  return "with different tags";
 }
 
 bool FormReader::has_next() {
@@ -79,7 +89,8 @@ bool FormReader::has_next() {
       offset_ += 2;
       ++discard_count;
     } else if (rest.front() == '#' && !rest.starts_with("##")) {  // ##NaN is a number
-      while (offset_ < input_.size() && !ends_a_word(input_[offset_])) ++offset_;
+      tag_ = std::string_view(rest.begin(), std::ranges::find_if(rest, ends_a_word));
+      offset_ += tag_.size();
     } else if (discard_count > 0) {
       form();
       --discard_count;
@@ -92,6 +103,7 @@ bool FormReader::has_next() {
 bool FormReader::skip(char character) {
   if (!has_next() || input_[offset_] != character) return false;
   ++offset_;
+  tag_ = {};
   return true;
 }
 
@@ -108,7 +120,7 @@ bool FormReader::skip_line_break() {
 }
 
 Form FormReader::next() {
-  if (!has_next()) throw SyntaxError("unexpected end of input");
+  if (!has_next()) throw TruncatedInput("unexpected end of input");
   return form();
 }
 
@@ -122,10 +134,16 @@ Form FormReader::next_long() {
   if (end == std::string_view::npos || has('[') || has('"') || has(';') || has('\\')) return next();
 
   offset_ = end + 1;
-  return {Form::Kind::list, text};
+  return {.kind = Form::Kind::list, .text = text, .tag = std::exchange(tag_, {})};
 }
 
 Form FormReader::form() {
+  Form found = untagged_form();
+  found.tag = std::exchange(tag_, {});
+  return found;
+}
+
+Form FormReader::untagged_form() {
   switch (input_[offset_]) {
     case '"':
       return {Form::Kind::text, quoted()};
@@ -143,7 +161,7 @@ std::string_view FormReader::quoted() {
   const std::size_t begin = ++offset_;
   for (;; ++offset_) {
     offset_ = input_.find('"', offset_);
-    if (offset_ == std::string_view::npos) throw SyntaxError("unterminated string");
+    if (offset_ == std::string_view::npos) throw TruncatedInput("unterminated string");
     // A quote ends the string unless an odd number of backslashes escapes it.
     std::size_t backslashes = 0;
     while (input_[offset_ - backslashes - 1] == '\\') ++backslashes;
@@ -170,7 +188,7 @@ std::string_view FormReader::in_brackets() {
     depth = opens ? depth + 1 : depth - 1;
     if (depth == 0) return input_.substr(begin, offset_ - 1 - begin);
   }
-  throw SyntaxError("missing closing bracket");
+  throw TruncatedInput("missing closing bracket");
 }
 
 Form FormReader::word() {
@@ -182,8 +200,9 @@ Form FormReader::word() {
 
   std::string_view text = input_.substr(begin, offset_ - begin);
   if (text == "nil") return {};
-  if (text.front() == ':') text.remove_prefix(1);
-  return {Form::Kind::word, text};
+  const bool is_keyword = text.front() == ':';
+  if (is_keyword) text.remove_prefix(1);
+  return {.kind = Form::Kind::word, .text = text, .is_keyword = is_keyword};
 }
 
 }  // namespace octet::checker

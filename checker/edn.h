@@ -17,6 +17,11 @@ struct SyntaxError : ParseError {
   using ParseError::ParseError;
 };
 
+/// The input ends in the middle of a form.
+struct TruncatedInput : SyntaxError {
+  using SyntaxError::SyntaxError;
+};
+
 /// One value in EDN, the Clojure notation that Jepsen uses for histories. `text` points into the
 /// input.
 struct Form {
@@ -29,6 +34,8 @@ struct Form {
   };
   Kind kind = Kind::nil;
   std::string_view text = {};
+  bool is_keyword = false;
+  std::string_view tag = {};  // such as #uuid
 };
 
 /// Returns true for EDN's nil and JSON's null.
@@ -37,11 +44,17 @@ bool is_nil(const Form& form);
 std::optional<std::int64_t> integer_of(const Form& form);
 
 /// Returns the canonical spelling of a scalar: strings are unescaped, and 1N, +1 and 1.0 all become
-/// 1. Throws ParseError for any other form.
+/// 1. Numbers are never rounded. Throws ParseError for any other form.
 std::string canonical_text(const Form& form);
 
-/// Reads a sequence of EDN forms, skipping commas, comments, forms discarded with #_, and tags such
-/// as #jepsen.history.Op.
+/// Returns what canonical_text() leaves out: the tag, followed by a quote or a keyword's colon.
+std::string notation_of(const Form& form);
+
+/// Describes two different notations, as in "with and without quotes".
+std::string_view difference_between(std::string_view notation, std::string_view other);
+
+/// Reads a sequence of EDN forms, skipping commas, comments and forms discarded with #_. A tag such
+/// as #jepsen.history.Op becomes part of the next form.
 class FormReader {
  public:
   explicit FormReader(std::string_view text) : input_(text) {}
@@ -74,12 +87,14 @@ class FormReader {
 
  private:
   Form form();
+  Form untagged_form();
   std::string_view quoted();
   std::string_view in_brackets();
   Form word();
 
   std::string_view input_;
   std::size_t offset_ = 0;
+  std::string_view tag_;  // of the next form
 };
 
 }  // namespace octet::checker

@@ -23,6 +23,13 @@ std::optional<Form>* field_of(Entry& entry, std::string_view name) {
   return name == "time" ? &entry.time : nullptr;
 }
 
+/// We would take "typ\u0065" for an unknown field, and so miss that an entry has two types.
+void check_not_in_disguise(const std::string& name) {
+  Entry any;
+  if (field_of(any, name) == nullptr) return;
+  throw ParseError(fmt::format("write the name of the field {:?} without escapes", name));
+}
+
 /// Removes the first word from `text` and returns it.
 std::string_view take_word(std::string_view& text) {
   text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
@@ -100,7 +107,7 @@ std::optional<Entry> EntryReader::next() {
   const bool is_end_of_list = is_in_list_ && forms_.leave_list();
   if (is_end_of_list) is_in_list_ = false;
   if (!forms_.has_next()) {
-    if (is_in_list_) throw SyntaxError("unexpected end of input");
+    if (is_in_list_) throw TruncatedInput("unexpected end of input");
     return std::nullopt;
   }
 
@@ -124,6 +131,10 @@ Entry EntryReader::read_map() {
   while (!forms_.skip('}')) {
     const Form label = forms_.next();
     if (label.kind == Form::Kind::text) forms_.skip(':');  // JSON's separator
+    if (label.kind == Form::Kind::text && label.text.contains('\\')) {
+      check_not_in_disguise(canonical_text(label));
+    }
+
     std::string_view name = label.text;
     if (name.starts_with("jepsen")) name.remove_prefix(name.rfind('/') + 1);  // :jepsen.op/type
 

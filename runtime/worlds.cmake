@@ -32,6 +32,7 @@ set(trace_sources
   trace/content_limit.cc
   trace/digests.cc
   trace/event.cc
+  trace/exact_number.cc
   trace/excerpt.cc
   trace/history.cc
   trace/json_lines.cc

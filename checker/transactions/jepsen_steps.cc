@@ -25,8 +25,19 @@ void check_size(const Form& form) {
 }
 
 std::string quoted_text(const Form& form) {
-  return form.kind == Form::Kind::text ? fmt::format("{:?}", canonical_text(form))
-                                       : canonical_text(form);
+  const std::string text = canonical_text(form);
+  const std::string tag = form.tag.empty() ? "" : fmt::format("{} ", form.tag);
+  return tag + (form.kind == Form::Kind::text ? fmt::format("{:?}", text) : text);
+}
+
+/// Returns the value of a form that is a nonnegative integer in its shortest spelling.
+std::optional<std::uint64_t> plain_integer(const Form& form) {
+  const bool has_leading_zero = form.text.size() > 1 && form.text.front() == '0';
+  if (form.is_keyword || !form.tag.empty() || has_leading_zero) return std::nullopt;
+
+  const std::optional<std::int64_t> integer = integer_of(form);
+  if (!integer || *integer < 0) return std::nullopt;
+  return *integer;
 }
 
 /// Returns the canonical spelling of a key, which can be a scalar or a list of scalars.
@@ -59,7 +70,9 @@ std::vector<Step> StepReader::read(FormReader& forms) {
 
 void StepReader::describe(Transactions& history) const {
   const auto names = std::make_shared<std::map<std::uint64_t, std::string>>();
-  for (const auto& [name, number] : numbers_) names->emplace(number, name);
+  for (const auto& [name, number] : numbers_) {
+    names->emplace(number, name.substr(name.starts_with(':') ? 1 : 0));
+  }
 
   for (Transaction& transaction : history) {
     for (Step& step : transaction.steps) {
@@ -85,10 +98,11 @@ Step StepReader::read_step(FormReader& forms) {
   Step step{*kind, key_of(name), {}};
 
   Key& key = keys_[step.key];
-  if (key.kind == Form::Kind::nil) key.kind = name.kind;
-  if (key.kind != name.kind) {
-    throw ParseError(
-        fmt::format("the key {:?} occurs with and without quotes; rename one of them", step.key));
+  const std::string notation = name.kind == Form::Kind::list ? "" : notation_of(name);
+  if (!key.notation) key.notation = notation;
+  if (key.notation != notation) {
+    throw ParseError(fmt::format("the key {:?} occurs {}; rename one of them", step.key,
+                                 difference_between(*key.notation, notation)));
   }
 
   const bool reads = kind == Step::Kind::read;
@@ -144,13 +158,13 @@ void StepReader::share(List& list, std::string_view text, Step& step) {
 /// Returns a nonnegative integer as it is, and assigns a number to any other value.
 std::uint64_t StepReader::value_of(const Form& form) {
   constexpr std::uint64_t first_named = 1ULL << 63;  // above every integer that we parse
-  if (const auto integer = integer_of(form); integer >= 0) return *integer;
+  if (const auto integer = plain_integer(form)) return *integer;
   if (is_nil(form)) throw ParseError(invalid_value);
   check_size(form);
 
   // Other spellings of an integer, such as 1N, parse only once they are normalized.
-  const std::string text = quoted_text(form);
-  if (const auto integer = integer_of({form.kind, text}); integer >= 0) return *integer;
+  const std::string text = (form.is_keyword ? ":" : "") + quoted_text(form);
+  if (const auto integer = plain_integer({form.kind, text})) return *integer;
   return numbers_.try_emplace(text, first_named + numbers_.size()).first->second;
 }
 

@@ -39,7 +39,7 @@ class StepReader {
     bool agrees_with(std::string_view other) const;
   };
   struct Key {
-    Form::Kind kind = Form::Kind::nil;  // how the key is written, such as quoted or not
+    std::optional<std::string> notation;  // how the key is written, such as quoted or not
     std::optional<bool> is_list;
     List longest;
   };
@@ -50,6 +50,7 @@ class StepReader {
 
   std::unordered_map<std::string, Key> keys_;
   /// Numbers that stand for values other than nonnegative integers, keyed by the value's text.
+  /// Keywords have their colon.
   std::unordered_map<std::string, std::uint64_t> numbers_;
   bool has_begun_ = false;
   bool has_omitted_a_result_ = false;

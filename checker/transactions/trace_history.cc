@@ -6,6 +6,7 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 
+#include "checker/exact_json.h"
 #include "checker/trace_operations.h"
 #include "runtime/trace/json_lines.h"
 
@@ -30,7 +31,10 @@ void add_operation(const std::string& name, const json& fields, const json& resu
   const bool keeps_value = name == "Cas" && fields.at("expected") == fields.at("value");
   if (name == "Append") {
     steps.push_back(step_on_list(Step::Kind::append, fields.at("key"), fields.at("value")));
-    if (steps.back().values.size() != 1) throw trace::ParseError("Append needs exactly one number");
+    const auto& numbers = steps.back().values;
+    if (numbers.size() != 1 || fields.at("value") != fmt::format("{},", numbers.front())) {
+      throw trace::ParseError("Append needs exactly one number");
+    }
   } else if (name != "Get" && !keeps_value) {
     throw trace::ParseError(fmt::format("{} is not supported in a history of transactions", name));
   } else if (!result.is_null() && result.value("swapped", true)) {
@@ -100,12 +104,12 @@ Transactions transactions_of(const trace::Trace& run) {
     const bool is_done = outcome == Transaction::Outcome::committed;
 
     try {
-      const json result = is_done ? json::parse(run.events[returned - 1].json) : json();
+      const json result = is_done ? parse_exactly(run.events[returned - 1].json) : json();
       history.push_back({.client = call.node.value,
                          .outcome = outcome,
                          .called = called,
                          .returned = returned,
-                         .steps = steps_of_call(call.name, json::parse(call.json), result),
+                         .steps = steps_of_call(call.name, parse_exactly(call.json), result),
                          .number = history.size() + 1});
     } catch (const json::exception&) {
       throw trace::ParseError(fmt::format("event {}: missing or invalid fields", called));

@@ -1,9 +1,13 @@
 #include "runtime/trace/compact_json.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <tuple>
 
 #include "runtime/text/json_limits.h"
+#include "runtime/trace/exact_number.h"
 
 namespace octet::trace {
 namespace {
@@ -95,7 +99,11 @@ class Compactor {
     if (token.starts_with(byte_order_mark) || token.contains('\0')) return false;
     const auto value = nlohmann::ordered_json::parse(token, nullptr, /*allow_exceptions=*/false);
     if (value.is_discarded()) return false;
-    copy_ += value.dump();
+
+    const std::string respelled = value.dump();
+    const bool is_rounded =
+        value.is_number_float() && exact_number(respelled) != exact_number(token);
+    copy_ += is_rounded ? token : respelled;
     return true;
   }
 
@@ -117,6 +125,25 @@ std::optional<std::string> compact_json(std::string_view json) {
   Compactor compactor(json);
   if (!compactor.copy_all()) return std::nullopt;
   return compactor.take();
+}
+
+std::string json_syntax_problem(std::string_view json) {
+  std::size_t column = json.find('\0') + 1;  // which the library takes for the end
+  try {
+    std::ignore = nlohmann::ordered_json::parse(json);
+  } catch (const nlohmann::ordered_json::parse_error& error) {
+    column = error.byte;
+  } catch (const nlohmann::ordered_json::out_of_range&) {
+    return "a number is too large; put it in quotes";
+  }
+
+  if (column == 0) return "this is not valid JSON";
+  const std::size_t length = json.find_last_not_of(" \t\r") + 1;
+  if (column > length) return "the JSON is incomplete; was the file cut off?";
+
+  constexpr std::size_t context = 12;
+  const std::size_t begin = column - std::min(column, context);
+  return fmt::format("invalid JSON at column {}, in {:?}", column, json.substr(begin, 2 * context));
 }
 
 }  // namespace octet::trace

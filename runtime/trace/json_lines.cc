@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <iterator>
 #include <limits>
 #include <nlohmann/json.hpp>
-#include <ranges>
 #include <utility>
 
 #include "runtime/codec/json.h"
@@ -141,9 +141,10 @@ bool next_line(std::istream& in, std::string& line, std::size_t& number) {
 std::string compact_line(std::string_view line, std::size_t number) {
   if (std::optional<std::string> compact = compact_json(line)) return std::move(*compact);
 
-  const std::string problem =
-      exceeded_json_line_limit(line).value_or("is not valid JSON; was the file cut off?");
-  throw ParseError(fmt::format("line {} of the trace {}", number, problem));
+  if (const auto excess = exceeded_json_line_limit(line)) {
+    throw ParseError(fmt::format("line {} of the trace {}", number, *excess));
+  }
+  throw ParseError(fmt::format("line {} of the trace: {}", number, json_syntax_problem(line)));
 }
 
 /// Converts a value of the field `name`. The library would round or wrap an invalid number.
@@ -179,11 +180,16 @@ std::vector<Id> ids_of(const json& head, const char* field) {
 /// The fields of a line after the first. They stay text, since a trace can have a million lines.
 class LineFields {
  public:
-  explicit LineFields(std::string_view compact) : items_(items_of(compact)) {}
+  explicit LineFields(std::string_view compact) : items_(items_of(compact)) {
+    std::ranges::sort(items_, {}, &JsonItem::key);
+    const auto repeated = std::ranges::adjacent_find(items_, {}, &JsonItem::key);
+    if (repeated == items_.end() || repeated->key.empty()) return;
+    throw std::invalid_argument(fmt::format("the field {} occurs twice", repeated->key));
+  }
 
   /// Returns "" for a missing field.
   std::string_view json_of(std::string_view name) const {
-    for (const auto& [key, value] : items_ | std::views::reverse) {
+    for (const auto& [key, value] : items_) {
       if (key.size() == name.size() + 2 && key.substr(1).starts_with(name)) return value;
     }
     return {};

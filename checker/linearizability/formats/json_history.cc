@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "checker/exact_json.h"
 #include "checker/linearizability/explain/timeline.h"
 #include "checker/linearizability/formats/vocabulary.h"
 #include "checker/trace_operations.h"
@@ -137,10 +138,13 @@ class JsonReader {
       throw ParseError(fmt::format("line {} {}", line_number_, *excess));
     }
 
-    json fields = json::parse(line, nullptr, /*allow_exceptions=*/false);
-    if (fields.is_object()) return fields;
-    throw ParseError(
-        fmt::format("line {} is not a JSON object; was the file cut off?", line_number_));
+    try {
+      json fields = parse_exactly(line);
+      if (fields.is_object()) return fields;
+      throw ParseError("expected a JSON object");
+    } catch (const ParseError& error) {
+      throw ParseError(fmt::format("line {}: {}", line_number_, error.what()));
+    }
   }
 
   void read_head() {
@@ -149,7 +153,7 @@ class JsonReader {
     const json version = head.value("octet_history", json());
     if (version == trace::history_version) return;
     throw ParseError(fmt::format("this history has version {}; this program reads version {}",
-                                 version.dump(), trace::history_version));
+                                 exact_text(version), trace::history_version));
   }
 
   void read_line(const json& fields) {
@@ -172,7 +176,7 @@ class JsonReader {
     is_finished_ = true;
     if (count == count_) return;
     throw ParseError(
-        fmt::format("found {} operations, but the last line says {}", count_, count.dump()));
+        fmt::format("found {} operations, but the last line says {}", count_, exact_text(count)));
   }
 
   std::string_view rest_;
@@ -185,7 +189,7 @@ class JsonReader {
 };
 
 json parsed(const std::string& text) {
-  return text.empty() ? json::object() : json::parse(text);
+  return text.empty() ? json::object() : parse_exactly(text);
 }
 
 Timestamp timestamp(const trace::Trace& trace, std::uint64_t number) {

@@ -2,35 +2,36 @@
 
 #include <fmt/format.h>
 
-#include "runtime/trace/json_lines.h"
+#include "checker/edn.h"
 
 namespace octet::checker {
 namespace {
 
-/// Lets us skip long strings, whose copies would take as much memory as the history itself.
-bool could_be_unquoted(std::string_view text) {
-  constexpr std::size_t max_word_bytes = 100;
-  return text.size() <= max_word_bytes && text.find(' ') == std::string_view::npos;
+/// Replaces a long text by its hash, since copies would take as much memory as the history itself.
+std::string short_form(std::string_view text) {
+  constexpr std::size_t max_bytes = 100;
+  if (text.size() <= max_bytes) return std::string(text);
+  return fmt::format("\xff{}", std::hash<std::string_view>()(text));
 }
 
-[[noreturn]] void reject_spelling(std::string_view what, std::string_view text) {
-  throw trace::ParseError(fmt::format(
-      "the {} {:?} occurs with and without quotes; write it the same way everywhere", what, text));
+void check_same(std::string_view first, std::string_view notation, std::string_view what,
+                std::string_view text) {
+  if (first == notation) return;
+  throw ParseError(fmt::format("the {} {:?} occurs {}; write it the same way everywhere", what,
+                               text, difference_between(first, notation)));
 }
 
 }  // namespace
 
-void Spellings::add_key(std::string_view key, bool is_quoted) {
-  if (!could_be_unquoted(key)) return;
-  const auto first = is_key_quoted_.try_emplace(std::string(key), is_quoted).first;
-  if (first->second != is_quoted) reject_spelling("key", key);
+void Spellings::add_key(std::string_view key, std::string_view notation) {
+  const auto first = key_notations_.try_emplace(short_form(key), notation).first;
+  check_same(first->second, notation, "key", key);
 }
 
-void Spellings::add_value(std::string_view key, std::string_view value, bool is_quoted) {
-  if (!could_be_unquoted(value)) return;
-  const auto first =
-      is_value_quoted_.try_emplace(fmt::format("{} {}", value, key), is_quoted).first;
-  if (first->second != is_quoted) reject_spelling("value", value);
+void Spellings::add_value(std::string_view key, std::string_view value, std::string_view notation) {
+  const std::string name = fmt::format("{}\xfe{}", short_form(value), short_form(key));
+  const auto first = value_notations_.try_emplace(name, notation).first;
+  check_same(first->second, notation, "value", value);
 }
 
 }  // namespace octet::checker

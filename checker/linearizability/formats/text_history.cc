@@ -50,11 +50,12 @@ class TextReader {
   History read() {
     try {
       while (const std::optional<Entry> entry = entries_.next()) add_entry(*entry);
-    } catch (const SyntaxError&) {
+    } catch (const SyntaxError& problem) {
+      const bool is_truncated = dynamic_cast<const TruncatedInput*>(&problem) != nullptr;
       throw ParseError(fmt::format(
           "line {}: expected an entry like {{:process 1, :type :invoke, :f :get, :key \"k\", "
-          ":value nil}}; was the file cut off?",
-          entries_.line()));
+          ":value nil}}{}",
+          entries_.line(), is_truncated ? "; was the file cut off?" : ""));
     } catch (const ParseError& problem) {
       throw ParseError(fmt::format("line {}: {}", entries_.line(), problem.what()));
     }
@@ -197,7 +198,7 @@ class TextReader {
   std::optional<std::string_view> key_of(const Entry& entry) {
     if (!entry.key || is_nil(*entry.key)) return std::nullopt;
     const std::string_view key = text_of(*entry.key);
-    spellings_.add_key(key, /*is_quoted=*/entry.key->kind == Form::Kind::text);
+    spellings_.add_key(key, notation_of(*entry.key));
     return key;
   }
 
@@ -205,7 +206,7 @@ class TextReader {
     if (is_nil(form)) return nil;
     const std::string_view value = text_of(form);
     if (value == nil) throw ParseError("a value is not valid UTF-8");
-    spellings_.add_value(call.key.value_or(""), value, /*is_quoted=*/form.kind == Form::Kind::text);
+    spellings_.add_value(call.key.value_or(""), value, notation_of(form));
     return value;
   }
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "checker/exact_json.h"
 #include "checker/linearizability/history.h"
 
 namespace octet::checker {
@@ -38,16 +38,11 @@ std::string scalar_text(const json& value) {
   if (value.is_structured()) {
     throw ParseError("a key or value must be a string, a number, true, false or null");
   }
-  if (!value.is_number_float()) return value.dump();
+  return exact_text(value);
+}
 
-  // An integer beyond 64 bits arrives here rounded, so different ones could look equal.
-  const auto number = value.get<double>();
-  constexpr double max_exact = 0x1p63;
-  if (std::abs(number) >= max_exact) {
-    throw ParseError("a number is too large to compare exactly; put it in quotes");
-  }
-  return std::trunc(number) == number ? std::to_string(static_cast<std::int64_t>(number))
-                                      : value.dump();
+std::string_view notation_of(const json& value) {
+  return value.is_string() ? Spellings::quoted : "";
 }
 
 /// An argument that we don't know, such as a time to live, could change what the operation does.
@@ -71,7 +66,7 @@ KeyedOperation OperationParser::parse(std::string_view name, const json& argumen
 
   if (arguments.contains("key") && !arguments["key"].is_null()) {
     keyed.key = scalar_text(arguments["key"]);
-    spellings_.add_key(*keyed.key, /*is_quoted=*/arguments["key"].is_string());
+    spellings_.add_key(*keyed.key, notation_of(arguments["key"]));
   }
 
   read_arguments(arguments, keyed);
@@ -123,7 +118,7 @@ void OperationParser::read_result(const json& result, KeyedOperation& keyed) {
 std::string_view OperationParser::value_of(const json& value, const KeyedOperation& keyed) {
   if (value.is_null()) return nil;
   const std::string_view text = texts_.emplace_back(scalar_text(value));
-  spellings_.add_value(keyed.key.value_or(""), text, /*is_quoted=*/value.is_string());
+  spellings_.add_value(keyed.key.value_or(""), text, notation_of(value));
   return text;
 }
 

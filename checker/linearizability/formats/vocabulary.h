@@ -23,8 +23,8 @@ class OperationParser {
   /// The operations will point into `texts`.
   explicit OperationParser(std::deque<std::string>& texts) : texts_(texts) {}
 
-  /// Pass a null `result` if the outcome is unknown. Throws ParseError for an invalid name or
-  /// field.
+  /// The values must come from parse_exactly(). Pass a null `result` if the outcome is unknown.
+  /// Throws ParseError for an invalid name or field.
   KeyedOperation parse(std::string_view name, const nlohmann::json& arguments,
                        const nlohmann::json* result);
 

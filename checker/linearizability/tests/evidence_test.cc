@@ -125,8 +125,7 @@ TEST(Evidence, OfAJsonHistory) {
       {get + R"("return":4,"arguments":{"Key":"x"})", "line 3: Get has the unknown argument"},
       {get + R"("return":4,"arguments":{})", "line 3: this operation has no key"},
       {get + R"("return":4,"events":7)", "line 3: \"events\" must be a list"},
-      {R"("op":"Acquire","return":4,"result":{"got":false})", "line 3: Acquire succeeded, so"},
-      {R"("op":"Write","arguments":{"value":18446744073709551617})", "line 3: a number is too"}};
+      {R"("op":"Acquire","return":4,"result":{"got":false})", "line 3: Acquire succeeded, so"}};
   for (const auto& [line, verdict] : cases) {
     EXPECT_TRUE(begins(verdict_on(after_a_put(line)), verdict));
   }

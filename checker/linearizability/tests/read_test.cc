@@ -98,9 +98,9 @@ TEST(ReadHistory, ClientMayContinueAfterAMissingReturn) {
 
 TEST(ReadHistory, RejectsMalformedJsonLines) {
   const auto problem_with = [](const std::string& line) { return problem_of(json_lines({line})); };
-  EXPECT_EQ(problem_with("{"), "line 2 is not a JSON object; was the file cut off?");
+  EXPECT_EQ(problem_with("{"), "line 2: the JSON is incomplete; was the file cut off?");
   EXPECT_EQ(problem_with("{}"), "line 2: missing field \"outcome\"");
-  EXPECT_EQ(problem_with("[]"), "line 2 is not a JSON object; was the file cut off?");
+  EXPECT_EQ(problem_with("[]"), "line 2: expected a JSON object");
 
   EXPECT_EQ(problem_with(R"({"outcome":"maybe"})"),
             "line 2: \"maybe\" is not an outcome; use ok, failed or unknown");
@@ -249,11 +249,10 @@ TEST(ReadHistory, OfJepsensIndependentKeys) {
 TEST(ReadHistory, RejectsMalformedEdn) {
   const std::string get = "{:process 1, :type :invoke, :f :get, :key \"0\", :value nil}\n";
   const std::string form =
-      ": expected an entry like {:process 1, :type :invoke, :f :get, :key \"k\", :value nil}; was "
-      "the file cut off?";
+      ": expected an entry like {:process 1, :type :invoke, :f :get, :key \"k\", :value nil}";
 
   for (std::size_t size = std::string("{:process ").size(); size + 2 < get.size(); ++size) {
-    EXPECT_EQ(problem_of(get.substr(0, size)), "line 1" + form) << size;
+    EXPECT_EQ(problem_of(get.substr(0, size)), "line 1" + form + "; was the file cut off?") << size;
   }
 
   EXPECT_EQ(problem_of(get + "\n{}\n"), "line 3" + form);
