@@ -34,7 +34,8 @@ add_subdirectory(crash)
 
 # Serializes plain structs as bytes.
 add_library(octet_codec STATIC
-  codec/bytes.cc codec/member_names.cc codec/members.cc codec/schema.cc type_erasure/invalid_record.cc)
+  codec/bytes.cc codec/layout.cc codec/layout_of.cc codec/member_names.cc codec/members.cc codec/schema.cc
+  type_erasure/invalid_record.cc)
 target_link_libraries(octet_codec PUBLIC octet_runtime cereal::cereal PRIVATE octet_strict fmt::fmt)
 optimize(octet_codec)
 

@@ -95,6 +95,17 @@ class Durable final : public AnyNode {
 
   std::vector<std::string> message_types() const override { return inner_->message_types(); }
 
+  /// Our records contain the inner node's events.
+  codec::Layouts layouts(List list) const override {
+    if (list != List::record) return inner_->layouts(list);
+
+    codec::Layouts events;
+    for (const List kind : {List::message, List::timer, List::input}) {
+      codec::embed(events, inner_->layouts(kind));
+    }
+    return events;
+  }
+
   Shown show(List list, std::string_view bytes) const override {
     if (list == List::message) {
       Packet packet;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "runtime/codec/bytes.h"
+#include "runtime/codec/layout.h"
 #include "runtime/node.h"
 
 namespace octet {
@@ -67,6 +68,10 @@ class AnyNode {
 
   /// Returns the schema of each message type (codec/schema.h). Optional for test-only nodes.
   virtual std::vector<std::string> message_types() const { return {}; }
+
+  /// Describes the types of one list, so that a log can tell whether they have changed. Outputs are
+  /// never stored, and have no layouts. Optional for nodes that don't run as processes.
+  virtual codec::Layouts layouts(List) const { return {}; }
 
   /// Returns the unqualified class name, such as "Pinger".
   virtual std::string_view class_name() const = 0;

@@ -11,6 +11,7 @@
 
 #include "runtime/codec/bytes.h"
 #include "runtime/codec/json.h"
+#include "runtime/codec/layout_of.h"
 #include "runtime/codec/members.h"
 #include "runtime/codec/schema.h"
 #include "runtime/codec/shown.h"
@@ -116,6 +117,22 @@ class ErasedNode : public AnyNode {
 
   std::vector<std::string> message_types() const override {
     return codec::schemas_of(std::type_identity<typename Protocol::Message>());
+  }
+
+  codec::Layouts layouts(List list) const override {
+    switch (list) {
+      case List::message:
+        return codec::layouts_of<typename Protocol::Message>();
+      case List::timer:
+        return codec::layouts_of<typename Protocol::Timer>();
+      case List::input:
+        return codec::layouts_of<typename Protocol::Input>();
+      case List::record:
+        return codec::layouts_of<typename Protocol::Record>();
+      case List::output:
+        break;
+    }
+    return {};
   }
 
   std::string_view class_name() const override { return codec::type_name<Node>(); }

@@ -60,6 +60,12 @@ class ServedQueue final : public AnyNode {
   std::string_view class_name() const override { return "ServedQueue"; }
   std::vector<std::string> message_types() const override { return server_->message_types(); }
 
+  codec::Layouts layouts(List list) const override {
+    codec::Layouts all = server_->layouts(list);
+    if (list == List::timer) all.append_range(queue_->layouts(list));
+    return all;
+  }
+
   Shown show(List list, std::string_view bytes) const override {
     if (list == List::timer) {
       return (bytes.starts_with(queue_prefix) ? queue_ : server_)->show(list, bytes.substr(1));
