@@ -75,12 +75,16 @@ target_link_libraries(octet_storage PUBLIC octet_files PRIVATE octet_runtime oct
 add_library(octet_runner STATIC
   storage/disk_ids.cc
   storage/file_disk.cc
+  storage/fingerprint.cc
   storage/first_members.cc
+  storage/node_folder.cc
   storage/rollback_detector.cc
+  storage/sightings.cc
   tcp/backlog.cc
   tcp/frames.cc
   tcp/link.cc
-  tcp/runner.cc)
+  tcp/runner.cc
+  tcp/runner_peers.cc)
 target_link_libraries(octet_runner PUBLIC octet_net octet_storage octet_worlds PRIVATE octet_strict fmt::fmt)
 
 # Adds the command line, control port and TLS that a standalone node process needs.

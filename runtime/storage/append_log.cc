@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "runtime/read_file.h"
+#include "runtime/storage/crc32c.h"
 #include "runtime/storage/disk_error.h"
 #include "runtime/storage/record_file.h"
 #include "runtime/text/untrusted_text.h"
@@ -22,6 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t block_bytes = 4096;
+constexpr std::string_view waiver = "accept";
 
 void check_call(bool succeeded, const char* attempt, const fs::path& path) {
   if (succeeded) return;
@@ -60,12 +62,12 @@ AppendLog::AppendLog(fs::path path, Options options)
   remove_drafts(path_);
 
   if (!needs_header()) {
-    recover();
-  } else if (options_.migrate) {
-    replace(options_.migrate(exists(path_) ? read_file(path_) : ""));
-  } else {
-    replace({});
+    open_existing();
+    return;
   }
+
+  flush_folder_of(mark_path_, options_.survives);  // no power failure may leave the log unmarked
+  replace(options_.migrate ? options_.migrate(exists(path_) ? read_file(path_) : "") : Records());
 }
 
 AppendLog::Records AppendLog::read() const {
@@ -73,7 +75,7 @@ AppendLog::Records AppendLog::read() const {
   std::string_view written = contents;
   if (state_ != State::replace_failed) written = written.substr(0, mark_.end);
 
-  const auto scanned = record_file::scan(written, options_.format.header().size());
+  const auto scanned = record_file::scan(written, written.find('\n') + 1);
   if (scanned.end < mark_.end) throw damaged_record(path_, scanned);
   return {scanned.records.begin(), scanned.records.end()};
 }
@@ -85,10 +87,8 @@ void AppendLog::append(const Records& records) {
   std::string bytes = framed(records);
   repair();
 
-  const FlushMark next{.rewrites = mark_.rewrites,
-                       .last_write = mark_.end,
-                       .end = mark_.end + bytes.size(),
-                       .sparse_sectors = record_file::count_sparse_sectors(bytes, mark_.end)};
+  const FlushMark next{.end = mark_.end + bytes.size(),
+                       .checksum = crc32c(bytes, mark_.checksum.value())};
   bytes.append(block_bytes - next.end % block_bytes, '\0');
 
   try {
@@ -110,12 +110,21 @@ void AppendLog::replace(const Records& records) {
 
   // The mark must not outlive its file, so we first make it one that is true of any file.
   state_ = State::replace_failed;
-  flush_mark({.rewrites = mark_.rewrites + 1});
+  flush_mark({});
   replace_file(path_, contents, ordinary_file, options_.survives);
   file_ = open_or_throw(path_, O_WRONLY);
   state_ = State::clean;
 
-  advance_mark({.rewrites = mark_.rewrites, .last_write = contents.size(), .end = contents.size()});
+  advance_mark({.end = contents.size(), .checksum = crc32c(contents)});
+}
+
+std::string AppendLog::mark_problem() const {
+  return mark_path_.string() + " is missing, is damaged or belongs to another log";
+}
+
+std::string AppendLog::how_to_waive_mark() const {
+  return fmt::format("you can risk losing writes by replacing the contents of {} with the word {}",
+                     mark_path_.string(), waiver);
 }
 
 /// Whether the file has yet to be created or migrated. Throws unless it has the right header
@@ -147,9 +156,17 @@ std::string AppendLog::read_header() const {
   return start;
 }
 
+bool AppendLog::has_older_header(std::string_view contents) const {
+  if (!options_.unmarked_version) return false;
+
+  FileFormat older = options_.format;
+  older.version = *options_.unmarked_version;
+  return contents.starts_with(older.header());
+}
+
 void AppendLog::check_header(std::string_view contents) const {
   const std::string header = options_.format.header();
-  if (contents.starts_with(header)) return;
+  if (contents.starts_with(header) || has_older_header(contents)) return;
 
   if (header.starts_with(contents)) {
     throw LostRecords(path_.string() + " has lost all its records; nothing was changed");
@@ -169,13 +186,35 @@ void AppendLog::lock() {
   throw DiskError(fmt::format("cannot lock {}; keep the data on a local disk", folder));
 }
 
-/// Finds the end of the log, and makes the file and the mark agree on it.
-void AppendLog::recover() {
-  const std::string contents = read_file(path_);
-  const std::optional<FlushMark> old_mark = stored_mark();
-  const auto scanned = record_file::scan(contents, options_.format.header().size());
-  const record_file::Tail tail = record_file::classify_tail(contents, scanned.end, old_mark);
+void AppendLog::open_existing() {
+  is_older_version_ = has_older_header(read_header());
+  mark_state_ = recover();
 
+  const bool is_in_doubt = mark_state_ != MarkState::valid;
+  if (is_in_doubt && options_.without_mark == WithoutMark::open) return;
+
+  const bool needs_mark = !is_older_version_ && options_.survives == Survives::power_failure;
+  if (mark_state_ == MarkState::lost && needs_mark) {
+    throw DiskError(fmt::format("{}, so we can't tell whether {} is complete; restore it, or {}",
+                                mark_problem(), path_.string(), how_to_waive_mark()));
+  }
+  repair();
+}
+
+/// Finds the end of the log, leaving it to repair() to make the file and the mark agree on it.
+MarkState AppendLog::recover() {
+  const std::string contents = read_file(path_);
+  const auto scanned = record_file::scan(contents, contents.find('\n') + 1);
+  const auto checksum_up_to = [&](std::size_t end) {
+    return crc32c(std::string_view(contents).substr(0, end));
+  };
+
+  std::optional<FlushMark> old_mark = stored_mark();
+  if (old_mark && old_mark->checksum && old_mark->end <= scanned.end) {
+    if (old_mark->checksum != checksum_up_to(old_mark->end)) old_mark.reset();
+  }
+
+  const record_file::Tail tail = record_file::classify_tail(contents, scanned.end, old_mark);
   if (tail == record_file::Tail::damaged) throw damaged_record(path_, scanned);
   if (tail == record_file::Tail::missing) {
     throw LostRecords(
@@ -190,20 +229,22 @@ void AppendLog::recover() {
   flush(file_);
   flush_folder_of(path_, options_.survives);
 
-  const FlushMark known = old_mark.value_or(FlushMark());
-  const std::uint64_t rewrites = std::max(known.rewrites, mark_.rewrites);
-  flush_mark({.rewrites = rewrites, .last_write = scanned.end, .end = scanned.end});
-  if (tail == record_file::Tail::empty) return;
+  mark_ = {.end = scanned.end, .checksum = checksum_up_to(scanned.end)};
+  state_ = State::unmarked;
+  const bool is_torn = tail == record_file::Tail::torn;
+  torn_bytes_ = is_torn ? contents.find_last_not_of('\0') + 1 - scanned.end : 0;
 
-  const std::size_t last_byte = contents.find_last_not_of('\0');
-  torn_bytes_ = std::max<std::size_t>(last_byte + 1, known.end) - scanned.end;
-  truncate();
+  if (old_mark) return MarkState::valid;
+  return read_file(mark_path_).starts_with(waiver) ? MarkState::waived : MarkState::lost;
 }
 
-/// Removes the traces of a failed write.
+/// Removes the traces of a crash or a failed write.
 void AppendLog::repair() {
-  if (state_ == State::append_failed) truncate();
   if (state_ == State::replace_failed) recover();
+  if (state_ == State::unmarked) flush_mark(mark_);
+
+  const bool is_torn = state_ == State::unmarked && torn_bytes_ > 0;
+  if (is_torn || state_ == State::append_failed) truncate();
   state_ = State::clean;
 }
 
@@ -228,8 +269,8 @@ void AppendLog::flush_mark(const FlushMark& mark) {
   mark_ = mark;
 }
 
-/// The records are already durable, and an outdated or invalid mark is harmless. Hence a failure
-/// to store the mark must not make the write fail.
+/// The records are already durable, and an outdated mark is harmless. Hence a failure to store the
+/// mark must not make the write fail.
 void AppendLog::advance_mark(const FlushMark& mark) {
   mark_ = mark;
   const std::string bytes = encode_mark(mark);

@@ -12,10 +12,22 @@
 #include "runtime/descriptor.h"
 #include "runtime/storage/file_format.h"
 #include "runtime/storage/flush_mark.h"
-#include "runtime/storage/log_position.h"
 #include "runtime/storage/replace_file.h"
 
 namespace octet {
+
+/// What we found in place of a log's FlushMark.
+enum class MarkState {
+  valid,
+  lost,    // missing, damaged, or that of another log
+  waived,  // the user has replaced it with the word "accept"
+};
+
+/// What to do with a log whose mark is lost, and which may therefore have been truncated.
+enum class WithoutMark {
+  refuse,
+  open,  // the mark stays lost until the first write, so that a restart doesn't hide it
+};
 
 /// A file of records that only grows until it is replaced as a whole. Records are durable when the
 /// call that wrote them returns, and a crash during append() preserves a prefix of the new ones.
@@ -34,14 +46,18 @@ class AppendLog {
     /// Converts the contents of a file without a header, which are empty if the file doesn't exist.
     /// Without this function, such a file is refused.
     std::function<Records(std::string_view contents)> migrate = {};
+    /// An older version with the same records, whose logs may never have had a mark. Such a log
+    /// keeps its version until replace().
+    std::optional<int> unmarked_version = {};
     /// Only data that is useless after a reboot should settle for the crash of a process.
     Survives survives = Survives::power_failure;
+    WithoutMark without_mark = WithoutMark::refuse;
   };
 
   /// Opens the log, creating it and its folder if necessary, and removes a torn last write.
   ///
   /// Throws LostRecords if records are damaged or missing, and DiskError if the file has another
-  /// format or version or is in use. In all these cases, the file is left as it was.
+  /// format or version, is in use, or has lost its mark. In all these cases, it is left as it was.
   AppendLog(std::filesystem::path path, Options options);
 
   /// Returns all records. Throws LostRecords if they have been damaged since we wrote them.
@@ -53,19 +69,30 @@ class AppendLog {
   /// Replaces all records atomically. After an exception, the log has either the old or the new.
   void replace(const Records& records);
 
-  LogPosition position() const { return {mark_.rewrites, mark_.end}; }
+  /// The length of the file, without padding.
+  std::uint64_t size() const { return mark_.end; }
 
   /// Size of the torn write that the constructor removed, if any.
   std::size_t torn_bytes() const { return torn_bytes_; }
 
+  /// These describe the log as the constructor found it.
+  bool is_older_version() const { return is_older_version_; }
+  MarkState mark_state() const { return mark_state_; }
+
+  /// Phrases for a message about a lost mark.
+  std::string mark_problem() const;
+  std::string how_to_waive_mark() const;
+
  private:
-  enum class State { clean, append_failed, replace_failed };
+  enum class State { clean, unmarked, append_failed, replace_failed };
 
   bool needs_header() const;
   std::string read_header() const;
+  bool has_older_header(std::string_view contents) const;
   void check_header(std::string_view contents) const;
   void lock();
-  void recover();
+  void open_existing();
+  MarkState recover();
   void repair();
   void truncate();
   void write_at(const Descriptor& file, std::size_t offset, std::string_view bytes) const;
@@ -82,6 +109,8 @@ class AppendLog {
   FlushMark mark_;  // `end` is where the next record goes
   State state_ = State::clean;
   std::size_t torn_bytes_ = 0;
+  bool is_older_version_ = false;
+  MarkState mark_state_ = MarkState::valid;
 };
 
 }  // namespace octet

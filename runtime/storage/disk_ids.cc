@@ -9,13 +9,9 @@ namespace octet {
 
 DiskIds::DiskIds(NodeId self, std::unique_ptr<Disk> disk, bool is_gateway)
     : self_(self), is_gateway_(is_gateway), disk_(std::move(disk)) {
-  // The first entry is that of the node that created the disk. A node that takes over a copy of it
-  // repeats its own entry.
-  NodeId owner = self_;
   for (const Bytes& record : disk_->read()) {
     std::pair<NodeId, std::uint64_t> entry;
     decode(record, entry);
-    if (ids_.empty() || ids_.contains(entry.first)) owner = entry.first;
     ids_.insert(entry);
   }
 
@@ -23,9 +19,6 @@ DiskIds::DiskIds(NodeId self, std::unique_ptr<Disk> disk, bool is_gateway)
     std::random_device random;
     remember(self_, std::uniform_int_distribution<std::uint64_t>(1)(random));
   }
-
-  is_fresh_copy_ = owner != self_;
-  if (is_fresh_copy_) remember(self_, id_of(self_));
 }
 
 bool DiskIds::admit(NodeId peer, const Pair& pair) {

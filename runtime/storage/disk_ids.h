@@ -32,18 +32,12 @@ class DiskIds {
   /// Otherwise, a server durably records the peer's id before returning true.
   bool admit(NodeId peer, const Pair& pair);
 
-  bool is_gateway() const { return is_gateway_; }
-
-  /// Whether the last node to use this disk was another one, whose folder we must have been given.
-  bool is_fresh_copy() const { return is_fresh_copy_; }
-
  private:
   std::uint64_t id_of(NodeId node) const { return ids_.contains(node) ? ids_.at(node) : 0; }
   void remember(NodeId node, std::uint64_t id);
 
   NodeId self_;
   bool is_gateway_;
-  bool is_fresh_copy_ = false;
   std::unique_ptr<Disk> disk_;
   std::map<NodeId, std::uint64_t> ids_;
 };

@@ -14,7 +14,9 @@ std::string list_of_members(const std::vector<NodeId>& members) {
 
 void remember_first_members(const std::filesystem::path& folder,
                             const std::vector<NodeId>& members) {
-  FileDisk disk(folder / "first-members", "first members");
+  // This record can do without its mark, since peers compare their lists as well.
+  FileDisk disk(folder / "first-members", "first members", Survives::power_failure,
+                WithoutMark::open);
   const std::vector<Bytes> known = disk.read();
   const AnyEffect write{.kind = AnyEffect::Kind::persist, .bytes = list_of_members(members)};
   if (known.empty()) {

@@ -40,11 +40,6 @@ bool is_blank(std::string_view bytes) {
   return bytes.find_first_not_of('\0') == bytes.npos;
 }
 
-/// Whether a change to a single byte could make `bytes` blank.
-bool is_sparse(std::string_view bytes) {
-  return bytes.find_first_not_of('\0') == bytes.find_last_not_of('\0');
-}
-
 /// Splits bytes that are stored at `offset` where one sector ends and the next begins.
 std::vector<std::string_view> sectors_of(std::string_view bytes, std::size_t offset) {
   std::vector<std::string_view> sectors;
@@ -82,18 +77,6 @@ bool has_record_after(std::string_view file, std::size_t offset) {
   return false;
 }
 
-/// A disk can report a flush while the data is still in its volatile cache, so we allow for a torn
-/// last write even if it was flushed. Nothing before that write can be torn.
-Tail classify_flushed(std::string_view file, std::size_t end, const FlushMark& mark) {
-  if (file.size() < mark.end) return Tail::missing;
-  if (end < mark.last_write) return is_blank(file.substr(end)) ? Tail::missing : Tail::damaged;
-
-  // Zeros that were part of the write are no evidence of a crash.
-  const bool has_lost_sector =
-      count_blank_sectors(file, mark.last_write, mark.end) > mark.sparse_sectors;
-  return has_lost_sector && is_incomplete(file, end) ? Tail::torn : Tail::damaged;
-}
-
 }  // namespace
 
 void append(std::string& out, std::string_view payload) {
@@ -120,12 +103,10 @@ Scanned scan(std::string_view file, std::size_t begin) {
   return scanned;
 }
 
-std::size_t count_sparse_sectors(std::string_view bytes, std::size_t offset) {
-  return static_cast<std::size_t>(std::ranges::count_if(sectors_of(bytes, offset), is_sparse));
-}
-
 Tail classify_tail(std::string_view file, std::size_t end, const std::optional<FlushMark>& mark) {
-  if (mark && end < mark->end) return classify_flushed(file, end, *mark);
+  if (mark && end < mark->end) {
+    return file.size() < mark->end || is_blank(file.substr(end)) ? Tail::missing : Tail::damaged;
+  }
   if (is_blank(file.substr(end))) return Tail::empty;
   if (!is_incomplete(file, end)) return Tail::damaged;
 

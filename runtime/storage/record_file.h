@@ -28,9 +28,6 @@ struct Scanned {
 /// Reads records from offset `begin` up to the end of the file or the first invalid record.
 Scanned scan(std::string_view file, std::size_t begin);
 
-/// Computes FlushMark::sparse_sectors for a write of `bytes` at `offset`.
-std::size_t count_sparse_sectors(std::string_view bytes, std::size_t offset);
-
 /// What follows the last valid record.
 enum class Tail {
   empty,    // at most padding
@@ -44,6 +41,7 @@ enum class Tail {
 /// We only ever write over zeros, so an interrupted write shows as a sector that is still blank, or
 /// as a file that ends early. A record that has all its sectors but the wrong checksum was
 /// complete, and may have been acknowledged. etcd distinguishes the two cases in the same way.
+/// Nothing that the mark covers can be torn, since the mark is written after the flush.
 Tail classify_tail(std::string_view file, std::size_t end, const std::optional<FlushMark>& mark);
 
 }  // namespace octet::record_file

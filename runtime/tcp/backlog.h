@@ -23,6 +23,8 @@ class Backlog {
   /// Whether every write is durable and no effects are waiting.
   bool is_empty() const { return durable_ == issued_ && waiting_.empty(); }
 
+  bool has_writes() const { return durable_ < issued_; }
+
   /// Whether the node must wait for the disk. This is a soft limit that one handler can overshoot.
   bool is_full() const { return bytes() > limit; }
   std::size_t bytes() const { return next_bytes_ + submitted_bytes_ + waiting_bytes_; }

@@ -94,6 +94,7 @@ asio::awaitable<void> Control::serve(std::shared_ptr<Session> session) {
 
     entry.set_idle();
     if (line.empty()) continue;
+    if (line == "view") co_await runner_.wait_for_start();
     if (line.starts_with("input ")) co_await runner_.wait_for_capacity();
     session->send_line(answer(line));
   }

@@ -39,6 +39,9 @@ class Link : public std::enable_shared_from_this<Link> {
 
   void send(const Bytes& message);
 
+  /// Ends the current backoff, if any.
+  void retry_now() { pause_.cancel(); }
+
   /// Cuts or restores the link. A cut link drops all messages and closes the connection.
   void cut(bool is_cut);
 

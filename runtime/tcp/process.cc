@@ -15,8 +15,7 @@
 #include "runtime/net/options.h"
 #include "runtime/net/resolve.h"
 #include "runtime/process/watchdog.h"
-#include "runtime/storage/file_disk.h"
-#include "runtime/storage/first_members.h"
+#include "runtime/storage/node_folder.h"
 #include "runtime/support/exit_status.h"
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
@@ -108,6 +107,40 @@ std::vector<std::string> message_types(const AnyNode& node, const Program& progr
   return types;
 }
 
+NodeFolder::Options folder_options(const Arguments& arguments, const Program& program,
+                                   const AnyNode& node) {
+  NodeFolder::Options options{.path = arguments.data,
+                              .protocol = program.protocol,
+                              .self = arguments.id,
+                              .first_members = members(arguments),
+                              .layouts = node.layouts(List::record),
+                              .trusts_peers = program.trusts_peers,
+                              .is_gateway = program.is_gateway,
+                              .can_copy_leader = program.replacement == copy_the_leader};
+  if (program.inner_record_types) codec::embed(options.layouts, program.inner_record_types(node));
+
+  for (const NodeId member : options.first_members) {
+    if (member == options.self) continue;
+    if (program.are_in_same_group && !program.are_in_same_group(options.self, member)) continue;
+    options.group.insert(member);
+  }
+  return options;
+}
+
+/// Tells the user what opening the folder has revealed.
+void report_folder(Runner& runner, const NodeFolder& folder, std::uint32_t id) {
+  if (!folder.awaited().empty()) {
+    std::fprintf(stderr, "node %u: %s\n", id, folder.reason_to_wait().c_str());
+    runner.on_late_start = [id] { std::fprintf(stderr, "node %u: no longer waiting\n", id); };
+    return;
+  }
+
+  const std::size_t torn = folder.log()->log().torn_bytes();
+  if (torn == 0) return;
+  std::fprintf(stderr, "node %u: a crash left an incomplete write; removed its %zu bytes\n", id,
+               torn);
+}
+
 /// Reports link status only for members on other machines, since clients come and go and the user
 /// can already see local processes.
 void report_links(Runner& runner, const Arguments& arguments) {
@@ -129,21 +162,10 @@ void run(const Arguments& arguments, const Program& program) {
   stop.async_wait([&](asio::error_code, int) { io.stop(); });
   const Watchdog watchdog(io, std::chrono::seconds(arguments.max_handler_seconds));
 
-  const std::filesystem::path data = arguments.data;
-  // If the records are gone, discard the disk ids as well, so that peers will detect the loss.
-  if (!exists(data / "records")) remove_all(data / "disk-ids");
-  auto disk = std::make_unique<FileDisk>(data, program.protocol);
-  remember_first_members(data, options.first_members);
-
-  if (program.trusts_peers) {
-    options.disk_ids = std::make_shared<DiskIds>(
-        options.id, std::make_unique<FileDisk>(data / "disk-ids", "disk ids"), program.is_gateway);
-  }
-
-  const std::size_t torn = disk->torn_bytes();
   auto node = program.make(options.id, options.first_members);
   options.message_types = message_types(*node, program);
-  Runner runner(io, options, std::move(node), std::move(disk));
+  options.folder = std::make_shared<NodeFolder>(folder_options(arguments, program, *node));
+  Runner runner(io, options, std::move(node), options.folder->log());
 
   const Control control(io, endpoint_of(net::loopback(arguments.control)), runner,
                         program.parse_input);
@@ -155,11 +177,7 @@ void run(const Arguments& arguments, const Program& program) {
       program.serve ? program.serve(io, endpoint_of(arguments.serve), runner) : nullptr;
   runner.on_refusal = ErrorLog(arguments.id);
   report_links(runner, arguments);
-
-  if (torn > 0) {
-    std::fprintf(stderr, "node %u: a crash left an incomplete write; removed its %zu bytes\n",
-                 arguments.id, torn);
-  }
+  report_folder(runner, *options.folder, arguments.id);
 
   runner.start();
   std::printf("node %u is ready\n", arguments.id);

@@ -48,6 +48,11 @@ struct Program {
   bool trusts_peers = true;
   /// Gateways don't track servers' disk ids, since the first id they see might already be wrong.
   bool is_gateway = false;
+  /// Returns the layouts of any types that the node's records carry as opaque bytes, so that we
+  /// notice when those change as well.
+  std::function<codec::Layouts(const AnyNode& node)> inner_record_types = {};
+  /// Whether two members replicate the same data. By default, all of them do.
+  std::function<bool(NodeId, NodeId)> are_in_same_group = {};
 };
 
 /// Implements main() for a node process:

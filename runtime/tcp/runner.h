@@ -32,7 +32,7 @@ struct RunnerOptions {
   std::map<NodeId, net::Address> peers;         // excludes this node
   net::Transport transport = net::plain_tcp;    // use tls::mutual_tls() between machines
   std::vector<std::string> message_types = {};  // schemas, checked against the peers'
-  std::shared_ptr<DiskIds> disk_ids = {};       // optional; detects lost and outdated disks
+  std::shared_ptr<NodeFolder> folder = {};      // optional; the disk must then be its log
   /// Initial membership, which all nodes must agree on; an empty list skips the check.
   std::vector<NodeId> first_members = {};
 };
@@ -45,15 +45,26 @@ class Runner final : public Environment {
   /// Limit on connections that haven't sent a Hello yet, beyond which the oldest is closed.
   static constexpr std::size_t max_strangers = 128;
 
+  /// Limit on the inputs that we hold while the node waits for its peers.
+  static constexpr std::size_t max_early_inputs = 10'000;
+
   /// Opens the port without starting the node. Throws std::system_error if the port is in use.
   Runner(asio::io_context& io, RunnerOptions options, std::unique_ptr<AnyNode> node,
-         std::unique_ptr<Disk> disk);
+         std::shared_ptr<Disk> disk);
   ~Runner() override;
 
-  /// Starts the node from the stored records, throwing DiskError if it cannot decode them.
+  /// Starts the node from the stored records, throwing DiskError if it cannot decode them. If its
+  /// folder awaits peers, this happens only once they have all connected.
   void start();
 
-  /// Delivers an input even if the backlog is full. Returns false if the input is undecodable.
+  bool has_started() const { return has_started_; }
+  asio::awaitable<void> wait_for_start();
+
+  /// Called when the node starts after waiting for its peers.
+  std::function<void()> on_late_start = [] {};
+
+  /// Delivers an input even if the backlog is full, or holds it until the node has started. Returns
+  /// false if the input is undecodable or can't be held.
   bool input(const Bytes& input);
 
   /// Waits until the write backlog is within its limit.
@@ -97,10 +108,16 @@ class Runner final : public Environment {
                                              std::uint32_t limit = max_frame);
   std::string validate(const Hello& hello, net::Stream& stream) const;
   bool admit(const Hello& hello);
-  bool take_position(const Hello& hello, Bytes& message);
+  void start_node();
+  bool take_frame(const Hello& hello, Bytes frame);
+  bool deliver(const Bytes& message, NodeId from);
+  void observe(const Hello& hello, LogProgress seen);
+  void flush_sightings_soon();
+  LogProgress progress() const;
   void perform(AnyEffect effect);
   void set_timer(const AnyEffect& effect);
   void write_batch();
+  void on_disk_thread(std::function<void()> work, std::function<void(LogPosition)> finish);
   void finish_batch(LogPosition position);
   void transmit(AnyEffect effect);
 
@@ -114,16 +131,24 @@ class Runner final : public Environment {
   RunnerOptions options_;
   asio::io_context& io_;
   std::unique_ptr<AnyNode> node_;
-  std::unique_ptr<Disk> disk_;
-  LogPosition durable_;                        // where the last finished write ended
-  std::optional<RollbackDetector> rollbacks_;  // only with disk ids
+  std::shared_ptr<Disk> disk_;
+  LogPosition durable_;          // where the last finished write ended
+  RollbackDetector* rollbacks_;  // the folder's, or null
   asio::ip::tcp::acceptor acceptor_;
   std::map<NodeId, std::shared_ptr<Link>> links_;
   Connections strangers_{max_strangers};
   std::set<NodeId> cut_;
   std::map<Bytes, std::shared_ptr<asio::steady_timer>> timers_;
 
+  bool has_started_ = false;
+  asio::steady_timer started_;  // never expires; canceled when the node starts
+  std::vector<Bytes> early_inputs_;
+  std::map<NodeId, std::uint64_t> latest_runs_;  // when the peers that have greeted us began
+  asio::steady_timer sightings_flush_;
+  bool is_sightings_flush_due_ = false;
+
   std::vector<AnyEffect> effects_;
+  bool is_about_to_write_ = false;  // whether effects_ has a write that isn't in the backlog yet
   Backlog backlog_;
   asio::steady_timer not_full_;  // never expires; canceled when the backlog drains
 

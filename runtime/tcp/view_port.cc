@@ -24,6 +24,8 @@ asio::awaitable<void> send_view(asio::ip::tcp::socket socket, std::string view) 
 ViewPort::ViewPort(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Runner& runner)
     : acceptor_(io, listen) {
   const auto serve = [&io, &runner](asio::ip::tcp::socket socket) {
+    if (!runner.has_started()) return;
+
     // An error only means that the reader has left.
     asio::co_spawn(io, send_view(std::move(socket), runner.node().view_json()), asio::detached);
   };

@@ -20,7 +20,7 @@ using Records = AppendLog::Records;
 /// The two files of a log that isn't open.
 struct Saved {
   std::string log;
-  std::string mark;  // empty for the logs of Octet 5.3
+  std::string mark;
 };
 
 class LogFolder {
@@ -38,7 +38,7 @@ class LogFolder {
   std::size_t append(const Records& records) const {
     AppendLog log = open();
     log.append(records);
-    return log.position().bytes;
+    return log.size();
   }
 
   /// Whether these files are refused for having lost records, and left as they are.
@@ -85,22 +85,42 @@ TEST(AppendLog, AFlippedBitIsDamageEvenWithoutAnUpToDateMark) {
   }
 }
 
-TEST(AppendLog, AnyBlankSectorInTheLastWriteIsACrash) {
+TEST(AppendLog, ABlankSectorIsACrashOnlyInAnUnflushedWrite) {
   const LogFolder folder;
   const std::size_t begin = folder.append({"kept"});
   const std::string old_mark = folder.save().mark;
   const std::size_t end = folder.append({std::string(1500, 'x'), "same write"});
   const Saved saved = folder.save();
 
+  EXPECT_TRUE(folder.refuses(with_zeros(saved, begin, end)));
   for (std::size_t sector = 0; sector < end; sector += sector_bytes) {
-    for (const std::string& mark : {old_mark, saved.mark}) {
-      folder.restore(with_zeros({saved.log, mark}, std::max(sector, begin), sector + sector_bytes));
-      EXPECT_GT(folder.open().torn_bytes(), 0U);
+    const Saved blank = with_zeros(saved, std::max(sector, begin), sector + sector_bytes);
+    EXPECT_TRUE(folder.refuses(blank)) << "sector at " << sector;
 
-      folder.append({"next"});
-      EXPECT_EQ(folder.open().read(), (Records{"kept", "next"})) << "sector at " << sector;
-    }
+    folder.restore({blank.log, old_mark});
+    EXPECT_GT(folder.open().torn_bytes(), 0U);
+    folder.append({"next"});
+    EXPECT_EQ(folder.open().read(), (Records{"kept", "next"})) << "sector at " << sector;
   }
+}
+
+TEST(AppendLog, ALostMarkIsNamedUntilTheUserWaivesIt) {
+  const LogFolder other;
+  other.append({"two"});
+  const LogFolder folder;
+  folder.append({"one"});
+  const Saved saved = folder.save();
+
+  for (const std::string& mark : {std::string(), saved.mark.substr(1), other.save().mark}) {
+    folder.restore({saved.log, mark});
+    const std::string error = error_of<DiskError>([&] { folder.open(); });
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, "log.flushed is missing, is damaged", error);
+    EXPECT_EQ(folder.save().mark, mark);
+  }
+
+  folder.restore({saved.log, "accept\n"});
+  EXPECT_EQ(folder.open().read(), Records{"one"});
+  EXPECT_EQ(folder.save().mark, saved.mark);
 }
 
 TEST(AppendLog, AnUnflushedWriteMayEndAnywhere) {
@@ -144,7 +164,7 @@ TEST(AppendLog, NoticesDamageWhileItIsOpen) {
   AppendLog log = folder.open();
   log.append({"one", "two"});
 
-  std::filesystem::resize_file(folder.file(), log.position().bytes - 1);
+  std::filesystem::resize_file(folder.file(), log.size() - 1);
   EXPECT_THROW(log.read(), LostRecords);
 }
 
@@ -155,15 +175,6 @@ TEST(AppendLog, StartsOverIfItsFileIsDeleted) {
 
   folder.append({"2"});
   EXPECT_EQ(folder.open().read(), Records{"2"});
-}
-
-TEST(AppendLog, ItsPositionGrowsAcrossReplacementsAndRestarts) {
-  const LogFolder folder;
-  folder.append({std::string(1000, 'x')});
-  const LogPosition before = folder.open().position();
-
-  folder.open().replace({});
-  EXPECT_GT(folder.open().position(), before);
 }
 
 TEST(AppendLog, LeavesANewerFormatUntouched) {

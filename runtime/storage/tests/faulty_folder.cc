@@ -119,8 +119,9 @@ ssize_t __wrap_write(int file, const void* bytes, std::size_t size) {
   return -1;
 }
 
+/// We use pwrite() only within one sector, which is written completely or not at all.
 ssize_t __wrap_pwrite(int file, const void* bytes, std::size_t size, off_t offset) {
-  return __real_pwrite(file, bytes, is_failing() ? size / 2 : size, offset);
+  return is_failing() ? -1 : __real_pwrite(file, bytes, size, offset);
 }
 
 int __wrap_ftruncate(int file, off_t size) {

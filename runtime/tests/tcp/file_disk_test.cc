@@ -62,12 +62,21 @@ TEST(FileDisk, ACompactReplacesTheRecordsOfItsOwner) {
   EXPECT_EQ(disk.read(), (std::vector<Bytes>{"two", "three", "new"}));
 }
 
+TEST(FileDisk, ItsPositionGrowsAcrossCompactionsAndRestarts) {
+  const Folder folder;
+  write_three(folder.path());
+  const LogPosition before = FileDisk(folder.path(), "test").position();
+
+  FileDisk(folder.path(), "test").write(std::vector{compact({})});
+  EXPECT_GT(FileDisk(folder.path(), "test").position(), before);
+}
+
 TEST(FileDisk, TheFileGrowsByWholeBlocks) {
   const Folder folder;
   std::vector<Bytes> records;
   for (std::size_t length = 0; length < 150; ++length) {
     FileDisk disk(folder.path(), "test");
-    EXPECT_EQ(disk.torn_bytes(), 0U) << "zero padding should not count as a torn record";
+    EXPECT_EQ(disk.log().torn_bytes(), 0U) << "zero padding should not count as a torn record";
     records.emplace_back(length, '\0');  // a record may end with zeros, too
     disk.write(std::vector{persist(records.back())});
     EXPECT_EQ(fs::file_size(folder.records()) % 4096, 0U);
@@ -106,7 +115,7 @@ TEST(FileDisk, DataOfAnotherProtocolIsRefused) {
   EXPECT_EQ(problem(folder.path(), "raft"),
             "the data in " + folder.path().string() +
                 " belongs to another protocol or version: it begins with \"octet "
-                "records 3 test\"");
+                "records 4 test\"");
   EXPECT_EQ(read_file(folder.records()), before);
 }
 

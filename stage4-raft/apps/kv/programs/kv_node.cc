@@ -36,5 +36,18 @@ int main(int argc, char** argv) {
         .node()
         .message_types();
   };
+
+  program.inner_record_types = [&](const AnyNode& store) {
+    // The log's commands are encoded requests.
+    codec::Layouts types = store.layouts(List::message);
+    std::erase_if(types, [](const codec::Layout& type) { return type.name != "Request"; });
+    for (codec::Layout& type : types)
+      type.tag.clear();  // its place among the messages isn't stored
+    if (protocol == "raft") return types;
+
+    consensus::Challenge log(algorithms.at(protocol), {.servers = {1, 2, 3}});
+    types.append_range(log.node().layouts(List::record));
+    return types;
+  };
   return tcp::run_process(argc, argv, program);
 }

@@ -4,11 +4,14 @@
 #include <gtest/gtest.h>
 
 #include <asio/ip/tcp.hpp>
+#include <fstream>
 #include <list>
+#include <map>
 #include <set>
 #include <string>
 
 #include "runtime/cluster/tests/fixture.h"
+#include "runtime/read_file.h"
 #include "runtime/resp/redis_client.h"
 
 namespace octet::cluster {
@@ -146,41 +149,97 @@ TEST_P(LostDisk, StopsAServerUntilItGetsACopyOfTheLeadersFolder) {
 
 INSTANTIATE_TEST_SUITE_P(AnyLog, LostDisk, testing::Values("raft", "multi-paxos", "vr", "zab"));
 
-TEST(Store, AServerWithABackupOfItsOwnFolderStops) {
-  Store store;
+/// Calls `back_up`, and then has servers 2 and 3 acknowledge writes that server 1 doesn't get.
+/// Leaves all three down.
+void write_after_backup(Store& store, const std::function<void()>& back_up) {
   RedisClient client(store.resp());
-  const std::filesystem::path folder = store.setup().data / "3";
-  const std::filesystem::path backup = store.setup().data / "backup";
+  ASSERT_EQ(client.ask("SET x old"), "OK");
+  store.type("kill 1");
   store.type("kill 3");
-  copy(folder, backup, std::filesystem::copy_options::recursive);
-  store.restart("3");
+  back_up();
 
-  // Without server 1, a write needs the acknowledgment of server 3.
-  store.type("pause 1");
+  store.restart("3");
   ASSERT_EQ(client.ask("SET x acknowledged"), "OK");
   ASSERT_EQ(client.ask("SET y acknowledged"), "OK");
+  store.type("kill 2");
   store.type("kill 3");
-  store.type("resume 1");
+}
+
+TEST(Store, AServerWithABackupOfItsOwnFolderWaitsForItsPeersAndStops) {
+  Store store;
+  const std::filesystem::path folder = store.setup().data / "3";
+  const std::filesystem::path backup = store.setup().data / "backup";
+  write_after_backup(store,
+                     [&] { copy(folder, backup, std::filesystem::copy_options::recursive); });
 
   remove_all(folder);
   rename(backup, folder);
+  store.restart("1");
   store.type("restart 3");
+  ASSERT_TRUE(store.wait_for_text("has been copied, so this node waits for nodes 1, 2"));
+
+  store.type("restart 2");
   ASSERT_TRUE(store.wait_for_text("has lost its last records and must not take part"));
-  EXPECT_EQ(client.ask("GET x"), "acknowledged");
+  EXPECT_EQ(RedisClient(store.resp()).ask("GET x"), "acknowledged");
 }
 
-TEST(Store, OpensTheFoldersOfVersion530) {
+TEST(Store, AServerStopsIfItsPeersHaveGoneOnWithASnapshot) {
   Store store;
-  for (const std::string node : {"1", "2", "3", "gateway"}) store.type("kill " + node);
-  remove_all(store.setup().data);
-  std::filesystem::copy(OCTET_FIXTURES "/5.3.0", store.setup().data,
-                        std::filesystem::copy_options::recursive);
-  for (const std::string node : {"1", "2", "3", "gateway"}) store.restart(node);
+  const std::filesystem::path folder = store.setup().data / "3";
+  std::map<std::filesystem::path, std::string> snapshot;
+  write_after_backup(store, [&] {
+    for (const char* const name : {"records", "records.flushed", "sightings"}) {
+      snapshot[folder / name] = read_file(folder / name);
+    }
+  });
 
-  RedisClient client(store.resp());
-  EXPECT_EQ(client.ask("GET text"), "written by 5.3.0");
-  EXPECT_EQ(client.ask("INCR count"), "4");
+  // Like a snapshot of the disk, this leaves no trace in the folder.
+  for (const auto& [file, contents] : snapshot) std::ofstream(file) << contents;
+  store.restart("1");
+  store.restart("3");
+  ASSERT_EQ(RedisClient(store.resp()).ask("SET z diverged"), "OK");
+
+  store.type("restart 2");
+  ASSERT_TRUE(store.wait_for_text("node 3 has restarted from an older state of its disk"));
+  ASSERT_TRUE(store.wait_for_line("2 | ended with exit code 1"));
+  EXPECT_TRUE(read_file(store.setup().data / "2/records").contains("acknowledged"));
 }
+
+TEST(Store, RunsOnACopyOfAllItsFolders) {
+  Store store;
+  ASSERT_EQ(RedisClient(store.resp()).ask("SET x kept"), "OK");
+  for (const std::string node : {"1", "2", "3", "gateway"}) store.type("kill " + node);
+
+  const TemporaryFolder backup;
+  copy(store.setup().data, backup.path(), std::filesystem::copy_options::recursive);
+  remove_all(store.setup().data);
+  copy(backup.path(), store.setup().data, std::filesystem::copy_options::recursive);
+
+  for (const std::string node : {"1", "2", "3", "gateway"}) store.restart(node);
+  EXPECT_EQ(RedisClient(store.resp()).ask("GET x"), "kept");
+}
+
+class FoldersOf : public testing::TestWithParam<std::string> {};
+
+TEST_P(FoldersOf, AnOlderReleaseOpenWhole) {
+  Store store;
+  const std::vector<std::string> nodes = {"1", "2", "3", "gateway"};
+  for (const std::string& node : nodes) store.type("kill " + node);
+  remove_all(store.setup().data);
+  std::filesystem::copy(OCTET_FIXTURES "/" + GetParam(), store.setup().data,
+                        std::filesystem::copy_options::recursive);
+
+  // The first start migrates the folders.
+  for (const std::string count : {"4", "5"}) {
+    for (const std::string& node : nodes) store.restart(node);
+    RedisClient client(store.resp());
+    EXPECT_EQ(client.ask("GET text"), "written by " + GetParam());
+    EXPECT_EQ(client.ask("INCR count"), count);
+    for (const std::string& node : nodes) store.type("kill " + node);
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Store, FoldersOf, testing::Values("5.3.0", "5.4.0"));
 
 TEST(Store, AnswersComeInTheOrderOfTheRequests) {
   Store store;

@@ -15,5 +15,14 @@ int main(int argc, char** argv) {
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   tcp::Program program{"octet shards", make, parse};
   program.replacement = tcp::copy_the_leader;
+  program.are_in_same_group = [](NodeId one, NodeId other) {
+    return group_of(one.value) == group_of(other.value);
+  };
+  program.inner_record_types = [](const AnyNode& node) {
+    // The log's commands are encoded messages of the store, which come first in Protocol::Message.
+    codec::Layouts types = node.layouts(List::message);
+    std::erase_if(types, [](const codec::Layout& type) { return !type.tag.starts_with('\0'); });
+    return types;
+  };
   return tcp::run_process(argc, argv, program);
 }

@@ -33,5 +33,8 @@ int main(int argc, char** argv) {
 
   tcp::Program program{"octet topics", make, parse, serve, add_options};
   program.inner_message_types = [&] { return topics::make_replica(config)->message_types(); };
+  program.inner_record_types = [&](const AnyNode&) {
+    return topics::make_replica(config)->layouts(List::record);
+  };
   return tcp::run_process(argc, argv, program);
 }

@@ -12,7 +12,9 @@ spec:
   template:
     metadata: {labels: {app: store}}
     spec:
-      securityContext: {fsGroup: 65532}  # lets the image's user write to the volume, even to files that root has created
+      securityContext:
+        fsGroup: 65532  # lets the image's user write to the volume, even to files that root has created
+        fsGroupChangePolicy: OnRootMismatch  # if every start touched its files, a node would take them for copies
       topologySpreadConstraints:
         - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: store}}}
       containers:

@@ -1,0 +1,170 @@
+// The part of the Runner that admits peers and receives their frames.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "runtime/storage/crc32c.h"
+#include "runtime/storage/first_members.h"
+#include "runtime/tcp/frames.h"
+#include "runtime/tcp/runner.h"
+
+namespace octet::tcp {
+namespace {
+
+/// A power failure can erase what we have learned about our peers' logs within this time.
+constexpr std::chrono::seconds sightings_flush_interval{1};
+
+/// Nodes of different classes, such as a client and a server, are compatible if one's message types
+/// are a prefix of the other's.
+bool have_same_messages(const Hello& one, const Hello& other) {
+  const auto& ours = one.message_types;
+  const auto& theirs = other.message_types;
+  if (one.node_class == other.node_class) return ours == theirs;
+  const auto difference = std::ranges::mismatch(ours, theirs);
+  return difference.in1 == ours.end() || difference.in2 == theirs.end();
+}
+
+}  // namespace
+
+Hello Runner::own_hello(NodeId peer) const {
+  Hello hello{.protocol = options_.protocol,
+              .from = options_.id,
+              .node_class = std::string(node_->class_name()),
+              .first_members = options_.first_members};
+
+  for (const std::string& schema : options_.message_types)
+    hello.message_types.push_back(crc32c(schema));
+  if (options_.folder) hello.folder = options_.folder->greeting_for(peer);
+  return hello;
+}
+
+/// Receives messages until the connection closes, disconnecting any peer that doesn't belong to the
+/// cluster or sends an invalid frame.
+asio::awaitable<void> Runner::receive(std::shared_ptr<net::Stream> stream) {
+  FrameReader frames(*stream);
+  const std::optional<Hello> hello = co_await identify(*stream, frames);
+  if (!hello) co_return;
+
+  const std::string name = "node " + std::to_string(hello->from.value);
+  const std::string closed = "closed a connection from " + name + ": ";
+  while (auto frame = co_await next(frames, closed)) {
+    co_await wait_for_capacity();
+    if (take_frame(*hello, std::move(*frame))) continue;
+    on_refusal("dropped a message from " + name + " that cannot be decoded");
+  }
+}
+
+/// Performs the handshake and returns the peer's Hello, or nullopt on rejection or disconnection.
+asio::awaitable<std::optional<Hello>> Runner::identify(net::Stream& stream, FrameReader& frames) {
+  const Connections::Entry stranger(strangers_, stream.socket());
+  const std::string refused = "refused a connection: ";
+  asio::error_code error;
+  const std::string refusal = co_await stream.handshake(net::Stream::Side::server, error);
+  if (!refusal.empty()) on_refusal(refused + refusal);
+  if (error) co_return std::nullopt;
+
+  const auto first = co_await next(frames, refused, max_hello);
+  if (!first) co_return std::nullopt;
+  Hello hello;
+  if (!codec::try_decode(*first, hello)) hello.magic.clear();  // makes validate() fail
+
+  std::string wrong = validate(hello, stream);
+  if (wrong.empty() && !admit(hello)) {
+    wrong = "node " + std::to_string(hello.from.value) + " has lost its records";
+  }
+  if (wrong.empty()) co_return hello;
+  on_refusal(refused + wrong);
+  co_return std::nullopt;
+}
+
+/// Returns the reason for rejecting a peer, or "" to accept it. We avoid quoting untrusted strings.
+std::string Runner::validate(const Hello& hello, net::Stream& stream) const {
+  if (hello.magic != Hello().magic) return "the peer is not an Octet node of this version";
+  if (hello.protocol != options_.protocol) return "the node uses another protocol";
+
+  const std::vector<NodeId>& ours = options_.first_members;
+  if (!ours.empty() && !hello.first_members.empty() && hello.first_members != ours) {
+    return "node " + std::to_string(hello.from.value) + " disagrees with our node list " +
+           list_of_members(ours) + "; give all machines the same cluster file";
+  }
+
+  if (!options_.peers.contains(hello.from)) return "the node does not belong to this cluster";
+  if (!stream.is_node(hello.from.value)) return "the peer's certificate belongs to another node";
+  if (!have_same_messages(own_hello(hello.from), hello)) {
+    return "node " + std::to_string(hello.from.value) +
+           " uses different message types; run the same code and protocol on all machines";
+  }
+  return "";
+}
+
+/// Returns false if the peer has lost records, and throws DiskError if this node has to stop.
+bool Runner::admit(const Hello& hello) {
+  if (!options_.folder) return true;
+
+  // A peer that has just started needs our greeting, either to go on or to stop.
+  const std::uint64_t began = hello.folder.rollbacks.run.began;
+  if (std::exchange(latest_runs_[hello.from], began) != began) links_.at(hello.from)->retry_now();
+
+  if (!options_.folder->admit(hello.from, hello.folder)) return false;
+  if (!has_started_ && options_.folder->awaited().empty()) {
+    start_node();
+    on_late_start();
+  }
+  return true;
+}
+
+/// Returns false if the frame can't be decoded.
+bool Runner::take_frame(const Hello& hello, Bytes frame) {
+  Trailer trailer;
+  const bool has_trailer = hello.folder.rollbacks.run.began != 0;
+  if (has_trailer) {
+    const std::size_t begin = frame.size() - std::min(frame.size(), Trailer::encoded_bytes);
+    if (!codec::try_decode(std::string_view(frame).substr(begin), trailer)) return false;
+    frame.resize(begin);
+  }
+
+  if (trailer.is_notice) {
+    RollbackDetector::ActiveRuns runs;
+    if (!codec::try_decode(frame, runs)) return false;
+    if (rollbacks_ != nullptr) rollbacks_->check_runs(hello.from, runs);
+    return true;
+  }
+
+  if (!has_started_ || cut_.contains(hello.from)) return true;
+  if (has_trailer && rollbacks_ != nullptr) observe(hello, trailer.progress);
+  return deliver(frame, hello.from);
+}
+
+void Runner::observe(const Hello& hello, LogProgress seen) {
+  flush_sightings_soon();
+  if (!rollbacks_->observe(hello.from, hello.folder.rollbacks.run, seen, progress())) return;
+
+  const Bytes notice = encode(rollbacks_->active_runs()) + encode(Trailer{.is_notice = true});
+  for (const auto& [peer, link] : links_) link->send(notice);
+}
+
+void Runner::flush_sightings_soon() {
+  if (std::exchange(is_sightings_flush_due_, true)) return;
+
+  sightings_flush_.expires_after(sightings_flush_interval);
+  sightings_flush_.async_wait([this](asio::error_code cancelled) {
+    if (cancelled) return;
+    is_sightings_flush_due_ = false;
+    on_disk_thread([this] { rollbacks_->flush(); }, [](LogPosition) {});
+  });
+}
+
+asio::awaitable<std::optional<Bytes>> Runner::next(FrameReader& frames,
+                                                   std::string_view error_prefix,
+                                                   std::uint32_t limit) {
+  try {
+    co_return co_await frames.next(limit);
+  } catch (const DecodeError& error) {
+    on_refusal(std::string(error_prefix) + error.what());
+    co_return std::nullopt;
+  }
+}
+
+}  // namespace octet::tcp
