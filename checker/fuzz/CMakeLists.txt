@@ -3,6 +3,7 @@ include(fuzz)
 
 set(readers
   checker/edn.cc
+  checker/exact_json.cc
   checker/jepsen_entries.cc
   checker/linearizability/explain/timeline.cc
   checker/linearizability/explain/value_text.cc
@@ -21,6 +22,7 @@ set(readers
   runtime/text/untrusted_text.cc
   runtime/text/utf8.cc
   runtime/trace/event.cc
+  runtime/trace/exact_number.cc
   runtime/trace/history.cc
   runtime/trace/compact_json.cc
   runtime/trace/json_lines.cc
