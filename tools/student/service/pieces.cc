@@ -58,6 +58,9 @@ bool has_begun(const Project& project, const std::vector<std::string>& parts) {
 
 std::vector<int> provide_pieces(const Project& project, bool wants_ours,
                                 const std::string& preset) {
+  // Without the service's packages, CMake declares none of its programs.
+  install_packages(project, {project.stage("8").folder / "apps/service/packages.txt"});
+
   const std::vector<StageFolder> stages = project.stages();
   std::vector<int> borrowed;
 
