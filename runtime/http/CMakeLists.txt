@@ -1,5 +1,5 @@
 # HTTP/1.1 parser, client and server.
-add_library(octet_http STATIC client.cc fields.cc lines.cc reader.cc server.cc signature.cc)
+add_library(octet_http STATIC allowed_hosts.cc client.cc fields.cc lines.cc reader.cc server.cc signature.cc)
 target_link_libraries(octet_http PUBLIC octet_net PRIVATE octet_strict fmt::fmt Sodium::Sodium)
 if(HttpParser_FOUND)
   target_link_libraries(octet_http PUBLIC HttpParser::HttpParser)

@@ -10,6 +10,7 @@
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
+#include <cstdlib>
 #include <exception>
 #include <iterator>
 #include <optional>
@@ -36,8 +37,9 @@ Request request_of(const Head& head, std::string body) {
   return request;
 }
 
-std::string_view without_port(std::string_view host) {
-  return host.ends_with(']') ? host : host.substr(0, host.rfind(':'));
+std::string_view listed_hosts() {
+  const char* const list = std::getenv(allowed_hosts_variable);
+  return list == nullptr ? "" : list;
 }
 
 /// Detects CSRF, since any web page can submit a form to any address, including localhost. Browsers
@@ -61,7 +63,8 @@ Response plain_response(unsigned status, const std::string& line) {
 
 /// Returns the response with which to reject a possibly incomplete request, or nullopt if it is
 /// acceptable so far.
-std::optional<Response> refusal_of(const Reader& request, std::size_t body_size) {
+std::optional<Response> refusal_of(const Reader& request, std::size_t body_size,
+                                   const AllowedHosts& hosts) {
   if (request.is_head_too_long()) {
     return plain_response(431, fmt::format("the request's head exceeds the limit of {} bytes",
                                            Reader::default_max_head));
@@ -70,6 +73,12 @@ std::optional<Response> refusal_of(const Reader& request, std::size_t body_size)
   if (!request.has_head()) return std::nullopt;
 
   const Head& head = request.head();
+  const std::string_view* const host = head.find("Host");  // which browsers always send
+  if (host != nullptr && !hosts.contains(*host)) {
+    return plain_response(403, fmt::format("unknown host name; use localhost or an IP address, or "
+                                           "start the server with the name in {}",
+                                           allowed_hosts_variable));
+  }
   if (is_cross_site_change(head)) return plain_response(403, "the request comes from another site");
 
   const std::string_view* const coding = head.find("Transfer-Encoding");
@@ -124,7 +133,9 @@ asio::awaitable<Response> handle(const Server::Handler& handler, const Request& 
 }  // namespace
 
 Server::Server(asio::ip::tcp::acceptor acceptor, Handler handler)
-    : acceptor_(std::move(acceptor)), handler_(std::move(handler)) {
+    : acceptor_(std::move(acceptor)), handler_(std::move(handler)), hosts_(listed_hosts()) {
+  if (!acceptor_.local_endpoint().address().is_loopback()) open_to_network();
+
   const auto executor = acceptor_.get_executor();
   const auto begin = [this, executor](tcp::socket socket) {
     asio::co_spawn(executor, serve(std::move(socket)), asio::detached);
@@ -152,7 +163,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
 
     const bool had_head = reader.has_head();
     bytes.remove_prefix(reader.feed(bytes, &body));
-    const std::optional<Response> refusal = refusal_of(reader, body.size());
+    const std::optional<Response> refusal = refusal_of(reader, body.size(), hosts_);
     if (!refusal && !reader.is_complete()) {
       const bool sends_continue = !had_head && reader.has_head() && expects_continue(reader.head());
       if (sends_continue) error = co_await send(socket, "HTTP/1.1 100 Continue\r\n\r\n");

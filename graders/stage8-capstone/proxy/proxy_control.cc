@@ -103,8 +103,7 @@ grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstr
     ProxyConfig traced = first;
     traced.on_attempt = [raw = commands.get()](const Attempt& one) { raw->answer(describe(one)); };
 
-    const std::shared_ptr<AnyProxy> proxy =
-        make_proxy(io, {asio::ip::address_v4::loopback(), 0}, traced);
+    const std::shared_ptr<AnyProxy> proxy = start_proxy(io, traced);
     commands->serve(proxy, first, changed);
     return grading::HostedServer{
         .server = commands, .port = proxy->port(), .stop = [raw = commands.get()] { raw->stop(); }};

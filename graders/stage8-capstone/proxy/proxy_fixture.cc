@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <memory>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "graders/harness/net/idle.h"
 #include "graders/harness/net/watchdog.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/http/allowed_hosts.h"
 #include "runtime/http/reader.h"
 
 namespace octet::service::grader {
@@ -18,8 +20,7 @@ namespace {
 
 grading::StartServer proxy_with(const ProxyConfig& config) {
   return [config](asio::io_context& io) {
-    const std::shared_ptr<AnyProxy> proxy =
-        make_proxy(io, {asio::ip::address_v4::loopback(), 0}, config);
+    const std::shared_ptr<AnyProxy> proxy = start_proxy(io, config);
     return grading::HostedServer{
         .server = proxy, .port = proxy->port(), .stop = [raw = proxy.get()] { raw->stop(); }};
   };
@@ -32,6 +33,12 @@ bool is_complete(const Request& request) {
 }
 
 }  // namespace
+
+std::shared_ptr<AnyProxy> start_proxy(asio::io_context& io, const ProxyConfig& config) {
+  // Our requests are for this host, and a solution may receive them with http::Server.
+  setenv(http::allowed_hosts_variable, "notes", /*replace=*/1);
+  return make_proxy(io, {asio::ip::address_v4::loopback(), 0}, config);
+}
 
 ProxyConfig with_upstreams(ProxyConfig config, const Upstreams& upstreams) {
   for (const ScriptedUpstream* const one : upstreams) config.upstreams.push_back(one->address);

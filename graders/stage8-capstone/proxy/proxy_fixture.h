@@ -18,6 +18,9 @@ using Upstreams = std::vector<ScriptedUpstream*>;
 /// Returns `config` with the addresses of `upstreams` added.
 ProxyConfig with_upstreams(ProxyConfig config, const Upstreams& upstreams);
 
+/// Starts the solution's proxy on a free port of the loopback.
+std::shared_ptr<AnyProxy> start_proxy(asio::io_context& io, const ProxyConfig& config);
+
 /// Runs a solution's proxy in a separate process and observes the upstreams behind it.
 class ProxyProcess : public grading::ServerProcess {
  public:

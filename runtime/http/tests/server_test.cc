@@ -5,12 +5,14 @@
 #include <asio/buffer.hpp>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
+#include <asio/ip/host_name.hpp>
 #include <asio/read.hpp>
 #include <asio/read_until.hpp>
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 #include <chrono>
+#include <cstdlib>
 #include <stdexcept>
 
 #include "runtime/http/client.h"
@@ -123,36 +125,96 @@ TEST(HttpServer, SendsKeepAliveToHttp10Clients) {
 }
 
 TEST(HttpServer, TakesBodiesInChunks) {
-  const std::string head = "POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: ";
+  const std::string head = "POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: ";
   EXPECT_TRUE(has(answer_to(head + "chunked\r\n\r\n3\r\nabc\r\n1\r\nd\r\n0\r\n\r\n"), "POSTabcd"));
   EXPECT_TRUE(has(answer_to(head + "gzip, chunked\r\n\r\n"), "HTTP/1.1 501 "));
 }
 
 TEST(HttpServer, RejectsCrossSiteWrites) {
   const auto status_of = [](const std::string& method, const std::string& header) {
-    return answer_to(method + " / HTTP/1.1\r\nHost: a:80\r\n" + header + "\r\n\r\n").substr(9, 3);
+    return answer_to(method + " / HTTP/1.1\r\nHost: localhost:80\r\n" + header + "\r\n\r\n")
+        .substr(9, 3);
   };
   EXPECT_EQ(status_of("POST", "Sec-Fetch-Site: cross-site"), "403");
   EXPECT_EQ(status_of("POST", "Origin: http://b"), "403");
   EXPECT_EQ(status_of("POST", "Origin: null"), "403");
-  EXPECT_EQ(status_of("POST", "Origin: http://a:8080"), "200");
+  EXPECT_EQ(status_of("POST", "Origin: http://localhost:8080"), "200");
   EXPECT_EQ(status_of("GET", "Sec-Fetch-Site: cross-site"), "200");
 }
 
+TEST(HttpServer, RejectsAForeignHostForEveryMethod) {
+  for (const std::string method : {"GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS"}) {
+    const std::string answer = answer_to(method + " / HTTP/1.1\r\nHost: page.example:80\r\n\r\n");
+    EXPECT_TRUE(answer.starts_with("HTTP/1.1 403 ")) << answer;
+    EXPECT_FALSE(has(answer, "Served-By")) << answer;
+  }
+}
+
+TEST(HttpServer, ChecksTheHostOfEachRequestOnAConnection) {
+  const std::string answer = answer_to(
+      "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"
+      "GET http://page.example/ HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  EXPECT_TRUE(answer.starts_with("HTTP/1.1 200 ") && has(answer, "HTTP/1.1 403 ")) << answer;
+}
+
+TEST(HttpServer, TakesFurtherHostsFromTheEnvironment) {
+  setenv(allowed_hosts_variable, "shop.example", /*replace=*/1);
+  const std::string answer = answer_to("GET / HTTP/1.1\r\nHost: shop.example\r\n\r\n");
+  unsetenv(allowed_hosts_variable);
+
+  EXPECT_TRUE(answer.starts_with("HTTP/1.1 200 ")) << answer;
+}
+
+TEST(AllowedHosts, AreThoseThatNoWebsiteCanRedirect) {
+  const AllowedHosts hosts("");
+  for (const char* const host : {"localhost", "LocalHost:9000", "localhost.", "shop.localhost:80",
+                                 "127.0.0.1:8080", "192.0.2.1", "[::1]", "[::1]:8080"}) {
+    EXPECT_TRUE(hosts.contains(host)) << host;
+  }
+  EXPECT_TRUE(hosts.contains(asio::ip::host_name() + ":7700"));
+
+  for (const char* const host : {"page.example", "page.example.:80", "page", "notlocalhost",
+                                 "localhost.page.example", "127.0.0.1.page.example:80", "[page]"}) {
+    EXPECT_FALSE(hosts.contains(host)) << host;
+  }
+}
+
+TEST(AllowedHosts, IncludeTheListedNamesAndSubdomains) {
+  const AllowedHosts hosts("shop.example:8080, .cluster.local,");
+  EXPECT_TRUE(hosts.contains("Shop.Example"));
+  EXPECT_TRUE(hosts.contains("shop.svc.cluster.local:8080"));
+  EXPECT_FALSE(hosts.contains("my.shop.example"));
+  EXPECT_FALSE(hosts.contains("mycluster.local"));
+}
+
+TEST(AllowedHosts, OnlyAListRestrictsAnOpenServer) {
+  AllowedHosts unlisted("");
+  unlisted.open_to_network();
+  EXPECT_TRUE(unlisted.contains("page.example"));
+
+  AllowedHosts listed("localhost");
+  listed.open_to_network();
+  EXPECT_TRUE(listed.contains("balancer-1:8080"));
+  EXPECT_FALSE(listed.contains("page.example"));
+}
+
 TEST(HttpServer, HandlesExpectContinue) {
-  const std::string head = "POST / HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: ";
+  const std::string head =
+      "POST / HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: ";
   EXPECT_EQ(answer_to(head + "3\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
   EXPECT_TRUE(answer_to(head + "2000000\r\n\r\n").starts_with("HTTP/1.1 413 "));
   EXPECT_TRUE(answer_to("no request\r\n\r\n").starts_with("HTTP/1.1 400 "));
 }
 
 TEST(HttpServer, AcceptsWhitespaceAfterAValue) {
-  const std::string head = "POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked \r\n\r\n";
+  const std::string head =
+      "POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked \r\n\r\n";
   EXPECT_TRUE(answer_to(head + "1\r\nk\r\n0\r\n\r\n").ends_with("POSTk"));
 }
 
 TEST(HttpServer, DatesItsResponses) {
-  const std::string answer = answer_to("GET http://a/none HTTP/1.1\r\nHost: a\r\n\r\n");
+  const std::string answer =
+      answer_to("GET http://localhost/none HTTP/1.1\r\nHost: localhost\r\n\r\n");
   EXPECT_TRUE(answer.starts_with("HTTP/1.1 204 \r\nDate: ")) << answer;
   EXPECT_FALSE(has(answer, "Content-Length")) << answer;
 
@@ -165,13 +227,14 @@ TEST(HttpServer, NamesTheLimitThatARequestExceeds) {
   EXPECT_TRUE(head.starts_with("HTTP/1.1 431 ") && has(head, "65536 bytes")) << head;
 
   const std::string body =
-      answer_to("PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: 1048577\r\n\r\n");
+      answer_to("PUT / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1048577\r\n\r\n");
   EXPECT_TRUE(body.starts_with("HTTP/1.1 413 ") && has(body, "1048576 bytes")) << body;
 }
 
 TEST(HttpServer, OmitsTheBodyOfAnErrorOnlyForHead) {
   EXPECT_TRUE(answer_to("HEAD / HTTP/1.1\r\nno header\r\n\r\n").ends_with("\r\n\r\n"));
-  EXPECT_TRUE(answer_to("HEAD / HTTP/1.1\r\nHost: a\r\n\r\n?\r\n\r\n").ends_with("request\n"));
+  EXPECT_TRUE(
+      answer_to("HEAD / HTTP/1.1\r\nHost: localhost\r\n\r\n?\r\n\r\n").ends_with("request\n"));
 }
 
 TEST(HttpClient, SkipsInterimResponses) {

@@ -74,7 +74,7 @@ std::string reply_to(const std::string& method, const std::string& lines,
   tcp::socket client(io);
   client.connect({any_port.address(), proxy->port()});
   const std::string request =
-      method + " / HTTP/1.1\r\nHost: notes\r\nConnection: close\r\n" + lines + "\r\n";
+      method + " / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" + lines + "\r\n";
   asio::async_write(client, asio::buffer(request), [](asio::error_code, std::size_t) {});
 
   std::string reply;

@@ -61,6 +61,7 @@ void run(Options options) {
   if (options.upstreams.empty()) {
     for (const char* const name : {"server 1", "server 2", "server 3"}) {
       samples.emplace_back(io, loopback(0), sample_handler(name));
+      if (!is_loopback(options.listen)) samples.back().open_to_network();
       options.upstreams.push_back({net::loopback(samples.back().port())});
     }
   }

@@ -12,6 +12,7 @@ x-server: &server
   volumes: [*certificates]
   environment:
     OCTET_SECRET: &secret "${OCTET_SECRET:-}"
+    OCTET_ALLOWED_HOSTS: "${OCTET_ALLOWED_HOSTS:-localhost}"  # keeps other websites away from the published ports
     OCTET_DASHBOARD: dashboard:8081
     OCTET_DASHBOARD_URL: http://127.0.0.1:8081
     OCTET_COLLECTOR: octet_collector

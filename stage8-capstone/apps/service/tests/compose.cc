@@ -15,6 +15,12 @@ YAML::Node field(const YAML::Node& map, const std::string& key) {
   return map["<<"] ? field(map["<<"], key) : YAML::Node();
 }
 
+/// Returns the default value of "${NAME:-DEFAULT}".
+std::string default_in(const std::string& variable) {
+  const std::size_t begin = variable.find(":-") + 2;
+  return variable.substr(begin, variable.size() - begin - 1);
+}
+
 }  // namespace
 
 Compose::Compose(hosts::Network& network, const std::filesystem::path& file, Image image)
@@ -61,7 +67,7 @@ Fleet::Command Compose::command_of(const std::string& service) const {
   for (const auto& variable : get("environment")) {
     std::string value = variable.second.Scalar();
     const bool is_secret = value.starts_with("${OCTET_SECRET");
-    if (value.starts_with("${")) value = is_secret ? "a-value-that-the-user-has-chosen" : "";
+    if (value.starts_with("${")) value = is_secret ? "a-secret-of-the-user" : default_in(value);
     if (image_.contains(value)) value = image_.at(value);
     command.push_back(variable.first.Scalar() + "=" + value);
   }

@@ -23,6 +23,15 @@ std::optional<std::string> fetch(const std::string& url, const std::string& meth
   return curl.wait() == ExitStatus{} ? std::optional(line) : std::nullopt;
 }
 
+/// Returns the status with which the server at `url` responds to a request for another website.
+std::string status_for_foreign_host(const std::string& url) {
+  const Fleet::Command command = {
+      "curl",      "--silent",    "--max-time",     "20",       "--output",
+      "/dev/null", "--write-out", "%{http_code}\n", "--header", "Host: page.example",
+      url};
+  return ChildProcess({command, Launch::Output::pipe}).read_line().value_or("");
+}
+
 /// Buys one seat after another, repeating each order until it is confirmed.
 class Customer {
  public:
@@ -90,6 +99,9 @@ TEST(ServiceOnHosts, TheComposeFileLosesHostsAndNoPurchase) {
   Customer customer("balancer-1:8080");
   ASSERT_TRUE(customer.buys_seats());
 
+  EXPECT_EQ(status_for_foreign_host("balancer-1:8080/seats?section=0"), "403");
+  EXPECT_EQ(status_for_foreign_host("dashboard:8081/state"), "403");
+
   // The gossip and the logs cross the hosts, too.
   EXPECT_TRUE(eventually([] {
     const auto status = nlohmann::json::parse(fetch("balancer-1b:18102/status").value_or("{}"));
@@ -147,6 +159,9 @@ TEST(ServiceOnHosts, TheDashboardIsolatesHosts) {
   service.wait_for(8080);
   Customer customer("127.0.0.1:8080");
   ASSERT_TRUE(customer.buys_seats());
+
+  EXPECT_EQ(status_for_foreign_host("127.0.0.1:8080/seats?section=0"), "403");
+  EXPECT_EQ(status_for_foreign_host("127.0.0.1:8081/state"), "403");
 
   ASSERT_TRUE(fetch("127.0.0.1:8081/isolate/database-1", "POST"));
   ASSERT_TRUE(fetch("127.0.0.1:8081/isolate/database-2", "POST"));

@@ -1,8 +1,12 @@
-# The sidecars run inside their servers' containers, which find them through these variables.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: pieces}
-data: {OCTET_MEMBERSHIP: octet_membership, OCTET_AUDIENCE: octet_audience}
+data:
+  # The sidecars run inside their servers' containers, which find them through these variables.
+  OCTET_MEMBERSHIP: octet_membership
+  OCTET_AUDIENCE: octet_audience
+  # Keeps other websites away from a forwarded port. If you add an Ingress, append its host name.
+  OCTET_ALLOWED_HOSTS: .octet,.svc,.cluster.local
 ---
 # Every server sends its log to both collectors.
 apiVersion: apps/v1
