@@ -95,6 +95,7 @@ void add_night_options(CLI::App& app, night::NightOptions& night) {
   app.add_option("--seed", night.seed, "selects the night's customers and faults");
   app.add_option("--seconds", night.seconds, "the length of a night")->capture_default_str();
   app.add_option("--receipts", night.receipts, "the folder for the receipts of nights");
+  app.add_option("--replay-with", night.command, "the command that a receipt says repeats a night");
 }
 
 void add_audit(CLI::App& app, AuditOptions& options) {
@@ -149,6 +150,7 @@ void add_servers(CLI::App& app, Options& options) {
   role("frontend").get_option("--next")->required();
   net::add_address(role("frontend"), "--payments", options.payments,
                    "the payment provider, which knows each customer's seats");
+  role("frontend").add_option("--hall", options.hall_key, "a number that identifies the hall");
   add_node_options(role("gateway"), options.node);
   add_node_options(role("server"), options.node);
   role("server").get_option("--next")->required();

@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>
@@ -25,6 +26,7 @@ struct Options {
   std::uint16_t port = 8080;
   std::string database = "store";
   Command forwarded;  // passed through to the service
+  Command tuning;     // likewise, but these affect how the service copes with a night
 };
 
 /// Whether the earlier stages should be ours, as far as the tree has our solutions.
@@ -55,6 +57,16 @@ Command network_options(const Options& options) {
   if (options.is_open) words.emplace_back("--open");
   if (options.has_netns) words.emplace_back("--netns");
   return words;
+}
+
+/// The command that starts the same code with the same behavior, for a night's receipt.
+std::string replay_command(const StageFolder& stage, const Options& options) {
+  Command words = {"./lab", "up", std::to_string(stage.number)};
+  if (options.kind == SolutionKind::reference) words.emplace_back("--reference");
+  if (options.on_reference) words.emplace_back("--on-reference");
+  if (options.has_netns) words.emplace_back("--netns");
+  add_words(words, options.tuning);
+  return fmt::to_string(fmt::join(words, " "));
 }
 
 /// Builds the store, and returns the options that name its programs.
@@ -130,11 +142,13 @@ int up(const Project& project, const Options& options) {
   add_words(command, {"--database", options.database});
   add_words(command, {"--data", options.database == "store" ? data : data / options.database});
   add_words(command, {"--receipts", project.state() / "receipts"});
+  add_words(command, {"--replay-with", replay_command(stage, options)});
   if (options.is_night) command.emplace_back("--night");
   if (options.https) add_words(command, {"--tls", data / "tls"});
 
   add_words(command, network_options(options));
   add_words(command, options.forwarded);
+  add_words(command, options.tuning);
   add_words(command, cache_options(project, options));
   add_words(command, store_options(project, options));
   add_words(command, stage_options(project, options));
@@ -155,12 +169,12 @@ void define(CLI::App& app, Options& options) {
 
   app.add_option("--port", options.port)->check(CLI::Range(1024, 17'000));
   app.add_flag("--https", options.https);
-  add_forwarded_option(app, "--algorithm", options.forwarded)
+  add_forwarded_option(app, "--algorithm", options.tuning)
       ->check(CLI::IsMember(
           {"round-robin", "weighted", "least-connections", "two-choices", "bounded-hash"}));
   app.add_option("--database", options.database)
       ->check(CLI::IsMember({"store", "shards", "postgres"}));
-  add_forwarded_option(app, "--max-rate", options.forwarded)->check(CLI::Range(0, 1'000'000'000));
+  add_forwarded_option(app, "--max-rate", options.tuning)->check(CLI::Range(0, 1'000'000'000));
   add_forwarded_option(app, "--traces", options.forwarded);
 
   app.add_flag("--open", options.is_open);

@@ -9,6 +9,7 @@
 
 #include "stage8-capstone/api/box_office.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/service/dashboard/visitor_address.h"
 #include "stage8-capstone/apps/service/stages/8-box-office/orders.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
@@ -28,15 +29,6 @@ constexpr unsigned requests_per_order = 20;
 
 /// More than an opening night has.
 constexpr std::size_t max_answers = 4096;
-
-/// A proxy tells visitors apart by their addresses, of which Linux's loopback has millions.
-std::optional<asio::ip::address> address_of_visitor(std::uint32_t number,
-                                                    const net::Address& entrance) {
-  if (entrance.host != net::Address().host) return std::nullopt;
-
-  const auto first = asio::ip::make_address_v4("127.1.0.1");
-  return asio::ip::address_v4(first.to_uint() + number);
-}
 
 std::string name_of_visitor(std::size_t number) {
   return fmt::format("visitor-{}", number);

@@ -71,8 +71,14 @@ nlohmann::json placements_of(const Crowd& crowd) {
   return all;
 }
 
+nlohmann::json tally_of(const VisitorProbe& probe) {
+  const std::optional<VisitorProbe::Tally> tally = probe.tally();
+  if (!tally) return nullptr;
+  return {{"successes", tally->successes}, {"failures", tally->failures}};
+}
+
 http::Response svg_response(const std::optional<std::string>& picture) {
-  if (!picture) return {.status = 404};
+  if (!picture) return error_response("no job has finished yet", 404);
   return {.headers = {{"Content-Type", "image/svg+xml"}}, .body = *picture};
 }
 
@@ -98,6 +104,7 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
 
   const std::string_view path = split_target(request.target).first;
   if (path == "/") co_return html_response(dashboard_page);
+  if (path == "/state") probe_.keep_running();
   if (path == "/state" && !fleet_.has_seen_all()) co_return http::Response{.status = 503};
   if (path == "/state") co_return json_response(state(viewer));
   if (path == "/books/timeline.svg") co_return svg_response(books_.timeline());
@@ -106,7 +113,7 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
   }
   if (path == "/names/caches") co_return addresses_of(fleet_.tier("caches"));
   if (path == "/metrics") co_return metrics_page(alert_evaluator_.metrics());
-  co_return http::Response{.status = 404};
+  co_return error_response("there is no such page", 404);
 }
 
 nlohmann::json Dashboard::state(std::optional<std::uint32_t> viewer) const {
@@ -125,6 +132,7 @@ nlohmann::json Dashboard::state(std::optional<std::uint32_t> viewer) const {
 
   state["crowd"] = crowd_.size();
   state["isCrowdStarved"] = crowd_.is_starved();
+  state["probe"] = tally_of(probe_);
   state["history"] = history_.samples();
   state["placements"] = placements_of(crowd_);
   state["latestAction"] = history_.latest_mark();

@@ -13,6 +13,7 @@
 #include "stage8-capstone/apps/service/dashboard/history.h"
 #include "stage8-capstone/apps/service/dashboard/latest_purchase.h"
 #include "stage8-capstone/apps/service/dashboard/scraper.h"
+#include "stage8-capstone/apps/service/dashboard/visitor_probe.h"
 #include "stage8-capstone/apps/service/electives/autoscaling/scaler.h"
 #include "stage8-capstone/apps/service/electives/shards/groups.h"
 #include "stage8-capstone/apps/service/hall/hall.h"
@@ -78,6 +79,7 @@ class Dashboard {
   Scaler scaler_;
 
   Crowd crowd_{io_, fleet_.entrances()};
+  VisitorProbe probe_{io_, fleet_.entrances()};
   History history_;
   AlertEvaluator alert_evaluator_{io_, fleet_, history_};
 

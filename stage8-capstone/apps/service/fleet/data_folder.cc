@@ -4,14 +4,19 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <random>
 #include <string>
 #include <vector>
 
+#include "runtime/parse.h"
+#include "runtime/read_file.h"
 #include "runtime/storage/file_format.h"
 #include "runtime/storage/replace_file.h"
 
 namespace octet::service::app {
 namespace {
+
+constexpr const char* hall_key_file = "hall";
 
 /// Files that Octet 5.2 kept at the top of the data folder, and that now belong in a subfolder.
 struct Relocation {
@@ -87,6 +92,19 @@ void open_volume(const FleetConfig& config, const Server& server) {
   relocate(config.data, {.names = {"records", "records.old", "disk-ids", "first-members"},
                          .target = target,
                          .newer_data = {target}});
+}
+
+std::uint32_t hall_key_in(const std::filesystem::path& folder) {
+  const std::filesystem::path file = folder / hall_key_file;
+  if (const auto key = to_integer<std::uint32_t>(try_read_file(file).value_or(""))) return *key;
+
+  const std::uint32_t key = std::random_device()();
+  replace_file(file, std::to_string(key));
+  return key;
+}
+
+void forget_hall_key(const std::filesystem::path& folder) {
+  std::filesystem::remove(folder / hall_key_file);
 }
 
 }  // namespace octet::service::app

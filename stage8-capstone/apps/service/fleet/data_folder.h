@@ -1,11 +1,12 @@
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 
 #include "stage8-capstone/apps/service/fleet/topology.h"
 
 /// Gives the service's data folder a version, and moves data from where earlier releases kept it.
-/// Both functions throw DiskError, without changing anything, if a newer release has used the
+/// The open_ functions throw DiskError, without changing anything, if a newer release has used the
 /// folder.
 ///
 /// Octet 5.3.0 overlooked the data of 5.2 and started over beside it. Where we find both, we go on
@@ -17,5 +18,12 @@ void open_data_folder(const FleetConfig& config);
 
 /// Prepares the volume of one container, if its server stores anything.
 void open_volume(const FleetConfig& config, const Server& server);
+
+/// Returns the random number that tells the hall in `folder` from all others, choosing one if the
+/// hall is new. The shop's pages and cookies carry it.
+std::uint32_t hall_key_in(const std::filesystem::path& folder);
+
+/// Makes the hall in `folder` count as new.
+void forget_hall_key(const std::filesystem::path& folder);
 
 }  // namespace octet::service::app

@@ -12,6 +12,7 @@
 
 #include "runtime/codec/bytes.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
+#include "stage8-capstone/apps/service/fleet/data_folder.h"
 #include "stage8-capstone/apps/service/sidecar/packets.h"
 
 namespace octet::service::app {
@@ -32,7 +33,10 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config)
   was_running_ = !processes_.empty();
 
   if (config_.is_night_only) choose_empty_night_hall();
-  for (const Server& server : plan_servers()) add(server);
+  for (const Server& server : plan_servers()) {
+    const bool was_removed = was_running_ && !processes_.contains(server.name);
+    if (!was_removed) add(server);
+  }
   for (int i = 1; i <= max_frontends; ++i) {
     const Server server = frontend_server(config_, i);
     if (processes_.contains(server.name) && !find(server.name)) add(server);
@@ -105,13 +109,17 @@ bool Fleet::apply_action(const std::string& action, const std::string& name) {
 
   const std::shared_ptr<Server> server = find(name);
   if (!server) return false;
-  if (server->change_setting(action)) return true;
+  if (server->change_setting(action)) {
+    remember_settings(*server);
+    return true;
+  }
   if (!config_.starts_servers) return false;
 
   if (action == "start") {
     start(*server);
   } else if (action == "remove" && server->tier == "frontends") {
     server->is_drained = server->is_leaving = true;
+    remember_settings(*server);
   } else if (signals.contains(action)) {
     ask_supervisor({.action = signals.at(action), .server = name});
   } else if (cuts.contains(action) && config_.has_netns) {
@@ -126,7 +134,10 @@ bool Fleet::set_algorithm(const std::string& balancer, const std::string& algori
   const std::shared_ptr<Server> server = find(balancer);
   if (!server || !server->is_balancer() || !algorithms().contains(algorithm)) return false;
 
-  for (const auto& twin : balancers_of(server->upstream_tier)) twin->algorithm = algorithm;
+  for (const auto& twin : balancers_of(server->upstream_tier)) {
+    twin->algorithm = algorithm;
+    remember_settings(*twin);
+  }
   return true;
 }
 
@@ -169,6 +180,7 @@ void Fleet::remove(const std::shared_ptr<Server>& server) {
 
 void Fleet::restart_without_data() {
   kill_all();
+  forget_hall_key(config_.data);
   for (const auto& server : servers_) remove_all(config_.data / server->name);
   remove_all(config_.logs());
   remove_all(config_.ledger());
@@ -222,6 +234,7 @@ void Fleet::add(Server server) {
     asio::co_spawn(io_, probe(added), asio::detached);
   } else if (processes_.contains(added->name)) {
     added->process = processes_.at(added->name);
+    if (added->process.settings) added->restore(*added->process.settings);
   } else {
     start(*added);
   }
@@ -236,6 +249,9 @@ void Fleet::start(Server& server) {
 
   std::vector<std::string> command = full_command(server, addresses);
   if (server.keeps_log && crashes_.contains(clock_stage)) command.emplace_back("--no-clock");
+  if (server.tier == "frontends") {
+    command.push_back("--hall=" + std::to_string(hall_key_in(hall_folder())));
+  }
 
   server.settings.clear();
   server.settings_error.clear();
@@ -243,6 +259,16 @@ void Fleet::start(Server& server) {
                   .server = server.name,
                   .command = command,
                   .is_for_night = is_night_});
+}
+
+void Fleet::remember_settings(const Server& server) {
+  ask_supervisor({.action = ProcessAction::remember,
+                  .server = server.name,
+                  .settings = server.operator_settings()});
+}
+
+std::filesystem::path Fleet::hall_folder() const {
+  return is_night_ ? config_.night() : config_.data;
 }
 
 void Fleet::choose_empty_night_hall() {
@@ -254,7 +280,7 @@ void Fleet::choose_empty_night_hall() {
 /// Returns the initial servers, with commands that point to the current hall.
 std::vector<Server> Fleet::plan_servers() const {
   FleetConfig hall = config_;
-  if (is_night_) hall.data = config_.night();
+  hall.data = hall_folder();
   return initial_servers(hall);
 }
 

@@ -17,7 +17,8 @@ class Fleet {
   using Servers = std::vector<std::shared_ptr<Server>>;
 
   /// Starts all servers except the sharded store's groups, unless they are managed externally or
-  /// an earlier dashboard has started them. If that one has died during a night, we end the night.
+  /// an earlier dashboard has started them. In that case, we take them over with their settings,
+  /// and end any night that was under way.
   Fleet(asio::io_context& io, const FleetConfig& config);
 
   const Servers& servers() const { return servers_; }
@@ -97,6 +98,8 @@ class Fleet {
   std::shared_ptr<Server> find(const std::string& name) const;
   void add(Server server);
   void start(Server& server);
+  void remember_settings(const Server& server);
+  std::filesystem::path hall_folder() const;
   void choose_empty_night_hall();
   std::vector<Server> plan_servers() const;
   void kill_all();

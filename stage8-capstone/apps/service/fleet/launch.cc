@@ -24,6 +24,7 @@
 #include "stage8-capstone/apps/service/stages/jobs.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
 #include "stage8-capstone/apps/service/supervisor/supervisor.h"
+#include "stage8-capstone/apps/service/web/error_page.h"
 
 namespace octet::service::app {
 namespace {
@@ -105,6 +106,12 @@ void export_options(const Options& options) {
   set("OCTET_MAX_RATE", std::to_string(options.max_rate));
   set("OCTET_SECRET", options.fleet.secret.empty() ? random_id() : options.fleet.secret);
   set("OCTET_HAS_WARNED", "1");  // keeps the servers from repeating the warning about open ports
+
+  // In namespaces, our servers listen on all interfaces although only this machine reaches them.
+  if (options.fleet.has_netns) {
+    const char* const listed = std::getenv(http::allowed_hosts_variable);
+    set(http::allowed_hosts_variable, fmt::format("localhost,{}", listed == nullptr ? "" : listed));
+  }
 
   set("OCTET_MEMBERSHIP", options.fleet.pieces.membership);
   set("OCTET_AUDIENCE", options.fleet.pieces.audience);
@@ -202,9 +209,10 @@ int run_dashboard(const Options& options) {
   if (options.traces.port != 0) collector.copy_to(options.traces);
 
   const auto answer = [&](const http::Request& request) -> asio::awaitable<http::Response> {
-    if (auto response = collector.answer(request)) co_return std::move(*response);
-    if (const auto refusal = port.refusal(request)) co_return *refusal;
-    co_return co_await dashboard.answer(request);
+    std::optional<http::Response> response = collector.answer(request);
+    if (!response) response = port.refusal(request);
+    if (!response) response = co_await dashboard.answer(request);
+    co_return with_error_page(request, std::move(*response));
   };
 
   // Listening on all interfaces is safe in a network of namespaces, which has only our own servers.

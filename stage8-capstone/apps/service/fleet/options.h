@@ -38,6 +38,7 @@ struct Options {
 
   NodeOptions node;
   net::Address payments;
+  std::uint32_t hall_key = 0;    // see hall_key_in(); constant if the hall never changes
   std::filesystem::path ledger;  // the payment provider's, or empty to keep it in memory
 };
 

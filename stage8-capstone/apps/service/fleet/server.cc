@@ -25,6 +25,22 @@ bool Server::change_setting(const std::string& action) {
   return true;
 }
 
+OperatorSettings Server::operator_settings() const {
+  return {.is_slow = is_slow,
+          .is_partitioned = is_partitioned,
+          .is_drained = is_drained,
+          .is_leaving = is_leaving,
+          .algorithm = algorithm};
+}
+
+void Server::restore(const OperatorSettings& chosen) {
+  is_slow = chosen.is_slow;
+  is_partitioned = chosen.is_partitioned;
+  is_drained = chosen.is_drained;
+  is_leaving = chosen.is_leaving;
+  algorithm = chosen.algorithm;
+}
+
 std::string Server::problem() const {
   if (is_up()) return settings_error;
   if (process.failure.empty() || process.crashed_stage() || code.empty()) return process.failure;

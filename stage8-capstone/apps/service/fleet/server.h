@@ -53,6 +53,9 @@ struct Server {
   /// other action.
   bool change_setting(const std::string& action);
 
+  OperatorSettings operator_settings() const;
+  void restore(const OperatorSettings& chosen);
+
   /// Explains what is wrong, or returns an empty string if the server is healthy or was killed
   /// deliberately.
   std::string problem() const;

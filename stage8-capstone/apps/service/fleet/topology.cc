@@ -166,9 +166,13 @@ Server web_server(const FleetConfig& config, const Tier& tier, int number) {
   Server server = server_of(config, tier, number);
   server.metrics = server.port;
   server.control = server.port + ports::control_offset;
-  server.command = Words{this_program, tier.role, "--name", server.name, "--open"} +
+  server.command = Words{this_program, tier.role, "--name", server.name} +
                    Words{"--listen", address(config, server.port)} +
                    Words{"--control", address(config, server.control)};
+
+  // A proxy passes on the name by which its client knows the shop.
+  const bool has_remote_visitors = server.tier == "frontends" && !is_loopback(config.listen);
+  if (config.has_hosts() || has_remote_visitors) server.command.emplace_back("--open");
   return server;
 }
 

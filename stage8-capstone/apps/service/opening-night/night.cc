@@ -61,6 +61,7 @@ bool Night::open() {
   if (is_running_ || venue_.books.is_running() || !why_impossible().empty()) return false;
 
   record_ = std::make_unique<Record>();
+  record_->command = options_.command;
   record_->seed = options_.seed.value_or(1 + std::random_device()() % max_random_seed);
   record_->length = std::chrono::seconds(options_.seconds);
   record_->opened_us = wall_clock_us();

@@ -105,6 +105,7 @@ std::string receipt_page(const Record& record) {
 
   return templates.render("receipt.html",
                           {{"date", local_opening_time(record, "%Y-%m-%d %H:%M")},
+                           {"command", record.command},
                            {"seed", record.seed},
                            {"seconds", std::round(in_seconds(record.length))},
                            {"headline", verdict.headline},

@@ -30,6 +30,7 @@ struct Record {
     std::size_t confirmed = 0;  // orders so far
   };
 
+  std::string command;  // see NightOptions
   std::uint64_t seed = 0;
   Millis length{};
   std::int64_t opened_us = 0;  // by the wall clock, in microseconds since 1970

@@ -10,7 +10,7 @@
 namespace octet::service::app {
 
 /// Authorizes the POST requests that reconfigure or kill servers. We require the service's secret
-/// unless both the listening address and the Host header refer to the loopback.
+/// unless the port is on the loopback, where http::Server keeps other websites out.
 class ControlPort {
  public:
   /// Throws std::invalid_argument if `secret` is empty and `address` is not on the loopback.

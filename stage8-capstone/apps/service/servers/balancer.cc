@@ -28,6 +28,7 @@
 #include "stage8-capstone/apps/service/stages/5-swim/membership.h"
 #include "stage8-capstone/apps/service/stages/crashes.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
+#include "stage8-capstone/apps/service/web/probe_request.h"
 #include "stage8-capstone/apps/service/web/shared_port.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
@@ -156,6 +157,8 @@ class BalancerHost {
   }
 
   void on_attempt(const Attempt& attempt) {
+    if (attempt.span.trace_id == probe_trace_id) return;
+
     const std::string& target = names_.target_of(attempt.host);
     traffic_[target].add(attempt.end - attempt.begin, /*has_failed=*/!is_served(attempt));
     tracer_.finish(attempt, target);

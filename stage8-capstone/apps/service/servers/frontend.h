@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "runtime/http/message.h"
@@ -25,6 +26,7 @@ struct FrontendOptions {
   std::uint32_t max_rate = 0;
   std::string dashboard_url = {};  // where pages link to their traces, or empty for no links
   net::Address payments = {};      // knows which seats are a customer's; unused if the port is 0
+  std::uint32_t hall_key = 0;      // keeps a page or cookie from being used in another hall
 };
 
 /// A web server that builds pages for browsers from the responses of the gateways. It keeps nothing
@@ -32,7 +34,8 @@ struct FrontendOptions {
 ///
 ///     GET /               the first section; caches may add two seconds to its seat map's age
 ///     GET /?section=3     any section; begins a session (visitors.h)
-///     POST /?section=3    buys the seat that the page's form names
+///     POST /?section=3    buys the seat that the page's form names, and redirects to a
+///                         confirmation that can be reloaded without ordering anything
 ///     /seats              passed on to a gateway, bypassing the caches (gateway_host.h)
 class Frontend {
  public:
@@ -46,11 +49,17 @@ class Frontend {
 
  private:
   bool admits(const http::Request& request);
-  asio::awaitable<http::Response> show_page(const http::Request& request,
+  asio::awaitable<http::Response> open_page(const http::Request& request,
                                             const CallContext& context);
+  asio::awaitable<http::Response> submit_form(const http::Request& request,
+                                              const CallContext& context);
+  SeatPage begin_page(const http::Request& request) const;
+  bool names_another_hall(std::string_view form) const;
+  asio::awaitable<http::Response> show_page(SeatPage& page, const http::Request& request,
+                                            const CallContext& context);
+  void add_view(const http::Request& request, std::uint32_t section);
   asio::awaitable<void> load_payments(SeatPage& page, const CallContext& context);
-  asio::awaitable<void> buy(SeatPage& page, const http::Request& request,
-                            const CallContext& context);
+  asio::awaitable<void> buy(SeatPage& page, std::uint32_t seat, const CallContext& context);
   asio::awaitable<unsigned> load_seat_map(SeatPage& page, const CallContext& context);
   asio::awaitable<http::Response> pass_on(const http::Request& request, const CallContext& context);
   asio::awaitable<http::Response> place_order(const http::Request& request,

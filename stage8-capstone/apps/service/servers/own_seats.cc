@@ -47,8 +47,9 @@ asio::awaitable<std::optional<PaidSeats>> look_up_payments(http::Client& provide
   co_return paid;
 }
 
-UnfinishedOrders::UnfinishedOrders(const http::Request& request) {
-  std::istringstream entries(cookie_value(request.headers, "unfinished"));
+UnfinishedOrders::UnfinishedOrders(const http::Request& request, std::uint32_t hall_key)
+    : cookie_name_(fmt::format("unfinished-{}", hall_key)) {
+  std::istringstream entries(cookie_value(request.headers, cookie_name_));
   for (std::string entry; std::getline(entries, entry, '.');) {
     if (seats_.size() == max_unfinished_orders) break;
 
@@ -70,7 +71,7 @@ void UnfinishedOrders::note(std::uint32_t seat, unsigned status) {
 void UnfinishedOrders::set_cookie(http::Response& response) const {
   if (!has_changed_) return;
   response.headers.emplace_back(
-      "Set-Cookie", fmt::format("unfinished={}; Max-Age={}; Path=/; HttpOnly; SameSite=Lax",
+      "Set-Cookie", fmt::format("{}={}; Max-Age={}; Path=/; HttpOnly; SameSite=Lax", cookie_name_,
                                 fmt::join(seats_, "."), unfinished_cookie_lifetime.count()));
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
 
 #include "runtime/http/client.h"
@@ -28,8 +29,8 @@ asio::awaitable<std::optional<PaidSeats>> look_up_payments(http::Client& provide
 /// cookie. The box office might be holding them for her, and only she can finish the purchase.
 class UnfinishedOrders {
  public:
-  /// Skips any invalid entries of the request's cookie.
-  explicit UnfinishedOrders(const http::Request& request);
+  /// Reads this hall's cookie, skipping any invalid entries.
+  UnfinishedOrders(const http::Request& request, std::uint32_t hall_key);
 
   /// Oldest first.
   const std::vector<std::uint32_t>& seats() const { return seats_; }
@@ -41,6 +42,7 @@ class UnfinishedOrders {
   void set_cookie(http::Response& response) const;
 
  private:
+  std::string cookie_name_;
   std::vector<std::uint32_t> seats_;
   bool has_changed_ = false;
 };

@@ -24,12 +24,17 @@ nlohmann::json section_links(const SeatPage& page) {
 
 void add_status(const SeatPage& page, nlohmann::json& data) {
   data.update({{"status", "Choose a seat to buy it."}, {"retry", nullptr}});
-  if (!page.purchase) return;
+  if (page.has_hall_changed) {
+    data["status"] = "That page was for another hall, so nothing was ordered in this one.";
+  }
+  if (!page.purchase && !page.confirmed) return;
 
-  const auto [seat, status] = *page.purchase;
+  const std::uint32_t seat = page.purchase ? page.purchase->seat : *page.confirmed;
   if (page.paid.own.contains(page.hall_seat(seat))) {
     data["status"] = fmt::format("Seat {} is yours. Enjoy the concert!", seat);
-  } else if (status == 409) {
+  } else if (!page.purchase) {
+    data["status"] = fmt::format("We have no payment of yours for seat {}.", seat);
+  } else if (page.purchase->status == 409) {
     data["status"] = fmt::format("Someone else has seat {}. You were not charged.", seat);
   } else {
     data["status"] =
@@ -118,19 +123,20 @@ std::string session_line(const Visitor& visitor) {
 }  // namespace
 
 std::string to_html(const SeatPage& page) {
-  nlohmann::json data = {
-      {"section", page.section},           {"sections", section_links(page)},
-      {"audience", audience_of(page)},     {"is_night", page.is_night},
-      {"customer", page.customer},         {"unfinished", unfinished_orders(page)},
-      {"own_seats", own_seats_line(page)}, {"session", session_line(page.visitor)},
-      {"servers", page.servers},           {"trace_url", page.trace_url}};
+  nlohmann::json data = {{"section", page.section},
+                         {"sections", section_links(page)},
+                         {"audience", audience_of(page)},
+                         {"is_night", page.is_night},
+                         {"customer", page.customer},
+                         {"unfinished", unfinished_orders(page)},
+                         {"own_seats", own_seats_line(page)},
+                         {"session", session_line(page.visitor)},
+                         {"servers", page.servers},
+                         {"trace_url", page.trace_url},
+                         {"hall", page.hall_key}};
   add_status(page, data);
   add_seats(page, data);
   return templates.render("shop.html", data);
-}
-
-std::string bad_request_page(const std::string& reason) {
-  return templates.render("bad_request.html", {{"reason", reason}});
 }
 
 }  // namespace octet::service::app

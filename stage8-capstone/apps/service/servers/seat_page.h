@@ -26,12 +26,15 @@ struct SeatPage {
   std::uint32_t section = 0;
   std::uint32_t customer = 0;                         // submitted with each purchase
   std::optional<Purchase> purchase = {};              // the attempt that led to this page
+  std::optional<std::uint32_t> confirmed = {};        // the seat that the page's address names
   std::optional<std::set<std::uint32_t>> taken = {};  // nullopt if the seat map is unavailable
   std::optional<SectionAudience> audience = {};       // nullopt without stage 7
 
   PaidSeats paid = {};
   Ledger ledger = Ledger::not_asked;
   std::vector<std::uint32_t> unfinished = {};  // see UnfinishedOrders
+  std::uint32_t hall_key = 0;                  // submitted with each purchase
+  bool has_hall_changed = false;               // since the customer's previous page
   bool is_night = false;                       // the hall is that of an opening night
 
   Visitor visitor = {};
@@ -45,8 +48,5 @@ struct SeatPage {
 };
 
 std::string to_html(const SeatPage& page);
-
-/// Returns the page that explains why the shop has rejected an address or a form.
-std::string bad_request_page(const std::string& reason);
 
 }  // namespace octet::service::app

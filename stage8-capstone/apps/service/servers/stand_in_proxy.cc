@@ -3,7 +3,9 @@
 #include "runtime/http/fields.h"
 #include "runtime/tcp/spawn.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/service/web/error_page.h"
 #include "stage8-capstone/apps/service/web/fields.h"
+#include "stage8-capstone/apps/service/web/probe_request.h"
 #include "stage8-capstone/apps/service/web/shared_port.h"
 #include "stage8-capstone/apps/service/web/web_server.h"
 
@@ -66,7 +68,7 @@ asio::awaitable<http::Response> StandInProxy::forward(http::Request request) {
       http::max_forwards(request.method, find_header(request.headers, "Max-Forwards").value_or(""));
   if (max_forwards == 0) co_return http::Response{.status = http::last_hop_status(request.method)};
 
-  keep_headers(request.headers, {"Client", "Cookie", "Via", "traceparent", "tracestate",
+  keep_headers(request.headers, {"Accept", "Client", "Cookie", "Via", "traceparent", "tracestate",
                                  time_left_header, timestamp_header});
   if (max_forwards) request.headers.emplace_back("Max-Forwards", std::to_string(*max_forwards - 1));
   request.headers.emplace_back("Via", "1.1 octet");
@@ -74,7 +76,8 @@ asio::awaitable<http::Response> StandInProxy::forward(http::Request request) {
   // We forward HEAD as GET, because our server computes Content-Length from the response's body.
   if (request.method == "HEAD") request.method = "GET";
 
-  const Span span{.trace_id = std::to_string(++requests_), .span_id = {}, .is_sampled = false};
+  const std::string trace = is_probe(request) ? probe_trace_id : std::to_string(++requests_);
+  const Span span{.trace_id = trace, .span_id = {}, .is_sampled = false};
   const Clock::time_point deadline = Clock::now() + config_.response_timeout;
   const Client client{visitor_of(request)};
 
@@ -95,7 +98,7 @@ asio::awaitable<http::Response> StandInProxy::forward(http::Request request) {
     config_.on_attempt({span, route->host, begin, Clock::now(), outcome, is_shed});
     if (response) co_return forwarded(*response);
   }
-  co_return http::Response{.status = 503, .body = "no server has responded\n"};
+  co_return with_error_page(request, {.status = 503, .body = "no server has responded\n"});
 }
 
 }  // namespace octet::service::app

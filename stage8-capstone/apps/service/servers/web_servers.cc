@@ -58,6 +58,7 @@ void serve(asio::io_context& io, const Options& options, Workers& workers, const
 
   WebServer server(io, options.name, endpoint_of(options.listen), options.dashboard, role.answer,
                    role.metrics);
+  if (options.is_open) server.http().open_to_network();
   const http::Server control_server(io, endpoint_of(options.control), control);
 
   run_server(io, [&]() -> asio::awaitable<void> {
@@ -153,7 +154,8 @@ void run_frontend(const Options& options) {
                     {.balancers = options.next,
                      .max_rate = options.max_rate,
                      .dashboard_url = options.dashboard_url,
-                     .payments = options.payments},
+                     .payments = options.payments,
+                     .hall_key = options.hall_key},
                     caches, gossip.audience(), log);
 
   const auto status = [&] {

@@ -25,6 +25,16 @@ enum class ProcessAction : std::uint8_t {
   remove,  // kills the process and forgets it
   isolate,
   reconnect,
+  remember,  // keeps a server's settings
+};
+
+/// What an operator has chosen for a server. The supervisor keeps it for the next dashboard.
+struct OperatorSettings {
+  bool is_slow = false;
+  bool is_partitioned = false;
+  bool is_drained = false;
+  bool is_leaving = false;
+  std::string algorithm = {};
 };
 
 struct ProcessRequest {
@@ -32,6 +42,7 @@ struct ProcessRequest {
   std::string server = {};
   std::vector<std::string> command = {};  // for `start`
   bool is_for_night = false;              // for `start`
+  OperatorSettings settings = {};         // for `remember`
 };
 
 struct ProcessState {
@@ -41,6 +52,7 @@ struct ProcessState {
   bool is_for_night = false;        // it was last started in the hall of an opening night
   std::string failure = {};         // why the process has ended, unless it was killed
   std::optional<Crash> crash = {};  // if the process has reported one
+  std::optional<OperatorSettings> settings = {};  // if any have been changed
 
   /// Returns the stage whose code has ended the process, if we know of one.
   std::optional<int> crashed_stage() const { return crash ? crash->stage : std::nullopt; }

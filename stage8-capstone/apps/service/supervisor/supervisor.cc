@@ -99,6 +99,10 @@ void Supervisor::perform(const ProcessRequest& request) {
       table_[server].is_isolated = request.action == ProcessAction::isolate;
       apply_isolation(server);
       break;
+
+    case ProcessAction::remember:
+      table_[server].settings = request.settings;
+      break;
   }
 }
 

@@ -89,6 +89,22 @@ TEST(Availability, TheServersOutliveTheDashboard) {
   EXPECT_EQ(service.server("server-1").at("condition"), "down");
 }
 
+TEST(Availability, TheNextDashboardKeepsTheOperatorsChoices) {
+  RunningService service(reference_programs());
+  service.click("/remove/frontend-2");
+  service.wait_until("frontend-2 is gone", [&] {
+    return !service.state().at("servers").dump().contains(R"("name":"frontend-2")");
+  });
+  service.click("/drain/frontend-3");
+  service.click("/algorithm/balancer-1/round-robin");
+
+  service.click("/kill/dashboard");
+
+  EXPECT_THROW(service.server("frontend-2"), std::runtime_error);
+  EXPECT_EQ(service.server("frontend-3").at("isDrained"), true);
+  EXPECT_EQ(service.server("balancer-1b").at("algorithm"), "round-robin");
+}
+
 TEST(Availability, SeatsSellWithoutAnyPiece) {
   Programs programs = reference_programs();
   programs.pieces = {};

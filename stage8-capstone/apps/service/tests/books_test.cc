@@ -54,6 +54,20 @@ TEST(Books, NoticeAChargeWithoutALoggedSale) {
   EXPECT_EQ(totals_of("ledger 517 1 settled\n")["unlogged"], 1);
 }
 
+TEST(Books, TellALateChargeFromALostRecord) {
+  const LogRecord request{
+      .server = "server-1", .sequence = 1, .event = OrderEvent::charging, .order = 517};
+  const std::string late_charge = to_line(request) + "\nledger 517 1 settled\n";
+
+  books::Counts totals = totals_of(late_charge + "store 517 this-order\n");
+  EXPECT_EQ(totals["unanswered"], 1);
+  EXPECT_EQ(totals["unlogged"], 0);
+
+  EXPECT_EQ(totals_of(late_charge + logged_sale(1, 517))["unanswered"], 0);
+  EXPECT_EQ(totals_of(to_line(request))["unanswered"], 0);
+  EXPECT_EQ(discrepancies_in(late_charge + "store 517 no-one\n"), Names{"notInStore"});
+}
+
 TEST(Books, NoticeASeatWithTwoBuyers) {
   EXPECT_EQ(discrepancies_in(one_sale + "ledger 1029 1 settled\n"), Names{"soldTwice"});
 }

@@ -6,7 +6,7 @@ import { find, findAll } from '../../../../viewer/experiment/dom.js';
 import { watchedStep as step } from './false_claims.js';
 import { expectAccessible, inFrame } from './frames.js';
 import { testNewHalls, testOpeningNight } from './halls.js';
-import { testEachTier, testFailedPurchase, testIdleService } from './outages.js';
+import { testEachTier, testEmptyTier, testFailedPurchase, testIdleService } from './outages.js';
 import {
   isShownDown,
   nextUpdate,
@@ -90,7 +90,7 @@ await step('the controls of a server appear only while it is selected', async ()
 
 await step('servers that nobody has seen working are not green', async () => {
   for (const server of ['provider-1', 'store-client-1', 'server-1', 'collector-1']) {
-    await waitUntil(() => shows(server, 'running'));
+    await waitUntil(() => shows(server, 'running') || shows(server, 'working'));
     expect(toneOf(server) === '', `${server} is shown as ${toneOf(server)}`);
   }
 });
@@ -315,5 +315,6 @@ await step('with a goodput of 0, the verdict is red and nothing is green', async
 
 await testOpeningNight();
 await testNewHalls();
+await testEmptyTier();
 
 await finish();

@@ -5,10 +5,12 @@
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <regex>
+#include <set>
 
 #include "runtime/http/client.h"
 #include "runtime/http/server.h"
 #include "stage8-capstone/apps/demo/event_loop.h"
+#include "stage8-capstone/apps/service/dashboard/visitor_probe.h"
 #include "stage8-capstone/apps/service/security/control_port.h"
 #include "stage8-capstone/apps/service/servers/stand_in_proxy.h"
 #include "stage8-capstone/apps/service/stages/jobs.h"
@@ -74,6 +76,50 @@ TEST(Fleet, ASecondInstanceUsesNoneOfTheDefaultPorts) {
   }
 }
 
+TEST(Fleet, OnlyAnOpenShopOpensItsFrontendsToOtherHostNames) {
+  const auto open_web_tiers = [](const net::Address& listen) {
+    FleetConfig config;
+    config.listen = listen;
+
+    std::set<std::string> tiers;
+    for (const Server& server : initial_servers(config)) {
+      const bool is_open = std::ranges::contains(server.command, "--open");
+      if (server.metrics != 0 && is_open) tiers.insert(server.tier);
+    }
+    return tiers;
+  };
+
+  EXPECT_EQ(open_web_tiers(net::loopback(8080)), std::set<std::string>());
+  EXPECT_EQ(open_web_tiers({"*", 8080}), std::set<std::string>{"frontends"});
+}
+
+TEST(VisitorProbe, NoticesThatOneOfTwoEntrancesHangs) {
+  asio::io_context io;
+  const http::Server working(
+      io, loopback(0), [](auto) -> asio::awaitable<http::Response> { co_return http::Response(); });
+  const asio::ip::tcp::acceptor paused(io, loopback(0));
+
+  VisitorProbe probe(io, {net::loopback(working.port()), net::address_of(paused.local_endpoint())});
+  while (!probe.tally()) {
+    probe.keep_running();
+    io.run_one();
+  }
+
+  EXPECT_GT(probe.tally()->failures, 0u);
+}
+
+TEST(StandInProxy, ShowsABrowserAPageIfNoServerResponds) {
+  asio::io_context io;
+  const StandInProxy proxy(io, loopback(0), {});
+
+  http::Client browser(io, loopback(proxy.port()));
+  const http::Request request{.headers = {{"Accept", "text/html"}}};
+  const http::Response page = block_on(io, browser.ask(request, std::chrono::hours(1))).value();
+
+  EXPECT_EQ(page.status, 503u);
+  EXPECT_TRUE(page.body.contains("that page: no server has responded.</p>")) << page.body;
+}
+
 TEST(StandInProxy, SkipsDrainedServersAndFailsOver) {
   asio::io_context io;
   const http::Server echo(io, loopback(0), [](auto request) -> asio::awaitable<http::Response> {
@@ -103,11 +149,6 @@ TEST(ControlPort, IsLocalOrNeedsTheSecret) {
 
   const ControlPort local(net::loopback(1), "");
   EXPECT_FALSE(local.refusal({.method = "POST"}));
-
-  for (const char* const host : {"localhost", "127.0.0.1:8081", "[::1]", "[::1]:8081"})
-    EXPECT_FALSE(local.refusal({.method = "POST", .headers = {{"Host", host}}})) << host;
-  for (const char* const host : {"evil.test:8081", "127.0.0.1.evil.test", "80", "?"})
-    EXPECT_TRUE(local.refusal({.method = "POST", .headers = {{"Host", host}, authorization("")}}));
 }
 
 }  // namespace

@@ -70,11 +70,12 @@ class Service {
   }
 
   /// Switches all requests to a new frontend and waits for it to discover the caches.
-  void change_frontend() {
+  void change_frontend(std::uint32_t hall_key = 1) {
     const Caches& found =
         found_.emplace_back(io_, net::loopback(collector_.port()), caches.empty() ? "" : "secret");
     const FrontendOptions options{.balancers = {net::loopback(gateway_server_.port())},
-                                  .payments = net::loopback(provider_.port())};
+                                  .payments = net::loopback(provider_.port()),
+                                  .hall_key = hall_key};
     frontends_.emplace_back(io_, options, found, audience_, log_);
     while (!caches.empty() && found.current().empty()) io_.run_one();
   }
@@ -85,8 +86,10 @@ class Service {
         ask({{.target = target, .headers = {{"Cookie", "a=b; " + cookie}}}}).at(0);
     EXPECT_EQ(page.status, 200u) << page.body;
 
-    const auto given = find_header(page.headers, "Set-Cookie");
-    if (given && given->starts_with("session=")) cookie = given->substr(0, given->find(';'));
+    for (const auto& [name, given] : page.headers) {
+      const bool is_session = name == "Set-Cookie" && given.starts_with("session=");
+      if (is_session) cookie = given.substr(0, given.find(';'));
+    }
     return page.body;
   }
 

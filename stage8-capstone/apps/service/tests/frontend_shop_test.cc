@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <map>
 #include <string>
+#include <vector>
 
 #include "stage8-capstone/apps/service/tests/frontend_fixture.h"
 #include "stage8-capstone/apps/service/web/fields.h"
@@ -12,6 +14,67 @@ namespace {
 
 /// The ledger after customer 70 has paid for seat 5 in sections 0 and 1, and customer 1 for seat 6.
 constexpr const char* three_charges = R"({"35845": 1, "35909": 1, "518": 1})";
+
+/// Keeps cookies and follows redirects.
+class Browser {
+ public:
+  explicit Browser(Service& service) : service_(service) {}
+
+  /// Returns the body of the page that the request leads to.
+  std::string load(const http::Request& request) {
+    const http::Response response = send(request);
+    keep_cookies(response);
+    latest_ = request;
+
+    const auto location = find_header(response.headers, "Location");
+    return location ? load({.target = *location}) : response.body;
+  }
+
+  std::string reload() { return load(latest_); }
+
+  /// Submits the form of `page`, which shows section 0.
+  std::string choose_seat(const std::string& page, int seat) {
+    const std::string form = fmt::format("customer={}&hall={}&seat={}", field_of(page, "customer"),
+                                         field_of(page, "hall"), seat);
+    return load({.method = "POST", .body = form});
+  }
+
+  // The two halves of a request, between which another tab can do something.
+
+  http::Response send(http::Request request) {
+    std::string cookies = "a=b";
+    for (const auto& [name, cookie] : cookies_) cookies += "; " + cookie;
+    request.headers = {{"Cookie", cookies}};
+    return service_.ask({request}).at(0);
+  }
+
+  void keep_cookies(const http::Response& response) {
+    for (const auto& [header, value] : response.headers) {
+      if (header != "Set-Cookie") continue;
+      cookies_[value.substr(0, value.find('='))] = value.substr(0, value.find(';'));
+    }
+  }
+
+  static std::string field_of(const std::string& page, const std::string& name) {
+    const std::string before = fmt::format(R"(name="{}" value=")", name);
+    const std::size_t begin = page.find(before) + before.size();
+    return page.substr(begin, page.find('"', begin) - begin);
+  }
+
+ private:
+  Service& service_;
+  std::map<std::string, std::string> cookies_;  // NAME=VALUE, by name
+  http::Request latest_;
+};
+
+/// Returns the customer of each order that has reached the gateway.
+std::vector<std::string> customers_of_orders(const Service& service) {
+  std::vector<std::string> customers;
+  for (const std::string& target : service.gateway.targets) {
+    if (has(target, "customer=")) customers.push_back(form_value(target, "customer"));
+  }
+  return customers;
+}
 
 TEST(Frontend, APurchaseIsOnTheNextPage) {
   const FakeClock clock;
@@ -72,11 +135,96 @@ TEST(Frontend, AFailedPurchaseCanBeFinishedFromAnyLaterPage) {
 TEST(Frontend, AnUnpaidSeatCanBeOrderedAgainWithoutACookieForIt) {
   Service service;
   service.gateway.taken = {5};
-  service.cookie = "customer=70; unfinished=512.x..-1";
+  service.cookie = "customer=70; unfinished-1=512.x..-1";
 
   const std::string page = service.browse("/");
   EXPECT_TRUE(has(page, R"(value="5" class="unpaid")"));
   EXPECT_FALSE(has(page, "Finish buying"));
+}
+
+TEST(Frontend, ReloadingAConfirmationOrdersNothing) {
+  Service service;
+  service.ledger.body = three_charges;
+  Browser browser(service);
+  browser.keep_cookies({.headers = {{"Set-Cookie", "customer=70"}}});
+  EXPECT_TRUE(has(browser.choose_seat(browser.load({}), 5), "Seat 5 is yours"));
+
+  EXPECT_TRUE(has(browser.reload(), "Seat 5 is yours"));
+
+  service.change_frontend(/*hall_key=*/2);
+  service.ledger.body = "{}";
+  EXPECT_TRUE(has(browser.reload(), "for another hall"));
+  EXPECT_EQ(customers_of_orders(service).size(), 1u);
+}
+
+TEST(Frontend, AFailedOrderCanBeRepeatedOnlyInItsOwnHall) {
+  Service service;
+  Browser browser(service);
+  const std::string seat_map = browser.load({});
+  service.gateway.status = 429;
+  browser.choose_seat(seat_map, 5);
+  browser.reload();
+  EXPECT_EQ(customers_of_orders(service).size(), 2u);
+
+  service.change_frontend(/*hall_key=*/2);
+  EXPECT_TRUE(has(browser.reload(), "for another hall"));
+  EXPECT_EQ(customers_of_orders(service).size(), 2u);
+}
+
+TEST(Frontend, AnUnfinishedOrderStaysWithItsHall) {
+  Service service;
+  Browser browser(service);
+  const std::string seat_map = browser.load({});
+  service.gateway.status = 429;
+  browser.choose_seat(seat_map, 5);
+
+  service.gateway.status = 200;
+  service.change_frontend(/*hall_key=*/2);
+  const std::string other_hall = browser.load({});
+  EXPECT_FALSE(has(other_hall, "Finish buying"));
+  browser.choose_seat(other_hall, 5);
+
+  service.change_frontend(/*hall_key=*/1);
+  EXPECT_TRUE(has(browser.load({}), "Finish buying"));
+}
+
+TEST(Frontend, TheLedgerOverrulesTheAddressOfAConfirmation) {
+  Service service;
+  service.ledger.body = three_charges;
+  service.cookie = "customer=70";
+  const std::string address = "/?section=0&hall=1&confirmed=6";
+  EXPECT_TRUE(has(service.browse(address), "no payment of yours for seat 6"));
+
+  service.ledger.status = 503;
+  EXPECT_TRUE(has(service.browse(address), "Seat 6 is yours"));
+}
+
+TEST(Frontend, TabsThatOpenAtOnceBuyAsOneCustomer) {
+  Service service;
+  Browser browser(service);
+  const std::vector<http::Response> tabs = {browser.send({}), browser.send({}), browser.send({})};
+
+  // The third tab finishes loading only after she has bought a seat in the first.
+  browser.keep_cookies(tabs[0]);
+  browser.keep_cookies(tabs[1]);
+  browser.choose_seat(tabs[0].body, 1);
+  browser.keep_cookies(tabs[2]);
+  browser.choose_seat(tabs[1].body, 2);
+  browser.choose_seat(tabs[2].body, 3);
+
+  const std::string customer = Browser::field_of(browser.load({}), "customer");
+  EXPECT_EQ(customers_of_orders(service), std::vector(3, customer));
+}
+
+TEST(Frontend, OnlyABrowserGetsErrorsAsPages) {
+  Service service;
+  service.gateway.status = 404;
+  const auto responses = service.ask(
+      {{.target = "/nothing", .headers = {{"Accept", "text/html,*/*"}}}, {.target = "/nothing"}});
+
+  EXPECT_EQ(responses[0].status, 404u);
+  EXPECT_EQ(find_header(responses[0].headers, "Content-Type"), "text/html; charset=utf-8");
+  EXPECT_EQ(find_header(responses[1].headers, "Content-Type"), "application/json");
 }
 
 TEST(Frontend, ABadAddressGetsAPage) {

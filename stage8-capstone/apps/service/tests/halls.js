@@ -35,6 +35,7 @@ async function expectReceipt() {
   expect(!find('#night-receipt').hidden, 'there is no link to the receipt');
   const receipt = await fetch(find('#save-receipt').getAttribute('href') ?? '');
   expect((await receipt.text()).includes(textOf('night-status')), 'the receipt has no verdict');
+  expect(shows('night-details', '.lab/receipts/'), "the page doesn't say where the receipt is");
 }
 
 export async function testOpeningNight() {

@@ -99,9 +99,6 @@ TEST(ServiceOnHosts, TheComposeFileLosesHostsAndNoPurchase) {
   Customer customer("balancer-1:8080");
   ASSERT_TRUE(customer.buys_seats());
 
-  EXPECT_EQ(status_for_foreign_host("balancer-1:8080/seats?section=0"), "403");
-  EXPECT_EQ(status_for_foreign_host("dashboard:8081/state"), "403");
-
   // The gossip and the logs cross the hosts, too.
   EXPECT_TRUE(eventually([] {
     const auto status = nlohmann::json::parse(fetch("balancer-1b:18102/status").value_or("{}"));

@@ -3,7 +3,16 @@
 import { expect, waitUntil } from '../../../../runtime/http/tests/steps.js';
 import { find, findAll } from '../../../../viewer/experiment/dom.js';
 import { serversIn, watchedStep as step } from './false_claims.js';
-import { kill, nextUpdate, restart, restartDashboard, shows, textOf, toneOf } from './page.js';
+import {
+  kill,
+  nextUpdate,
+  press,
+  restart,
+  restartDashboard,
+  shows,
+  textOf,
+  toneOf,
+} from './page.js';
 import { buy, order, visitShop } from './shop.js';
 
 /** What the verdict has to say while a tier is down, by the ID of its section. */
@@ -17,6 +26,8 @@ const outages = {
   providers: 'The payment provider is out',
   database: 'The store has lost its majority',
 };
+
+const idleVerdict = 'New visitors reach the shop.';
 
 /** The tiers without which seats still sell. */
 const dispensableTiers = ['collectors', 'caches'];
@@ -71,7 +82,7 @@ export async function testEachTier() {
 export async function testIdleService() {
   await step('an idle service shows no traffic when a frontend leaves and returns', async () => {
     await fetch('/load/off', { method: 'POST' });
-    await waitUntil(() => shows('verdict', 'No requests to judge by') && textOf('offered') === '0');
+    await waitUntil(() => textOf('verdict') === idleVerdict && textOf('offered') === '0');
 
     /** @param {() => boolean} condition */
     const stayIdleUntil = (condition) =>
@@ -87,10 +98,35 @@ export async function testIdleService() {
     // The verdict remembers the last few seconds.
     await stayIdleUntil(() => shows('frontend-2', 'SWIM: alive') && shows('frontend-2', '0/s'));
     await nextUpdate();
-    expect(shows('verdict', 'No requests to judge by'), 'the page has judged requests');
-
-    await fetch('/load/on', { method: 'POST' });
+    expect(!shows('verdict', 'requests'), 'the page has judged requests');
   });
+
+  await step('the verdict shows that new connections hang at a paused balancer', async () => {
+    press('balancer-1b', 'pause');
+    await waitUntil(() => shows('verdict', 'Some new visitors') && toneOf('outcome') === 'warn');
+
+    press('balancer-1b', 'resume');
+    await waitUntil(() => textOf('verdict') === idleVerdict && toneOf('outcome') === 'good');
+  });
+
+  await step('a tier whose servers are all drained is out', async () => {
+    for (const server of serversIn('gateways')) press(server, 'drain');
+    await waitUntil(() => shows('verdict', outages.gateways) && toneOf('outcome') === 'bad');
+
+    await nextUpdate();
+    for (const server of serversIn('gateways')) press(server, 'undrain');
+    await waitUntil(() => textOf('verdict') === idleVerdict);
+  });
+
+  await step('the card of a partitioned frontend says so', async () => {
+    press('frontend-3', 'partition');
+    await waitUntil(() => shows('frontend-3', 'partitioned') && toneOf('frontend-3') === 'warn');
+
+    press('frontend-3', 'heal');
+    await waitUntil(() => !shows('frontend-3', 'partitioned'));
+  });
+
+  await fetch('/load/on', { method: 'POST' });
 }
 
 export async function testFailedPurchase() {
@@ -138,5 +174,14 @@ export async function testFailedPurchase() {
       () => shows('by-hybrid-clock', 'rejected') && shows('by-hybrid-clock', 'confirmed'),
     );
     expect(shows('causality', 'The hybrid clocks put every effect after'), textOf('causality'));
+  });
+}
+
+export async function testEmptyTier() {
+  await step('the verdict is red once every frontend has been removed', async () => {
+    for (const frontend of serversIn('frontends')) press(frontend, 'remove');
+    await waitUntil(() => serversIn('frontends').length === 0);
+    await nextUpdate();
+    expect(shows('verdict', 'All frontends are out'), `it says "${textOf('verdict')}"`);
   });
 }

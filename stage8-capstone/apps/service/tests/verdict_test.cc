@@ -30,6 +30,13 @@ TEST(Verdict, BalancedBooksAreClean) {
   EXPECT_EQ(verdict.headline, "1 seat, 1 fault, none lost or sold twice");
 }
 
+TEST(Verdict, TheReceiptRepeatsTheNightWithTheSameCode) {
+  Record record = night_with();
+  record.command = "./lab up 8 --reference";
+  record.seed = 7;
+  EXPECT_TRUE(receipt_page(record).contains("run ./lab up 8 --reference --night --seed 7 "));
+}
+
 TEST(Verdict, ANightWithoutSalesHasNoResult) {
   Record record = night_with();
   record.report = books::Report();

@@ -67,8 +67,12 @@ class BrowserTest {
     auto response = co_await service_.ask(request, step_timeout);
     if (!response) co_return http::Response{.status = 502};
 
-    std::erase_if(response->headers,
-                  [](const auto& header) { return header.first != "Set-Cookie"; });
+    std::erase_if(response->headers, [](const auto& header) {
+      return header.first != "Set-Cookie" && header.first != "Location";
+    });
+    for (auto& [name, value] : response->headers) {
+      if (name == "Location") value.insert(0, "/shop");
+    }
     co_return *response;
   }
 

@@ -27,7 +27,7 @@ void keep_headers(HeaderList& headers, const std::vector<std::string_view>& name
 
 http::Response forwarded(http::Response response) {
   keep_headers(response.headers, {"Content-Type", "Cache-Control", "Passed", "Retry-After", "Allow",
-                                  "Set-Cookie", timestamp_header});
+                                  "Location", "Set-Cookie", timestamp_header});
   return response;
 }
 

@@ -9,7 +9,9 @@
 
 #include "stage8-capstone/apps/service/stages/crashes.h"
 #include "stage8-capstone/apps/service/stages/probes.h"
+#include "stage8-capstone/apps/service/web/error_page.h"
 #include "stage8-capstone/apps/service/web/fields.h"
+#include "stage8-capstone/apps/service/web/probe_request.h"
 
 namespace octet::service::app {
 
@@ -35,9 +37,9 @@ asio::awaitable<http::Response> WebServer::answer(const http::Request& request) 
   SpanRecord span = context.span;
   if (response.status == 404) span.name = request.method;
   tracer_.finish(std::move(span), response.status >= 500);
-  count(Clock::now() - begin, response.status);
+  if (!is_probe(request)) count(Clock::now() - begin, response.status);
   add_trace_headers(response, context.span);
-  co_return response;
+  co_return with_error_page(request, std::move(response));
 }
 
 void WebServer::count(Clock::duration duration, unsigned status) {

@@ -27,6 +27,7 @@ const columns = [
   { name: 'sales', heading: 'sales' },
   { name: 'charges', heading: 'charges' },
   { name: 'unpaid', heading: 'taken but unpaid' },
+  { name: 'unanswered', heading: 'charge unanswered' },
   { name: 'uncharged', heading: 'sold without a charge' },
   { name: 'notInStore', heading: 'not in the store' },
   { name: 'unlogged', heading: 'not logged' },
@@ -41,9 +42,12 @@ function summarizeReport({ totals }) {
   const records = countOf(totals.records ?? 0, 'log record');
   const charges = countOf(totals.charges ?? 0, 'charge');
 
-  // A customer who hasn't finished her purchase is no discrepancy.
+  // Neither a customer who hasn't finished her purchase nor a slow provider is a discrepancy.
   const unpaid = totals.unpaid ? ` ${countOf(totals.unpaid, 'seat')} taken but unpaid.` : '';
-  const overview = `${sales} in ${records}, and ${charges} in the ledger.${unpaid}`;
+  const unanswered = totals.unanswered
+    ? ` ${countOf(totals.unanswered, 'charge')} went through without a logged response.`
+    : '';
+  const overview = `${sales} in ${records}, and ${charges} in the ledger.${unanswered}${unpaid}`;
 
   const findings = discrepancies
     .filter(({ name }) => totals[name])

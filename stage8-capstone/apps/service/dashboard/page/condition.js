@@ -107,7 +107,7 @@ function conditionIfOutOfService({ status, isNew, isIdle, isDrained, numbers }) 
  * @returns {Condition}
  */
 function conditionInService(server) {
-  const { tier, gauges, numbers, isSlow } = server;
+  const { tier, gauges, numbers, isSlow, isPartitioned } = server;
   const { usable, rate = 0, goodput = rate } = numbers;
   const queueLength = gauges.octet_queued_work ?? 0;
 
@@ -121,6 +121,7 @@ function conditionInService(server) {
     return { tone, label: `${failurePercent}% fail` };
   }
 
+  if (isPartitioned) return { tone: 'warn', label: 'partitioned' };
   if (isSlow) return { tone: 'warn', label: 'slowed by 200 ms' };
   if (problemsOf(server).length > 0) return { tone: 'warn', label: 'reports a problem' };
   if (rate === 0) return { label: 'running' };

@@ -26,6 +26,7 @@ import { countOf } from './format.js';
  * @property {string} headline
  * @property {string[]} reasons
  * @property {string} fileName of the receipt
+ * @property {string} whereabouts a sentence that says where the receipt is kept
  */
 
 const tones = { clean: 'good', wrong: 'bad', 'no-result': 'warn' };
@@ -43,6 +44,11 @@ function describePlan({ seconds }) {
 function describeProgress({ confirmed, faults, latestFault }) {
   const totals = `${countOf(confirmed, 'seat')} and ${countOf(faults, 'fault')} so far.`;
   return latestFault ? `${totals} Most recently, we ${latestFault}.` : totals;
+}
+
+/** @param {Result} result */
+function describeAftermath({ whereabouts }) {
+  return `The night had a hall of its own, and yours is back. ${whereabouts}`;
 }
 
 /** @param {Result | null} result */
@@ -79,10 +85,7 @@ export function showNight({ night, books }) {
 
   announce(find('#night-status'), progress?.activity ?? result?.headline ?? '');
   const details = progress ? describeProgress(progress) : whyImpossible || describePlan(night);
-  announce(
-    find('#night-details'),
-    result ? 'The night had a hall of its own, and yours is back.' : details,
-  );
+  announce(find('#night-details'), result ? describeAftermath(result) : details);
   showResult(result);
 
   // The night lives in the dashboard's process, and no one else would heal its faults.

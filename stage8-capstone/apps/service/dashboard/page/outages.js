@@ -1,11 +1,11 @@
 // Finds the tiers of which too few servers are left for a purchase to pass.
 
 import { hasMajority } from './quorum.js';
-import { isReachable, sectionIdOf } from './tiers.js';
+import { isBehindBalancer, isReachable, sectionIdOf } from './tiers.js';
 
 /** @import {Server} from './state.js' */
 
-/** What it means if no server is reachable, by the ID of a tier's section and from front to back. */
+/** What it means if no server takes requests, by the ID of a tier's section and from front to back. */
 const outages = {
   'to-frontends': 'Both outer balancers are out, so no one can reach the shop.',
   frontends: 'All frontends are out, so no one can reach the shop.',
@@ -16,6 +16,11 @@ const outages = {
   providers: 'The payment provider is out, so no seat can be sold.',
 };
 
+/** @param {Server} server */
+function takesRequests(server) {
+  return isReachable(server) && !(server.isDrained && isBehindBalancer(server));
+}
+
 /**
  * Describes the first outage that a purchase would meet, or returns an empty string.
  * @param {Server[]} servers
@@ -23,7 +28,8 @@ const outages = {
 export function describeOutage(servers) {
   for (const [section, outage] of Object.entries(outages)) {
     const tier = servers.filter((server) => sectionIdOf(server) === section);
-    if (tier.length > 0 && !tier.some(isReachable)) return outage;
+    const isUnused = section === 'store-clients' && tier.length === 0; // as with PostgreSQL
+    if (!isUnused && !tier.some(takesRequests)) return outage;
   }
 
   const replicas = servers.filter(({ tier, isReplica }) => tier === 'database' && isReplica);

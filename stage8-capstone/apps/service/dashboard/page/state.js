@@ -22,6 +22,7 @@
  * @property {Placement[]} placements none without a crowd
  * @property {string} latestAction
  * @property {Sample[]} history one sample for each second of the last minute
+ * @property {Probe | null} probe null until it has sent enough requests to judge by
  * @property {Hall} hall
  * @property {Night} night
  * @property {Purchase | null} purchase the latest
@@ -89,6 +90,13 @@
  * @property {Traffic} numbers
  * @property {string} mark the action that was taken in this second, if any
  * @property {boolean} isFromCrowd whether the crowd measured it, rather than the balancers
+ */
+
+/**
+ * How many of the latest new visitors have got a seat map in time (visitor_probe.h).
+ * @typedef {object} Probe
+ * @property {number} successes
+ * @property {number} failures
  */
 
 /**

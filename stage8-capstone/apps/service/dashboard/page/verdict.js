@@ -1,10 +1,10 @@
-// Says in one sentence how the service's users are doing, and lists the alerts that fire. We judge
-// only by requests that someone has measured, and by tiers that we know to be out.
+// Says how the service's users are doing, and lists the alerts that fire. Green requires that the
+// dashboard's own probe succeeds, and that no other request or tier is known to fail.
 
 import { announce, find } from '../../../../../viewer/experiment/dom.js';
 import { describeOutage } from './outages.js';
 
-/** @import {Sample, State} from './state.js' */
+/** @import {Probe, Sample, State} from './state.js' */
 
 /** @typedef {{tone: 'good' | 'warn' | 'bad' | 'unknown', text: string}} Verdict */
 
@@ -32,14 +32,11 @@ function recentTraffic(history) {
 /**
  * The sentences contain no numbers, because a screen reader announces every change.
  * @param {Sample[]} history
- * @returns {Verdict}
+ * @returns {Verdict | undefined} nothing without traffic
  */
 function judgeTraffic(history) {
   const { isFromCrowd, requests, successes } = recentTraffic(history);
-  if (requests === 0) {
-    const advice = isFromCrowd ? '' : ' Send in a crowd to see whether the service works.';
-    return { tone: 'unknown', text: `No requests to judge by.${advice}` };
-  }
+  if (requests === 0) return undefined;
 
   const subject = isFromCrowd ? 'the crowd’s requests' : 'the forwarded requests';
   if (successes === requests) return { tone: 'good', text: `All of ${subject} succeed.` };
@@ -50,18 +47,41 @@ function judgeTraffic(history) {
 }
 
 /**
- * Successes prove nothing during an outage. They may be older than it is, or may not have needed
- * the missing tier, and a balancer without servers doesn't count the requests that it rejects.
+ * @param {Probe | null} probe
+ * @returns {Verdict}
+ */
+function judgeProbe(probe) {
+  if (!probe) return { tone: 'unknown', text: 'Checking what a new visitor gets…' };
+  if (probe.failures === 0) return { tone: 'good', text: 'New visitors reach the shop.' };
+  if (probe.successes === 0) return { tone: 'bad', text: 'New visitors get an error or wait.' };
+  return { tone: 'warn', text: 'Some new visitors get an error or wait.' };
+}
+
+/** @param {Verdict | undefined} verdict */
+function isTrouble(verdict) {
+  return verdict?.tone === 'warn' || verdict?.tone === 'bad';
+}
+
+/**
+ * Any trouble outweighs all successes, which may be older than an outage, may not have needed the
+ * missing tier, or may have come over connections that were already open.
  * @param {State} state
  * @returns {Verdict}
  */
-function judge({ history, servers }) {
+function judge({ history, probe, servers }) {
+  const arrivals = judgeProbe(probe);
   const traffic = judgeTraffic(history);
   const outage = describeOutage(servers);
-  if (outage === '') return traffic;
 
-  const hasFailures = traffic.tone === 'warn' || traffic.tone === 'bad';
-  return { tone: 'bad', text: hasFailures ? `${outage} ${traffic.text}` : outage };
+  if (outage !== '') {
+    const consequence = traffic && isTrouble(traffic) ? ` ${traffic.text}` : '';
+    return { tone: 'bad', text: outage + consequence };
+  }
+
+  if (traffic?.tone === 'bad') return traffic;
+  if (isTrouble(arrivals)) return arrivals;
+  if (traffic?.tone === 'warn') return traffic;
+  return traffic && arrivals.tone === 'good' ? traffic : arrivals;
 }
 
 /** @param {string[]} alerts */

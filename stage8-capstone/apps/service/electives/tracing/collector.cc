@@ -145,8 +145,8 @@ http::Response Collector::show(const std::string& trace) const {
   if (found == traces_.end()) {
     return {.status = 404,
             .body =
-                "Trace not found. Traces arrive about half a second after the request, and under "
-                "high load only a sample is kept.\n"};
+                "there is no such trace; it arrives about half a second after the request, and "
+                "under high load only a sample is kept\n"};
   }
 
   std::vector<SpanRecord> spans = found->second;

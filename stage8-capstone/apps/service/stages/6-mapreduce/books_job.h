@@ -39,6 +39,9 @@ inline void map_line(const std::string& line, const mapreduce::Emit& emit) {
     const bool is_sale =
         record->event == OrderEvent::charged || record->event == OrderEvent::confirmed;
     if (is_sale) emit(section_key(record->order), "sale " + std::to_string(record->order));
+    if (record->event == OrderEvent::charging) {
+      emit(section_key(record->order), "charging " + std::to_string(record->order));
+    }
     return;
   }
 
@@ -65,7 +68,8 @@ inline nlohmann::json count_records(const mapreduce::Values& sequence_numbers) {
 /// What all sources say about one order.
 struct OrderFacts {
   std::uint64_t order = 0;
-  bool is_logged = false;  // as a sale
+  bool is_logged = false;            // as a sale
+  bool is_charge_requested = false;  // according to the logs
   std::set<std::string> told;
   std::uint64_t charges = 0;
   bool is_settled = false;
@@ -73,8 +77,16 @@ struct OrderFacts {
 
   bool is_sale() const { return is_logged || told.contains("confirmed"); }
   bool has_bought() const { return is_sale() || is_settled; }
+
+  /// Names the count that an order which has_bought() belongs to. The provider can complete a
+  /// charge after its server has stopped waiting, which leaves nothing more to log.
+  const char* kind() const {
+    if (is_sale()) return "sales";
+    return is_charge_requested ? "unanswered" : "unlogged";
+  }
 };
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(OrderFacts, order, is_logged, told, charges, is_settled, holder)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(OrderFacts, order, is_logged, is_charge_requested, told, charges,
+                                   is_settled, holder)
 
 /// A seat for which the sources contradict each other.
 struct WrongSeat {
@@ -113,6 +125,7 @@ inline std::map<std::uint32_t, SeatFacts> join(const mapreduce::Values& values) 
     facts.order = order;
     std::string word;
     if (source == "sale") facts.is_logged = true;
+    if (source == "charging") facts.is_charge_requested = true;
     if (source == "told" && fields >> word) facts.told.insert(word);
     if (source == "ledger" && fields >> facts.charges >> word) facts.is_settled = word == "settled";
     if (source == "store") fields >> facts.holder;
@@ -151,7 +164,7 @@ inline nlohmann::json reconcile_section(const mapreduce::Values& values) {
     for (const OrderFacts& facts : orders) {
       if (!facts.has_bought()) continue;  // any charge belongs to the next report
       counts["charges"] += facts.charges;
-      ++counts[facts.is_sale() ? "sales" : "unlogged"];
+      ++counts[facts.kind()];
     }
 
     const std::set<std::string> discrepancies = find_discrepancies(orders);
