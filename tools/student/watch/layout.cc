@@ -14,8 +14,9 @@ namespace {
 
 using Rows = std::vector<Row>;
 
-constexpr std::size_t frame_rows = 3;     // the heading, the status and the keys
-constexpr std::size_t min_task_rows = 3;  // for a step's first sentences, which state its goal
+constexpr std::size_t frame_rows = 3;       // the heading, the status and the keys
+constexpr std::size_t min_task_rows = 3;    // for a step's first sentences, which state its goal
+constexpr std::size_t min_report_rows = 3;  // for the sentence that says what has failed
 constexpr std::size_t min_columns = 20;
 
 Tone tone_of(const std::string& line, bool is_diff) {
@@ -114,8 +115,9 @@ std::size_t add_body(const View& view, Screen room, std::size_t scroll, Layout& 
     add_scrolled(task, minus(free_rows, 1), scroll, layout);
     layout.rows.emplace_back();
   } else {
+    const std::size_t for_report = view.is_task_new ? min_report_rows : report.size();
     const std::size_t for_task =
-        std::max(minus(free_rows, report.size()), std::min(min_task_rows, free_rows / 4));
+        std::max(minus(free_rows, for_report), std::min(min_task_rows, free_rows / 4));
     layout.rows.append_range(shortened(task, for_task, room.columns));
   }
 

@@ -66,7 +66,9 @@ Session::Session(const lab::Project& project, Subject subject) : project_(projec
 
 void Session::update(std::optional<Screen> room) {
   room_ = room;
-  if (saves_->poll() || needs_round_) begin_round();
+  const bool has_saved = saves_->poll();
+  if (has_saved) view_.is_task_new = false;
+  if (has_saved || needs_round_) begin_round();
 
   if (const std::optional<int> status = grading_ ? grading_->status() : std::nullopt) {
     finish_grading(*status);
@@ -89,6 +91,7 @@ void Session::press(char key) {
   if (key == 'g' || key == '\n') {
     failed_test_.clear();
     needs_round_ = true;
+    view_.is_task_new = false;
   } else if (key == 'n') {
     go_forward();
   } else if (key == 'p' && subject_.step > 1) {
@@ -155,6 +158,7 @@ void Session::start_grading(const std::string& only_test) {
 void Session::finish_grading(int status) {
   // The run may have read a save that we haven't noticed yet, or missed one.
   if (saves_->poll_now()) {
+    view_.is_task_new = false;
     begin_round();
     return;
   }
@@ -208,7 +212,8 @@ void Session::show_result() {
 /// A report needs the room, so beside one we name a single place and nothing to read.
 void Session::show_task() {
   const auto is = [&](Result::Kind kind) { return result_ && result_->kind == kind; };
-  const bool has_report = is(Result::Kind::failed) || is(Result::Kind::broken);
+  const bool has_report =
+      !view_.is_task_new && (is(Result::Kind::failed) || is(Result::Kind::broken));
   view_.pointers.clear();
   if (is(Result::Kind::passed)) return;
 
@@ -231,6 +236,7 @@ void Session::go_forward() {
 
   if (const std::optional<Subject> next = next_subject(project_, subject_)) {
     move_to(*next);
+    view_.is_task_new = true;
     return;
   }
   perform({.text = "No part follows on your path. If your course releases another stage, pull it "

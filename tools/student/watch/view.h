@@ -24,6 +24,7 @@ struct View {
   std::string progress = {};  // "part 8 of 20"
   std::string task = {};      // the lesson's text for this step
   std::string pointers = {};  // what to edit and to read, a line each
+  bool is_task_new = false;   // she has yet to work on it, so it matters more than a report
 
   std::string status = {};    // "Step 2 passes"
   std::string activity = {};  // follows the status, and changes often

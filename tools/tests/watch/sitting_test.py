@@ -66,7 +66,9 @@ def vote_once():
     terminal = Terminal(["./lab", "grade", "4a", "--watch"], ".")
     terminal.wait_for("4a, step 1 of 6", "Step 1 passes")
     terminal.type("n")
-    terminal.wait_for("4a, step 2 of 6", "FAILED Election.ModelCheckTwoCandidates", "(4a.1)", "(fails here)", KEYS)
+    terminal.wait_for("4a, step 2 of 6", "FAILED Election.ModelCheckTwoCandidates", "(4a.1)", "(press c)")
+    terminal.type("g")
+    terminal.wait_for("(press t)", "(fails here)", KEYS)
     check_picture(terminal)
 
     for keys, texts in [

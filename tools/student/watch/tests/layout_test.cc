@@ -93,6 +93,15 @@ TEST(Layout, HasRoomForAFittedReportBelowTheGoal) {
   }
 }
 
+TEST(Layout, ANewTaskComesBeforeTheReport) {
+  View view = failing_view(40);
+  view.task = numbered_lines("task", 15);
+  view.is_task_new = true;
+
+  const Layout layout = lay_out(view, {80, 24}, 0);
+  EXPECT_TRUE(shows(layout, "task 15") && shows(layout, "report 3"));
+}
+
 TEST(Layout, ALongReportBeginsAtItsTopAndScrolls) {
   const Layout first = lay_out(failing_view(40), {80, 24}, 0);
   EXPECT_TRUE(shows(first, "23 more lines"));
