@@ -47,4 +47,4 @@ jobs:
       - run: tools/install-toolchain
       - uses: actions/setup-node@v6
         with: {node-version: 26}
-      - run: .ci/gate
+      - run: .ci/run

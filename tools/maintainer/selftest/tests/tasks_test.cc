@@ -91,7 +91,7 @@ TEST(Editing, AnyReadmeOrUnitTestAffectsFewTasks) {
 }
 
 TEST(Editing, AShellScript) {
-  for (const char* script : {"lab", "tools/progress.sh", ".ci/gate"}) {
+  for (const char* script : {"lab", "tools/progress.sh", ".ci/run"}) {
     expect_edit(script, "format", "digests");
   }
 }
