@@ -284,6 +284,7 @@ std::string Page::plain_text(std::size_t first_line, std::size_t end_line) const
     copy_until(paragraph->first_line);
 
     std::string margin = lines_[next].text.substr(0, paragraph->first_column);  // such as "- "
+    if (lines_[next].text.starts_with("![")) text += "Figure: ";
     for (const std::string& line : lines_of(paragraph->plain_text())) {
       text += margin + line + '\n';
       margin.assign(margin.size(), ' ');
@@ -302,7 +303,8 @@ std::string Page::readable_text(std::size_t first_line, std::size_t end_line) co
   const Page unwrapped(Page(plain_text(first_line, end_line)).unwrapped());
   std::string text;
   for (const Line& line : unwrapped.lines()) {
-    if (line.is_fence || (text.empty() && line.text.empty())) continue;
+    const bool is_table_rule = line.fence.empty() && line.text.starts_with("|---");
+    if (line.is_fence || is_table_rule || (text.empty() && line.text.empty())) continue;
     if (!line.fence.empty()) {
       text += "  " + line.text + '\n';
     } else {

@@ -140,7 +140,7 @@ Action help(const lab::Project& project, const Subject& subject) {
       "  s  your files against our solution     ./lab compare {0} --step {2} --diff\n"
       "  S  what this step adds to ours         ./lab compare {0} --step {2}\n"
       "  n  the next step, or part\n"
-      "  p  the previous step\n"
+      "  p  the previous step, or part\n"
       "  g  grade again\n"
       "  q  quit\n"
       "The arrow keys, Space, PgUp and PgDn scroll.";

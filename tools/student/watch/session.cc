@@ -29,9 +29,8 @@ std::string progress_of(const lab::Project& project, const Subject& subject) {
 
   const std::vector<std::string> route = plan::route_of(project);
   const auto here = std::ranges::find(route, subject.name());
-  if (here == route.end()) return subject.part->title;
-  return fmt::format("{}, part {} of {}", subject.part->title, here - route.begin() + 1,
-                     route.size());
+  if (here == route.end()) return "elective";
+  return fmt::format("part {} of {}", here - route.begin() + 1, route.size());
 }
 
 std::string passed_status(const Subject& subject) {
@@ -94,10 +93,8 @@ void Session::press(char key) {
     view_.is_task_new = false;
   } else if (key == 'n') {
     go_forward();
-  } else if (key == 'p' && subject_.step > 1) {
-    Subject previous = subject_;
-    --previous.step;
-    move_to(previous);
+  } else if (key == 'p') {
+    if (const auto previous = previous_subject(project_, subject_)) move_to(*previous);
   } else if (needs_result(key) && !result_) {
     close_sheet();
     waiting_key_ = key;

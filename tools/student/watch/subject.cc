@@ -79,6 +79,19 @@ std::optional<Subject> next_subject(const lab::Project& project, const Subject& 
   return suggested && suggested->name() != subject.name() ? suggested : std::nullopt;
 }
 
+std::optional<Subject> previous_subject(const lab::Project& project, const Subject& subject) {
+  if (subject.step > 1) {
+    Subject previous = subject;
+    --previous.step;
+    return previous;
+  }
+
+  const std::vector<std::string> route = plan::route_of(project);
+  const auto here = std::ranges::find(route, subject.name());
+  if (!subject.follows_steps() || here == route.begin() || here == route.end()) return std::nullopt;
+  return subject_for_part(project, *std::prev(here), subject.options);
+}
+
 lab::Command grade_arguments(const lab::Project& project, const Subject& subject,
                              const std::string& test) {
   lab::Command arguments = {"grade", subject.name()};

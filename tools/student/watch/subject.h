@@ -39,6 +39,9 @@ std::optional<Subject> suggested_subject(const lab::Project& project, const lab:
 /// Returns the step after `subject`, which may be in another part, or nullopt at the end.
 std::optional<Subject> next_subject(const lab::Project& project, const Subject& subject);
 
+/// Returns the step before `subject` or, before its first, the previous part on her route.
+std::optional<Subject> previous_subject(const lab::Project& project, const Subject& subject);
+
 /// Returns the arguments of ./lab that grade the subject, or only one `test` of it.
 lab::Command grade_arguments(const lab::Project& project, const Subject& subject,
                              const std::string& test = "");

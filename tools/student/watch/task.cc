@@ -1,6 +1,7 @@
 #include "tools/student/watch/task.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -14,6 +15,9 @@ namespace octet::watch {
 namespace {
 
 namespace fs = std::filesystem;
+
+/// A client and a server may both define a function. With more definitions, we'd only be guessing.
+constexpr std::size_t max_definitions = 2;
 
 using Locations = std::multimap<std::string, std::string>;
 
@@ -85,13 +89,20 @@ std::vector<std::string> places_to_edit(const Subject& subject) {
     const std::vector<std::string> found =
         call.ends_with("()") ? definitions_of(call.substr(0, call.find('(')), functions, subject)
                              : definitions_of(call.substr(call.find('(') + 1), handlers, subject);
-    if (found.size() == 1 && !std::ranges::contains(places, found[0])) places.push_back(found[0]);
+    if (found.size() > max_definitions) continue;
+    for (const std::string& place : found) {
+      if (!std::ranges::contains(places, place)) places.push_back(place);
+    }
   }
 
   if (places.empty()) {
     for (const auto& [name, text] : files) {
       if (step.text().contains(fs::path(name).filename().string() + '`')) places.push_back(name);
     }
+  }
+  if (places.empty()) {
+    const std::string names = fmt::to_string(fmt::join(step.find_all("`(\\w+)`"), " "));
+    if (const auto place = lab::find_named_class(files, names)) places.push_back(*place);
   }
   if (places.empty()) {
     const bool has_own_folder = exists(subject.stage.folder / "starter" / subject.part->folder);

@@ -8,8 +8,8 @@
 /// What the lesson says about a step. These functions need a subject that follows steps.
 namespace octet::watch {
 
-/// Returns the definitions of the functions that the step names, or else the files that it names,
-/// or else the part's folder. Paths are relative to the root.
+/// Returns the definitions of the functions that the step names, or else the files or the first
+/// class that it names, or else the part's folder. Paths are relative to the root.
 std::vector<std::string> places_to_edit(const Subject& subject);
 
 /// A section of the chapter or of a guide.

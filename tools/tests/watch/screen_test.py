@@ -73,11 +73,13 @@ class Screen(unittest.TestCase):
         terminal.type("p")
         self.next_run("grade 1a --step 1")
 
-    def test_the_last_step_leads_to_the_next_part(self):
+    def test_keys_lead_from_part_to_part(self):
         self.start("1a", "--step", "8")
         self.next_run("grade 1a --step 8")
         self.terminal.type("n")
         self.next_run("grade 2a --step 1")
+        self.terminal.type("p")
+        self.next_run("grade 1a --step 1")
 
     def test_any_new_file_cancels_the_run_in_progress(self):
         self.start()

@@ -25,7 +25,7 @@ bool shows(const Layout& layout, const std::string& text) {
 
 View failing_view(std::size_t report_rows) {
   return {.heading = "4a, step 2 of 6: Vote once",
-          .progress = "Leader election, part 8 of 20",
+          .progress = "part 8 of 20",
           .task = numbered_lines("task", 30),
           .pointers = "edit  election.cc:10\n",
           .status = "1 of 4 tests fails",

@@ -56,6 +56,7 @@ TEST(Task, ThePlaceIsTheFunctionThatTheStepNames) {
             Words{"stage1-sockets/starter/echo/frame_codec.cc:7"});
   EXPECT_EQ(places_to_edit(step_of("4a", 2)), Words{"stage4-raft/starter/election/election.cc:10"});
   EXPECT_TRUE(places_to_edit(step_of("4a", 4)).at(0).contains("replication/replication.cc:"));
+  EXPECT_TRUE(places_to_edit(step_of("1a", 7)).at(0).contains("echo/connection.h:"));
 }
 
 TEST(Task, TheReadingIsJustTheSectionsThatTheStepLinksTo) {
