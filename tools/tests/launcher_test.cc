@@ -85,7 +85,7 @@ TEST(Launcher, SaysWhereToBeginWithoutABuild) {
   EXPECT_EQ(answer.status, 0);
   EXPECT_EQ(answer.output,
             "Nothing has been graded yet.\n\n"
-            "Next: read stage1-sockets/README.md, then: ./lab grade 1\n"
+            "Next: ./lab watch\n"
             "All commands: ./lab --help\n");
 }
 
