@@ -71,7 +71,7 @@ std::optional<Subject> next_subject(const lab::Project& project, const Subject& 
   const std::vector<std::string> route = plan::route_of(project);
   const auto here = std::ranges::find(route, subject.name());
   for (auto id = here; id != route.end(); ++id) {
-    const Subject later = subject_for_part(project, *id, subject.options);
+    Subject later = subject_for_part(project, *id, subject.options);
     if (id != here && !plan::is_done(project, *later.part)) return later;
   }
 
