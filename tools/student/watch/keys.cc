@@ -18,7 +18,7 @@ Action message(std::string text) {
 
 const Action no_failure = message("This key is about a test that fails, and there is none now.");
 
-std::string text_of(const Passage& passage) {
+std::string with_location(const Passage& passage) {
   return fmt::format("{}\n{}\n\n", passage.location, passage.text);
 }
 
@@ -94,8 +94,8 @@ Action rules(const lab::Project& project, const Subject& subject,
 
 Action reading(const Subject& subject) {
   std::string text;
-  for (const Passage& passage : passages_for(subject)) text += text_of(passage);
-  if (text.empty()) return from_book(subject, text_of(whole_chapter(subject)));
+  for (const Passage& passage : passages_for(subject)) text += with_location(passage);
+  if (text.empty()) return from_book(subject, with_location(whole_chapter(subject)));
   return from_book(subject, text + "Press C for the whole chapter, or b for its figures.\n");
 }
 
@@ -108,9 +108,9 @@ Action about_step(char key, const Subject& subject) {
     case 'c':
       return reading(subject);
     case 'C':
-      return from_book(subject, text_of(whole_chapter(subject)));
+      return from_book(subject, with_location(whole_chapter(subject)));
     case 'l':
-      return from_book(subject, text_of(whole_lab(subject)));
+      return from_book(subject, with_location(whole_lab(subject)));
     case 't':
       return from_book(subject, subject.current_step().text);
     case 'b':
