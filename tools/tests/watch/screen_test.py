@@ -18,7 +18,8 @@ KEYS = "? more q quit"
 
 class Screen(unittest.TestCase):
     def start(self, *arguments, **variables):
-        self.tree = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        # A run that is just starting can still create its pipe while we remove the folder.
+        self.tree = Path(self.enterContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
         shutil.copy(HERE / "fake-lab", self.tree / "lab")
         shutil.copytree(ROOT / "stage1-sockets", self.tree / "stage1-sockets")
         for shared in [ROOT / "build", ROOT / "docs", *ROOT.glob("stage[2-8]-*")]:
