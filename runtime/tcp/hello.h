@@ -18,6 +18,12 @@ struct Hello {
   std::vector<NodeId> first_members = {};
   /// If this names a run, every later frame ends with a Trailer.
   NodeFolder::Greeting folder = {};
+  /// When the receiver's latest run began, as far as the sender knows. The sender no longer takes
+  /// messages from the earlier ones.
+  std::uint64_t receivers_run = 0;
+
+  /// When the sender's run began, or 0 if it has no folder.
+  std::uint64_t run() const { return folder.rollbacks.run.began; }
 };
 
 struct Trailer {

@@ -56,7 +56,8 @@ void Runner::start() {
   for (const auto& [peer, link] : links_) link->start();
 
   const auto begin = [this](asio::ip::tcp::socket socket) {
-    asio::co_spawn(io_, receive(options_.transport(std::move(socket))), rethrow);
+    const auto stream = options_.transport(std::move(socket));
+    asio::co_spawn(io_, receive(stream, ++connection_count_), rethrow);
   };
   asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
 

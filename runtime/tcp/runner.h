@@ -101,12 +101,21 @@ class Runner final : public Environment {
   std::uint64_t choose(std::uint64_t options) override { return random_() % options; }
 
  private:
+  /// The process that currently speaks for a peer.
+  struct PeerRun {
+    std::uint64_t began = 0;
+    std::uint64_t connection = 0;  // its latest, in the order in which we have accepted them
+  };
+
   Hello own_hello(NodeId peer) const;
-  asio::awaitable<void> receive(std::shared_ptr<net::Stream> stream);
+  asio::awaitable<void> receive(std::shared_ptr<net::Stream> stream, std::uint64_t connection);
   asio::awaitable<std::optional<Hello>> identify(net::Stream& stream, FrameReader& frames);
   asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view error_prefix,
                                              std::uint32_t limit = max_frame);
   std::string validate(const Hello& hello, net::Stream& stream) const;
+  void note_run(const Hello& hello, std::uint64_t connection);
+  bool is_from_latest_run(const Hello& hello) const;
+  bool is_premature(const Hello& hello) const;
   bool admit(const Hello& hello);
   void start_node();
   bool take_frame(const Hello& hello, Bytes frame);
@@ -143,7 +152,8 @@ class Runner final : public Environment {
   bool has_started_ = false;
   asio::steady_timer started_;  // never expires; canceled when the node starts
   std::vector<Bytes> early_inputs_;
-  std::map<NodeId, std::uint64_t> latest_runs_;  // when the peers that have greeted us began
+  std::uint64_t connection_count_ = 0;
+  std::map<NodeId, PeerRun> latest_runs_;  // of the peers that have greeted us
   asio::steady_timer sightings_flush_;
   bool is_sightings_flush_due_ = false;
 

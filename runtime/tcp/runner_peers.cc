@@ -37,20 +37,31 @@ Hello Runner::own_hello(NodeId peer) const {
   for (const std::string& schema : options_.message_types)
     hello.message_types.push_back(crc32c(schema));
   if (options_.folder) hello.folder = options_.folder->greeting_for(peer);
+  if (latest_runs_.contains(peer)) hello.receivers_run = latest_runs_.at(peer).began;
   return hello;
 }
 
 /// Receives messages until the connection closes, disconnecting any peer that doesn't belong to the
 /// cluster or sends an invalid frame.
-asio::awaitable<void> Runner::receive(std::shared_ptr<net::Stream> stream) {
+asio::awaitable<void> Runner::receive(std::shared_ptr<net::Stream> stream,
+                                      std::uint64_t connection) {
   FrameReader frames(*stream);
   const std::optional<Hello> hello = co_await identify(*stream, frames);
   if (!hello) co_return;
 
+  note_run(*hello, connection);
+  if (!is_from_latest_run(*hello) || is_premature(*hello)) co_return;
+
   const std::string name = "node " + std::to_string(hello->from.value);
+  if (!admit(*hello)) {
+    on_refusal("refused a connection: " + name + " has lost its records");
+    co_return;
+  }
+
   const std::string closed = "closed a connection from " + name + ": ";
   while (auto frame = co_await next(frames, closed)) {
     co_await wait_for_capacity();
+    if (!is_from_latest_run(*hello)) co_return;
     if (take_frame(*hello, std::move(*frame))) continue;
     on_refusal("dropped a message from " + name + " that cannot be decoded");
   }
@@ -70,10 +81,7 @@ asio::awaitable<std::optional<Hello>> Runner::identify(net::Stream& stream, Fram
   Hello hello;
   if (!codec::try_decode(*first, hello)) hello.magic.clear();  // makes validate() fail
 
-  std::string wrong = validate(hello, stream);
-  if (wrong.empty() && !admit(hello)) {
-    wrong = "node " + std::to_string(hello.from.value) + " has lost its records";
-  }
+  const std::string wrong = validate(hello, stream);
   if (wrong.empty()) co_return hello;
   on_refusal(refused + wrong);
   co_return std::nullopt;
@@ -99,15 +107,34 @@ std::string Runner::validate(const Hello& hello, net::Stream& stream) const {
   return "";
 }
 
+/// Connections are ordered by our accepting them, since a peer's clock can be set back.
+void Runner::note_run(const Hello& hello, std::uint64_t connection) {
+  PeerRun& latest = latest_runs_[hello.from];
+  if (connection < latest.connection) return;
+
+  // A peer that has just started needs our greeting, either to go on or to stop.
+  if (hello.run() != latest.began) links_.at(hello.from)->retry_now();
+  latest = {.began = hello.run(), .connection = connection};
+}
+
+/// A delayed message from an earlier run may acknowledge a record that the peer no longer has,
+/// after we have told it that its log is complete.
+bool Runner::is_from_latest_run(const Hello& hello) const {
+  return hello.run() == latest_runs_.at(hello.from).began;
+}
+
+/// Whether we need this peer's word, but it could still act on a message from our earlier run. We
+/// then hang up, and it greets us again.
+bool Runner::is_premature(const Hello& hello) const {
+  const bool is_awaited = options_.folder && options_.folder->awaited().contains(hello.from);
+  return is_awaited && hello.receivers_run != own_hello(hello.from).run();
+}
+
 /// Returns false if the peer has lost records, and throws DiskError if this node has to stop.
 bool Runner::admit(const Hello& hello) {
   if (!options_.folder) return true;
-
-  // A peer that has just started needs our greeting, either to go on or to stop.
-  const std::uint64_t began = hello.folder.rollbacks.run.began;
-  if (std::exchange(latest_runs_[hello.from], began) != began) links_.at(hello.from)->retry_now();
-
   if (!options_.folder->admit(hello.from, hello.folder)) return false;
+
   if (!has_started_ && options_.folder->awaited().empty()) {
     start_node();
     on_late_start();
@@ -118,7 +145,7 @@ bool Runner::admit(const Hello& hello) {
 /// Returns false if the frame can't be decoded.
 bool Runner::take_frame(const Hello& hello, Bytes frame) {
   Trailer trailer;
-  const bool has_trailer = hello.folder.rollbacks.run.began != 0;
+  const bool has_trailer = hello.run() != 0;
   if (has_trailer) {
     const std::size_t begin = frame.size() - std::min(frame.size(), Trailer::encoded_bytes);
     if (!codec::try_decode(std::string_view(frame).substr(begin), trailer)) return false;
