@@ -37,6 +37,10 @@ Descriptor open_or_throw(const fs::path& path, int flags) {
   return file;
 }
 
+fs::path mark_path_of(const fs::path& log) {
+  return log.string() + ".flushed";
+}
+
 std::string framed(const AppendLog::Records& records) {
   std::string bytes;
   for (const std::string& record : records) record_file::append(bytes, record);
@@ -51,9 +55,7 @@ LostRecords damaged_record(const fs::path& path, const record_file::Scanned& sca
 }  // namespace
 
 AppendLog::AppendLog(fs::path path, Options options)
-    : path_(std::move(path)),
-      mark_path_(path_.string() + ".flushed"),
-      options_(std::move(options)) {
+    : path_(std::move(path)), mark_path_(mark_path_of(path_)), options_(std::move(options)) {
   // We check the header before we lock as well, so as not to add a file to data that isn't ours.
   needs_header();
 
@@ -68,6 +70,11 @@ AppendLog::AppendLog(fs::path path, Options options)
 
   flush_folder_of(mark_path_, options_.survives);  // no power failure may leave the log unmarked
   replace(options_.migrate ? options_.migrate(exists(path_) ? read_file(path_) : "") : Records());
+}
+
+void AppendLog::erase(const fs::path& path) {
+  remove_all(path);
+  remove_all(mark_path_of(path));
 }
 
 AppendLog::Records AppendLog::read() const {
@@ -130,11 +137,16 @@ std::string AppendLog::how_to_waive_mark() const {
 /// Whether the file has yet to be created or migrated. Throws unless it has the right header
 /// otherwise.
 bool AppendLog::needs_header() const {
-  if (!exists(path_)) return true;
-
-  // A file that we have flushed before doesn't become an old one by losing its header.
-  const std::string header = read_header();
+  // A file that we have flushed before doesn't become a new one by disappearing, nor an old one by
+  // losing its header.
   const bool was_flushed = stored_mark().value_or(FlushMark()).end > 0;
+  if (!exists(path_)) {
+    if (!was_flushed) return true;
+    throw LostRecords(fmt::format("{} is missing; restore it, or delete {} as well to start afresh",
+                                  path_.string(), mark_path_.string()));
+  }
+
+  const std::string header = read_header();
   const bool is_unversioned = options_.format.version_of(header, path_) == 0;
   if (options_.migrate && is_unversioned && !was_flushed) return true;
 

@@ -60,6 +60,9 @@ class AppendLog {
   /// format or version, is in use, or has lost its mark. In all these cases, it is left as it was.
   AppendLog(std::filesystem::path path, Options options);
 
+  /// Deletes a log that isn't open, together with its mark, so that the next one starts empty.
+  static void erase(const std::filesystem::path& path);
+
   /// Returns all records. Throws LostRecords if they have been damaged since we wrote them.
   Records read() const;
 

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "runtime/codec/bytes.h"
+#include "runtime/storage/append_log.h"
 #include "stage8-capstone/apps/demo/algorithms.h"
 #include "stage8-capstone/apps/service/fleet/data_folder.h"
 #include "stage8-capstone/apps/service/sidecar/packets.h"
@@ -183,7 +184,7 @@ void Fleet::restart_without_data() {
   forget_hall_key(config_.data);
   for (const auto& server : servers_) remove_all(config_.data / server->name);
   remove_all(config_.logs());
-  remove_all(config_.ledger());
+  AppendLog::erase(config_.ledger());
   start_all();
 }
 

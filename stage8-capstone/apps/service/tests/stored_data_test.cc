@@ -113,6 +113,19 @@ TEST(StoredData, ANewerFolderIsRefusedUntouched) {
   EXPECT_TRUE(exists(data.config.data / "records"));
 }
 
+TEST(Ledger, StartsAfreshOnlyIfItWasErasedOnPurpose) {
+  const TemporaryFolder folder;
+  const std::filesystem::path file = folder.path() / "ledger";
+  Ledger(file).charge({1, "order/1"});
+
+  remove(file);
+  EXPECT_THROW(Ledger{file}, LostRecords);
+  EXPECT_FALSE(exists(file));
+
+  AppendLog::erase(file);
+  EXPECT_EQ(Ledger(file).charges(), Charges());
+}
+
 /// Whether the ledger accepts the charge while no file can grow beyond `bytes`.
 bool charges_within(rlim_t bytes, Ledger& ledger, const ChargeRecord& charge) {
   rlimit usual{};
