@@ -40,6 +40,7 @@ struct BrokerHeartbeat {
 struct CreateTopic {
   std::string name;
   std::uint32_t partitions = 1;
+  std::uint32_t replicas = 3;  // of each partition, if there are that many brokers
 };
 
 /// Sent by a leader to request a different in-sync set.

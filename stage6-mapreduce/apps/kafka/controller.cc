@@ -117,22 +117,22 @@ void Controller::on(const BrokerHeartbeat& heartbeat, NodeId from, Context& ctx)
 }
 
 void Controller::on(const CreateTopic& topic, NodeId, Context& ctx) {
-  const bool is_valid = !map_.brokers.empty() && topic.partitions > 0 &&
+  const bool is_valid = !map_.brokers.empty() && topic.partitions > 0 && topic.replicas > 0 &&
                         map_.partitions.size() + topic.partitions <= max_partitions;
   if (!is_valid || map_.topics.contains(topic.name)) return;
 
   for (std::uint32_t number = 0; number < topic.partitions; ++number) {
     const auto id = static_cast<PartitionId>(map_.partitions.size());
-    map_.partitions[id] = initial_assignment(id);
+    map_.partitions[id] = initial_assignment(id, topic.replicas);
     map_.topics[topic.name].push_back(id);
   }
   publish(ctx);
 }
 
-topics::LeaderAndIsr Controller::initial_assignment(PartitionId id) const {
+topics::LeaderAndIsr Controller::initial_assignment(PartitionId id, std::size_t replicas) const {
   topics::LeaderAndIsr decision;
   decision.epoch = 1;
-  for (std::size_t i = 0; i < std::min(max_replicas, brokers_.size()); ++i) {
+  for (std::size_t i = 0; i < std::min(replicas, brokers_.size()); ++i) {
     decision.replicas.insert(brokers_[(id + i) % brokers_.size()]);
   }
 

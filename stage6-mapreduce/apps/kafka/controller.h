@@ -28,7 +28,6 @@ class Controller {
   static constexpr Duration reconcile_interval = std::chrono::milliseconds(200);
   static constexpr Duration broker_timeout = std::chrono::seconds(2);
   static constexpr Duration return_timeout = std::chrono::seconds(10);
-  static constexpr std::size_t max_replicas = 3;  // per partition
   static constexpr std::size_t max_partitions = 1'000;
 
   explicit Controller(const std::vector<NodeId>& brokers) : brokers_(brokers) {}
@@ -61,7 +60,7 @@ class Controller {
                                     Time now) const;
   bool may_return(NodeId broker, Time now) const;
   std::set<NodeId> with_longest_log(PartitionId id, const std::set<NodeId>& among) const;
-  topics::LeaderAndIsr initial_assignment(PartitionId id) const;
+  topics::LeaderAndIsr initial_assignment(PartitionId id, std::size_t replicas) const;
   std::set<NodeId> live_subset(const std::set<NodeId>& brokers) const;
   void publish(Context& ctx);
 

@@ -33,6 +33,9 @@ enum class Error : std::int16_t {
   rebalance_in_progress = 27,
   unsupported_version = 35,
   topic_already_exists = 36,
+  invalid_replication_factor = 38,
+  invalid_replica_assignment = 39,
+  invalid_config = 40,
   invalid_request = 42,
   out_of_order_sequence_number = 45,
   transactions_not_supported = 53,
@@ -109,6 +112,7 @@ struct Metadata {
 
 struct CreateTopics {
   static constexpr Api api = {19, 0, 4};
+  static constexpr std::int16_t use_default = -1;
   struct Assignment {
     std::int32_t partition = 0;
     std::vector<std::int32_t> brokers;
@@ -119,8 +123,8 @@ struct CreateTopics {
   };
   struct Topic {
     std::string name;
-    std::int32_t partitions = -1;  // -1 selects the broker's default
-    std::int16_t replicas = -1;
+    std::int32_t partitions = use_default;
+    std::int16_t replicas = use_default;
     std::vector<Assignment> assignments;
     std::vector<Config> configs;
   };

@@ -43,8 +43,8 @@ Partitions::Partitions(asio::io_context& io, tcp::Runner& runner)
   };
 }
 
-void Partitions::create(const std::string& topic, std::uint32_t partitions) {
-  runner_.input(encode(Broker::Protocol::Input(CreateTopic{topic, partitions})));
+void Partitions::create(const CreateTopic& topic) {
+  runner_.input(encode(Broker::Protocol::Input(topic)));
 }
 
 bool Partitions::is_leader(PartitionId id) const {

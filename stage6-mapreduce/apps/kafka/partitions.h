@@ -30,7 +30,7 @@ class Partitions {
   const ClusterMap& map() const { return map_; }
 
   /// Requests a new topic without waiting for it to appear in map().
-  void create(const std::string& topic, std::uint32_t partitions);
+  void create(const CreateTopic& topic);
 
   /// Finds a partition that this broker leads. A new leader reports `not_leader` until it is ready,
   /// because Java's consumer retries after that error but throws on `leader_not_available`.

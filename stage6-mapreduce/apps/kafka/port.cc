@@ -1,14 +1,18 @@
 #include "stage6-mapreduce/apps/kafka/port.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
 #include <functional>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "runtime/net/resolve.h"
+#include "runtime/parse.h"
 #include "stage6-mapreduce/apps/kafka/coordinator.h"
 #include "stage6-mapreduce/apps/kafka/records.h"
 #include "stage6-mapreduce/apps/kafka/server.h"
@@ -42,6 +46,38 @@ Metadata::Partition describe_partition(const ClusterMap& map, PartitionId id, st
     partition.error = Error::leader_not_available;
   }
   return partition;
+}
+
+/// Rejects a topic that would be less durable than its creator believes.
+std::optional<CreateTopics::Outcome> check_replication(const CreateTopics::Topic& topic,
+                                                       const PortOptions& options) {
+  const auto refusal = [&](Error error, std::string message) {
+    return CreateTopics::Outcome{topic.name, error, {std::move(message)}};
+  };
+
+  if (!topic.assignments.empty()) {
+    return refusal(Error::invalid_replica_assignment, "only the controller assigns replicas");
+  }
+
+  const bool is_possible =
+      topic.replicas > 0 && std::cmp_less_equal(topic.replicas, options.broker_count);
+  if (!is_possible && topic.replicas != CreateTopics::use_default) {
+    return refusal(Error::invalid_replication_factor,
+                   fmt::format("the replication factor must be between 1 and {}, the number of "
+                               "brokers",
+                               options.broker_count));
+  }
+
+  for (const auto& [name, value] : topic.configs) {
+    if (name != "min.insync.replicas" || !value) continue;
+    const auto wanted = to_integer<std::size_t>(*value);
+    if (wanted && *wanted <= options.min_in_sync) continue;
+    return refusal(Error::invalid_config,
+                   fmt::format("min.insync.replicas is {} for all topics; to change it, start the "
+                               "brokers with --min-in-sync",
+                               options.min_in_sync));
+  }
+  return std::nullopt;
 }
 
 class Port {
@@ -122,7 +158,7 @@ class Port {
     if (found == map.topics.end()) {
       topic.error =
           allow_auto_creation ? Error::leader_not_available : Error::unknown_topic_or_partition;
-      if (allow_auto_creation) partitions_.create(name, options_.default_partitions);
+      if (allow_auto_creation) partitions_.create({name, options_.default_partitions});
       return topic;
     }
 
@@ -137,6 +173,11 @@ class Port {
     const auto deadline = std::chrono::steady_clock::now() + timeout;
     CreateTopics::Reply reply;
     for (const CreateTopics::Topic& topic : request.topics) {
+      if (const auto refusal = check_replication(topic, options_)) {
+        reply.topics.push_back(*refusal);
+        continue;
+      }
+
       const Error error = co_await create_topic(topic, request.validate_only.value, deadline);
       reply.topics.push_back({topic.name, error, {}});
     }
@@ -150,9 +191,11 @@ class Port {
     if (partitions_.map().topics.contains(topic.name)) co_return Error::topic_already_exists;
     if (validate_only) co_return Error::none;
 
-    partitions_.create(topic.name, topic.partitions > 0
-                                       ? static_cast<std::uint32_t>(topic.partitions)
-                                       : options_.default_partitions);
+    CreateTopic wanted{.name = topic.name, .partitions = options_.default_partitions};
+    if (topic.partitions > 0) wanted.partitions = static_cast<std::uint32_t>(topic.partitions);
+    if (topic.replicas > 0) wanted.replicas = static_cast<std::uint32_t>(topic.replicas);
+    partitions_.create(wanted);
+
     while (!partitions_.map().topics.contains(topic.name)) {
       if (std::chrono::steady_clock::now() >= deadline) co_return Error::request_timed_out;
       const std::uint64_t seen = partitions_.changes().count();
@@ -171,7 +214,7 @@ class Port {
 
     const auto found = map.topics.find(Coordinator::topic);
     if (found == map.topics.end()) {
-      partitions_.create(Coordinator::topic, /*partitions=*/1);
+      partitions_.create({.name = Coordinator::topic, .partitions = 1});
       co_return reply;
     }
 

@@ -12,6 +12,8 @@ struct PortOptions {
   /// Client-facing address of each broker. We assume that unlisted brokers run on the same host as
   /// this one, with consecutive IDs on consecutive ports.
   std::map<NodeId, net::Address> advertised = {};
+  std::size_t broker_count = 3;  // including those that are down
+  std::size_t min_in_sync = 1;   // of all topics
 };
 
 /// Opens a port for Kafka clients, prints the address and serves requests until the returned handle

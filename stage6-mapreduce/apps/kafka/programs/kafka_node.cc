@@ -11,20 +11,23 @@
 int main(int argc, char** argv) {
   using namespace octet;
   topics::ReplicaConfig config{.max_lag = std::chrono::seconds(10)};
-  std::uint32_t partitions = 4;
+  kafka::PortOptions port;
   std::vector<std::string> advertised;
 
-  const auto make = [&](NodeId, const std::vector<NodeId>&) {
+  const auto make = [&](NodeId, const std::vector<NodeId>& brokers) {
+    port.broker_count = brokers.size();
     return make_node(kafka::Broker([config] { return topics::make_replica(config); }));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   const auto serve = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                          tcp::Runner& runner) {
-    return kafka::open_port(io, listen, runner, {partitions, tcp::parse_endpoints(advertised)});
+    port.advertised = tcp::parse_endpoints(advertised);
+    port.min_in_sync = config.min_in_sync;
+    return kafka::open_port(io, listen, runner, port);
   };
 
   const auto add_options = [&](CLI::App& app) {
-    app.add_option("--partitions", partitions, "Number of partitions in a new topic")
+    app.add_option("--partitions", port.default_partitions, "Number of partitions in a new topic")
         ->check(CLI::Range(1, 100));
     app.add_option("--advertise", advertised, "Where clients find each broker: 2=bob.local:9093");
     app.add_option("--min-in-sync", config.min_in_sync, "How many replicas must have each record")

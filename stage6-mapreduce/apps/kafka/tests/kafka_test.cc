@@ -119,6 +119,31 @@ member.close()
   EXPECT_EQ(brokers.run("timeout 60 /usr/bin/python3 client.py"), "{0, 1}\ntwo\n");
 }
 
+TEST(Kafka, ATopicIsAsDurableAsRequestedOrIsRefused) {
+  Brokers brokers;
+  brokers.write("client.py", R"(
+import os, kafka
+from kafka.admin import KafkaAdminClient, NewTopic
+admin = KafkaAdminClient(bootstrap_servers=os.environ['B'].split(','))
+for topic in [NewTopic('one', 1, 1), NewTopic('two', 1, 2), NewTopic('four', 1, 4),
+              NewTopic('placed', -1, -1, replica_assignments={0: [2, 3]}),
+              NewTopic('strict', 1, 3, topic_configs={'min.insync.replicas': '2'})]:
+    try: admin.create_topics([topic])
+    except kafka.errors.BrokerResponseError as error: print(topic.name, error.message)
+)");
+  EXPECT_EQ(brokers.run("timeout 60 /usr/bin/python3 client.py"),
+            "four INVALID_REPLICATION_FACTOR\n"
+            "placed INVALID_REPLICATION_ASSIGNMENT\n"
+            "strict INVALID_CONFIG\n");
+
+  for (const auto& [topic, replicas] : {std::pair("one", "1"), std::pair("two", "2,3")}) {
+    brokers.run(fmt::format("echo 7 | kcat -P -b $B -t {}", topic));
+    EXPECT_EQ(brokers.records(topic), "7\n");
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, fmt::format("replicas: {}, isrs", replicas),
+                        brokers.run(fmt::format("kcat -L -b $B -t {}", topic)));
+  }
+}
+
 TEST(Kafka, LogsAnUnsupportedRequest) {
   Brokers brokers;
   const std::string request = R"(\0\0\0\015)"  // size
