@@ -101,8 +101,11 @@ EntryReader::EntryReader(std::string_view text, ReadValue read_value)
 }
 
 std::optional<Entry> EntryReader::next() {
-  if (!std::exchange(has_begun_, true)) is_in_list_ = enter_history(forms_);
-  if (std::exchange(is_in_error_text_, false)) skip_error_text();
+  if (!has_begun_) is_in_list_ = enter_history(forms_);
+  has_begun_ = true;
+
+  if (is_in_error_text_) skip_error_text();
+  is_in_error_text_ = false;
 
   const bool is_end_of_list = is_in_list_ && forms_.leave_list();
   if (is_end_of_list) is_in_list_ = false;
@@ -205,7 +208,7 @@ void Chronology::add(const Entry& entry) {
   }
 
   // Threads read the clock shortly before they log, so times needn't be sorted. However, an
-  // operation can't return before something that was logged ahead of its call.
+  // operation can't end before something that was logged ahead of its call.
   const auto time = integer_of(entry.time.value_or(Form()));
   if (!time || scope_ == Scope::each_process) return;
 

@@ -151,6 +151,7 @@ class Durable final : public AnyNode {
       ReplayEnvironment environment(id, event);
       std::vector<AnyEffect> inner_effects;
       if (!dispatch(event, environment, inner_effects)) return false;
+
       for (AnyEffect& effect : inner_effects) {
         perform(effect, nullptr);
         if (effect.kind == AnyEffect::Kind::emit) emitted.push_back(std::move(effect));
@@ -196,21 +197,25 @@ class Durable final : public AnyNode {
         if (effects != nullptr) send(effect.to, packet, *effects);
         return;
       }
+
       case AnyEffect::Kind::set_timer: {
         const TimerRange span{effect.min.count(), effect.max.count()};
         timers_[effect.bytes] = span;
         if (effects != nullptr) set_timer(effect.bytes, span, *effects);
         return;
       }
+
       case AnyEffect::Kind::cancel_timer:
         timers_.erase(effect.bytes);
         if (effects != nullptr) {
           effects->push_back({.kind = effect.kind, .bytes = inner_timer + effect.bytes});
         }
         return;
+
       case AnyEffect::Kind::persist:
       case AnyEffect::Kind::compact:
         return;  // ignore the inner node's writes, since replaying our event log restores its state
+
       case AnyEffect::Kind::emit:
         if (effects != nullptr) effects->push_back(effect);
     }

@@ -61,7 +61,7 @@ endfunction()
 find_program(BROWSER NAMES chromium chromium-browser google-chrome PATHS ENV PATH)
 add_visit(editor visit_editor ${BROWSER} stage7-crdt-bft/apps/editor/tests/editor.js LABELS editor stage7
           READS whole-stage-7 runtime/http/tests/steps.js)
-add_visit(service.dashboard visit_service $<TARGET_FILE:lab> ${BROWSER} stage8-capstone/apps/service/tests/dashboard.js
+add_visit(service.dashboard visit_service $<TARGET_FILE:lab> ${BROWSER} stage8-capstone/apps/service/tests/browser/dashboard.js
           BUILDS lab demo_8_service_reference READS whole-stage-8 runtime/http/tests/steps.js LABELS service stage8 axe)
 add_visit(service.shards shards_trial READS whole-stage-8 LABELS service stage8)
 add_visit(service.pieces pieces_test READS whole-stage-8 LABELS service stage8)

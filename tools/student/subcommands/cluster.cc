@@ -18,10 +18,10 @@
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/terminal.h"
+#include "tools/shared/console/typed_lines.h"
 #include "tools/shared/files/text_file.h"
 #include "tools/student/subcommands/stage_argument.h"
 #include "tools/student/subcommands/subcommand.h"
-#include "tools/student/subcommands/typed_lines.h"
 
 namespace octet::lab {
 namespace {

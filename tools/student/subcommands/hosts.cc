@@ -6,8 +6,8 @@
 #include "runtime/process/fleet.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/terminal.h"
+#include "tools/shared/console/typed_lines.h"
 #include "tools/student/subcommands/subcommand.h"
-#include "tools/student/subcommands/typed_lines.h"
 
 namespace octet::lab {
 namespace {

@@ -19,6 +19,10 @@ bool is_write(const AnyEffect& effect) {
   return effect.kind == AnyEffect::Kind::persist || effect.kind == AnyEffect::Kind::compact;
 }
 
+Duration between(Duration min, Duration max, Random& random) {
+  return min + Duration(static_cast<Duration::rep>(random.below((max - min).count() + 1)));
+}
+
 }  // namespace
 
 SimulatedStore::SimulatedStore(std::uint64_t seed) : random_(seed, "store") {
@@ -182,6 +186,7 @@ void SimulatedStore::fire_timers(NodeId id) {
 
 void SimulatedStore::perform(NodeId id, const Effects& effects) {
   Process& process = processes_.at(id);
+
   for (auto effect = effects.begin(); effect != effects.end(); ++effect) {
     if (effect->kind == AnyEffect::Kind::send) {
       const LogProgress progress{
@@ -189,9 +194,7 @@ void SimulatedStore::perform(NodeId id, const Effects& effects) {
           .is_writing = std::any_of(effect, effects.end(), is_write)};
       frames_.push_back({id, effect->to, effect->bytes, progress});
     } else if (effect->kind == AnyEffect::Kind::set_timer) {
-      const auto extra =
-          static_cast<Duration::rep>(choose((effect->max - effect->min).count() + 1));
-      process.timers[effect->bytes] = now_ + effect->min + Duration(extra);
+      process.timers[effect->bytes] = now_ + between(effect->min, effect->max, random_);
     } else if (effect->kind == AnyEffect::Kind::cancel_timer) {
       process.timers.erase(effect->bytes);
     } else if (effect->kind == AnyEffect::Kind::emit) {

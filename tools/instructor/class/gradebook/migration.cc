@@ -23,6 +23,12 @@ struct OldGrade {
   std::string explanation;
 };
 
+int free_days_in(const std::string& explanation) {
+  static const std::regex lateness(R"(^\d+ days? late \((\d{1,3}) free\))");
+  std::smatch free;
+  return std::regex_search(explanation, free, lateness) ? std::stoi(free[1]) : 0;
+}
+
 std::vector<OldGrade> read_old_grades(const fs::path& reasons) {
   if (!fs::exists(reasons)) return {};
   const auto table = read_table(reasons, [](const Table& each) { return each.has({"rule"}); });
@@ -34,20 +40,20 @@ std::vector<OldGrade> read_old_grades(const fs::path& reasons) {
       return number_in(table->cell(row, {title})).value_or(0);
     };
     const std::string rule = table->cell(row, {"rule"});
-    static const std::regex lateness(R"(^\d+ days? late \((\d{1,3}) free\))");
-    std::smatch free;
-    grades.push_back(
-        {table->cell(row, {"student"}),
-         table->cell(row, {"assignment"}),
-         {.points = number("points"),
-          .rule = rule.substr(0, rule.find(';')),
-          .raw_points = number("points of the tests"),
-          .commit = table->cell(row, {"commit"}),
-          .file = table->cell(row, {"result"}),
-          .full_points = static_cast<int>(number("of")),
-          .free_days = std::regex_search(rule, free, lateness) ? std::stoi(free[1]) : 0},
-         table->cell(row, {"status"}),
-         rule});
+
+    const PublishedGrade grade{.points = number("points"),
+                               .rule = rule.substr(0, rule.find(';')),
+                               .raw_points = number("points of the tests"),
+                               .commit = table->cell(row, {"commit"}),
+                               .file = table->cell(row, {"result"}),
+                               .full_points = static_cast<int>(number("of")),
+                               .free_days = free_days_in(rule)};
+
+    grades.push_back({.student = table->cell(row, {"student"}),
+                      .assignment = table->cell(row, {"assignment"}),
+                      .grade = grade,
+                      .status = table->cell(row, {"status"}),
+                      .explanation = rule});
   }
   return grades;
 }

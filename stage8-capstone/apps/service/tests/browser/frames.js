@@ -1,7 +1,7 @@
 // Lets dashboard.js examine the page at another size or with other colors, and audit it.
 
-import { expect, waitUntil } from '../../../../runtime/http/tests/steps.js';
-import { element } from '../../../../viewer/experiment/dom.js';
+import { expect, waitUntil } from '../../../../../runtime/http/tests/steps.js';
+import { element } from '../../../../../viewer/experiment/dom.js';
 
 /**
  * The part of axe-core's interface that we use.

@@ -1,7 +1,7 @@
 // The steps of dashboard.js that change halls. They need sales in section 0.
 
-import { expect, waitUntil } from '../../../../runtime/http/tests/steps.js';
-import { find, findAll } from '../../../../viewer/experiment/dom.js';
+import { expect, waitUntil } from '../../../../../runtime/http/tests/steps.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { watchedStep as step } from './false_claims.js';
 import { nextUpdate, raftLeader, restartDashboard, shows, textOf, toneOf } from './page.js';
 import { buy, visitShop } from './shop.js';

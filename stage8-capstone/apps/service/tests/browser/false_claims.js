@@ -1,8 +1,8 @@
 // Checks every update of the dashboard for claims that are false of our solution, or that
 // contradict what the test has done.
 
-import { expect, step } from '../../../../runtime/http/tests/steps.js';
-import { find, findAll } from '../../../../viewer/experiment/dom.js';
+import { expect, step } from '../../../../../runtime/http/tests/steps.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { isShownDown, lastPressed, shows, textOf, toneOf } from './page.js';
 
 /** The sections of the tiers that every purchase needs. */

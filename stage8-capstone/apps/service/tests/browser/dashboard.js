@@ -1,8 +1,8 @@
 // Uses the dashboard as a person would. `./lab test service` adds this script to the page
 // (visit.cc), and keeps a trickle of requests flowing to the service.
 
-import { expect, finish, waitUntil } from '../../../../runtime/http/tests/steps.js';
-import { find, findAll } from '../../../../viewer/experiment/dom.js';
+import { expect, finish, waitUntil } from '../../../../../runtime/http/tests/steps.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { watchedStep as step } from './false_claims.js';
 import { expectAccessible, inFrame } from './frames.js';
 import { testNewHalls, testOpeningNight } from './halls.js';

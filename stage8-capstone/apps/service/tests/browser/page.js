@@ -1,7 +1,7 @@
 // Reads and operates the dashboard for the test in dashboard.js.
 
-import { expect, waitUntil } from '../../../../runtime/http/tests/steps.js';
-import { find } from '../../../../viewer/experiment/dom.js';
+import { expect, waitUntil } from '../../../../../runtime/http/tests/steps.js';
+import { find } from '../../../../../viewer/experiment/dom.js';
 
 /** @type {Map<string, string>} the latest button that we have pressed, by server */
 export const lastPressed = new Map();

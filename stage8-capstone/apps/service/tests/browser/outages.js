@@ -1,7 +1,7 @@
 // The steps of dashboard.js that kill and restart each tier. They need a service without a crowd.
 
-import { expect, waitUntil } from '../../../../runtime/http/tests/steps.js';
-import { find, findAll } from '../../../../viewer/experiment/dom.js';
+import { expect, waitUntil } from '../../../../../runtime/http/tests/steps.js';
+import { find, findAll } from '../../../../../viewer/experiment/dom.js';
 import { serversIn, watchedStep as step } from './false_claims.js';
 import {
   kill,

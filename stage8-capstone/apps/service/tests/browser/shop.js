@@ -1,6 +1,6 @@
 // Visits the shop as the browser's customer. visit.cc serves its pages under /shop/.
 
-import { waitUntil } from '../../../../runtime/http/tests/steps.js';
+import { waitUntil } from '../../../../../runtime/http/tests/steps.js';
 
 /** The customer whom the test's first purchase has put into the browser's cookie. */
 export const customer = '1';
