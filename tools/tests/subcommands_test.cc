@@ -283,5 +283,14 @@ TEST(GradeClassSubcommand, ASecondFormatIsNotTakenForAFolder) {
             "2 lab: there is no folder moodle; did you mean --format moodle?\n");
 }
 
+TEST(GradeClassSubcommand, AnUnreachableRepositoryMeansNoResult) {
+  const Terminal terminal;
+  terminal.write("list", "ann /no/such/repository\n");
+  for (const char* const mode : {"--snapshot", "--no-fetch"}) {
+    const std::string answer = terminal.lab({"grade-class", "2", "list", "--out", "x", mode});
+    EXPECT_TRUE(answer.starts_with("3 ")) << answer;
+  }
+}
+
 }  // namespace
 }  // namespace octet::lab

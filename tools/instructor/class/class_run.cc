@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <list>
+#include <deque>
 #include <map>
 #include <mutex>
 #include <utility>
@@ -59,7 +59,7 @@ class ClassRun {
     }
   }
 
-  /// Throws Failure if a submission could not be recorded.
+  /// Throws NoResult if a submission could not be recorded.
   void finish_snapshot() {
     fetch_again();
     std::ignore = run_contained([&] { update_books(project_, job_, {}, Occasion::snapshot); });
@@ -72,7 +72,7 @@ class ClassRun {
       if (!problem.empty()) problems += fmt::format("\n{}: {}", name, problem);
     }
 
-    if (!problems.empty()) throw lab::Failure("recorded all submissions except these:" + problems);
+    if (!problems.empty()) throw lab::NoResult("recorded all submissions except these:" + problems);
     fmt::print("recorded the submissions at {}\n", job_.assignment.zone.to_text(job_.clock()));
   }
 
@@ -110,14 +110,11 @@ class ClassRun {
     }
 
     look_up(budgets_.glance());
-    check_first_attempts();
   }
 
   /// Gives a turn to each team, except those that exceeded their budget in the previous run.
   void grade_front_of_queue() {
-    Teams teams = unfinished_teams();
-    std::erase_if(teams,
-                  [&](const VersionSearch* team) { return has_any_of(*team, previous_.slow); });
+    Teams teams = unfinished_teams(previous_.slow);
     if (withholds_tests_ && !context_.feedback.tests.empty()) give_feedback(teams);
     run_tasks(tasks_for(teams), budgets_, budgets_.turn(), [&] { publish(); });
   }
@@ -139,8 +136,10 @@ class ClassRun {
     std::fflush(stdout);
 
     fetch_again();
-    Teams teams = all_teams();
-    std::erase_if(teams, [&](const VersionSearch* team) { return !has_any_of(*team, waiting); });
+    Teams teams;
+    for (VersionSearch& team : teams_) {
+      if (has_any_of(team, waiting)) teams.push_back(&team);
+    }
     run_tasks(tasks_for(teams), budgets_, budgets_.whole(), [&] { publish(); });
   }
 
@@ -170,44 +169,29 @@ class ClassRun {
     records_ = folder_.read();
   }
 
-  Teams all_teams() {
+  /// Returns the teams whose search isn't finished, other than those of the `excluded` students.
+  Teams unfinished_teams(const plan::Names& excluded = {}) {
     Teams teams;
-    for (VersionSearch& team : teams_) teams.push_back(&team);
-    return teams;
-  }
-
-  Teams unfinished_teams() {
-    Teams teams = all_teams();
-    std::erase_if(teams, std::mem_fn(&VersionSearch::is_finished));
+    for (VersionSearch& team : teams_) {
+      if (!team.is_finished() && !has_any_of(team, excluded)) teams.push_back(&team);
+    }
     return teams;
   }
 
   plan::Names slow_students() {
     plan::Names names;
-    for (const VersionSearch* const team : unfinished_teams()) {
-      if (!has_any_of(*team, had_turn_)) names.merge(plan::Names(team->members()));
-    }
+    for (const VersionSearch* const team : unfinished_teams(had_turn_))
+      names.insert_range(team->members());
     return names;
   }
 
   void look_up(Budgets::Duration limit) {
-    const Teams teams = all_teams();
-    lab::parallel_for(teams.size(), [&](std::size_t i) {
+    lab::parallel_for(teams_.size(), [&](std::size_t i) {
       if (lab::DelayedInterrupt::is_pending()) return;
-      std::ignore = budgets_.spend(teams[i]->members(), limit, [&] { teams[i]->look_up(); });
+      std::ignore = budgets_.spend(teams_[i].members(), limit, [&] { teams_[i].look_up(); });
     });
 
     for (const VersionSearch& team : teams_) team.add_to(scores_, "not graded yet");
-  }
-
-  void check_first_attempts() const {
-    if (job_.shard.count > 1) return;
-    std::vector<Student> students;
-    for (const VersionSearch& team : teams_) {
-      Student& student = students.emplace_back(Student{*team.members().begin()});
-      if (team.first_attempt()) student.attempts = {*team.first_attempt()};
-    }
-    check_stage(project_, stage_, students);
   }
 
   void prepare_grader() {
@@ -337,7 +321,7 @@ class ClassRun {
   plan::Names listed_;              // students in this run's sources
   plan::Names open_;                // whose grades weren't final before this run
   std::vector<Student> unfetched_;  // whose repositories were too slow at first
-  std::list<VersionSearch> teams_;
+  std::deque<VersionSearch> teams_;
 
   std::mutex mutex_;      // guards scores_ and the following while tasks run
   plan::Names had_turn_;  // whose search has ended within its time limit

@@ -213,7 +213,7 @@ void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stage
 
       for (const fs::path& file : files) hidden.merge(lab::test_names(read_file(file)));
       const int weight = remove_tests(tree, *stage, files);
-      record_hidden_weight(tree / stage->folder.filename(), part.id, weight);
+      record_withheld(tree / stage->folder.filename(), part.id, {{"hidden_weight", weight}});
     }
     if (!hidden.empty()) check_no_copies(tree, *stage, hidden);
   }

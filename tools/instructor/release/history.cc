@@ -36,6 +36,12 @@ std::string find_release(const fs::path& course, const std::string& tip = "HEAD"
   return found.status == 0 ? found.output.substr(0, found.output.find('\n')) : "";
 }
 
+std::string last_release(const fs::path& course, const std::string& tip = "HEAD") {
+  const std::string commit = find_release(course, tip);
+  if (!commit.empty()) return commit;
+  throw lab::Failure(fmt::format("{} was not created by ./lab release", course.string()));
+}
+
 /// Returns the project's stages with only the parts that the release in `commit` declares.
 Stages as_released(const lab::Project& project, const Git& git, const std::string& commit) {
   const std::map<std::string, DeclaredPart> declared = declared_parts(project, git, commit);
@@ -104,12 +110,6 @@ void begin_history(const lab::Project& project, const fs::path& tree, const Cont
 
 bool has_release(const fs::path& course) {
   return !find_release(course).empty();
-}
-
-std::string last_release(const fs::path& course, const std::string& tip) {
-  const std::string commit = find_release(course, tip);
-  if (!commit.empty()) return commit;
-  throw lab::Failure(fmt::format("{} was not created by ./lab release", course.string()));
 }
 
 Contents last_contents(const lab::Project& project, const fs::path& course,

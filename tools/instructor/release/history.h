@@ -18,10 +18,6 @@ void begin_history(const lab::Project& project, const std::filesystem::path& tre
 /// True if `course` is a repository created by ./lab release.
 bool has_release(const std::filesystem::path& course);
 
-/// Returns the commit of the latest release in the history of `tip`. Throws Failure if there is
-/// none.
-std::string last_release(const std::filesystem::path& course, const std::string& tip = "HEAD");
-
 /// Returns the itemized() contents of the latest release in the history of `commit`. Throws Failure
 /// if there is none or if this version of Octet cannot update it.
 Contents last_contents(const lab::Project& project, const std::filesystem::path& course,

@@ -126,17 +126,16 @@ class LeakScanner {
  public:
   explicit LeakScanner(const SolutionLines& unreleased) : unreleased_(unreleased) {}
 
-  /// Consumes one line of output from `git log -p --unified=0`.
+  /// Consumes one line of a patch without context, in which ">" marks the added lines.
   void read(const std::string& line) {
-    if (remaining_ > 0) {
-      if (line.starts_with('+')) scan_line(line.substr(1));
-      if (!line.starts_with('\\')) --remaining_;
+    if (line.starts_with('>')) {
+      scan_line(line.substr(1));
     } else if (line.starts_with("+++ b/")) {
       end_run();
       file_ = line.substr(6);
     } else if (line.starts_with("@@ ")) {
       end_run();
-      remaining_ = begin_hunk(line);
+      number_ = std::stoi(line.substr(line.find('+')));  // as in "@@ -3,2 +4 @@"
     }
   }
 
@@ -146,18 +145,6 @@ class LeakScanner {
   }
 
  private:
-  /// Parses a hunk header and returns the hunk's length, for example 3 for "@@ -3,2 +3 @@".
-  int begin_hunk(const std::string& header) {
-    static const std::regex counts(R"(@@ -\d+(?:,(\d+))? \+(\d+)(?:,(\d+))? @@.*)");
-    std::smatch found;
-    if (!std::regex_match(header, found, counts)) throw lab::Failure("cannot read " + header);
-    number_ = std::stoi(found[2]);
-    const auto count = [&](int group) {
-      return found[group].matched ? std::stoi(found[group]) : 1;
-    };
-    return count(1) + count(3);
-  }
-
   void scan_line(const std::string& text) {
     const std::string line = normalized(text, file_);
     const auto solution = unreleased_.find(line);
@@ -180,7 +167,6 @@ class LeakScanner {
 
   const SolutionLines& unreleased_;
   std::string file_;
-  int remaining_ = 0;    // lines left in the current hunk
   int number_ = 0;       // next line number in file_
   std::size_t run_ = 0;  // consecutive matching lines
   int begin_ = 0;
@@ -278,8 +264,8 @@ class HistoryCheck {
   std::vector<std::string> matching_lines(const std::vector<std::string>& commits) const {
     const SolutionLines unreleased = unreleased_lines(project_, git_, tip_);
     LeakScanner search(unreleased);
-    const lab::Command log =
-        log_of(commits, {"--patch", "--unified=0", "--src-prefix=a/", "--dst-prefix=b/"});
+    const lab::Command log = log_of(commits, {"--patch", "--unified=0", "--output-indicator-new=>",
+                                              "--src-prefix=a/", "--dst-prefix=b/"});
 
     const auto scan = [&](std::string_view line) { search.read(std::string(line)); };
     if (lab::run_lines(git_.command(log), scan) != 0)

@@ -65,7 +65,7 @@ void leave_out_parts(const fs::path& tree, const lab::StageFolder& stage) {
   remove_tests_of_left_out(tree, stage);
   for (const lab::Part& part : stage.left_out) {
     fs::remove_all(folder / part.lesson());
-    record_left_out(folder, part.id);
+    record_withheld(folder, part.id, {{"left_out", true}});
   }
 
   if (!stage.parts.empty()) {

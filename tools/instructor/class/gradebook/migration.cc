@@ -1,6 +1,7 @@
 #include "tools/instructor/class/gradebook/migration.h"
 
 #include <algorithm>
+#include <ranges>
 #include <regex>
 
 #include "tools/instructor/class/gradebook/record_format.h"
@@ -58,6 +59,15 @@ std::vector<OldGrade> read_old_grades(const fs::path& reasons) {
   return grades;
 }
 
+template <class Value>
+Value parse_whole(const json& data, const fs::path& file) try {
+  Value value = data.get<Value>();
+  check_known(data, value, file);
+  return value;
+} catch (const json::exception&) {
+  reject_damaged(file);
+}
+
 void merge_into(StudentRecord& record, const StudentRecord& other) {
   record.remotes.insert(other.remotes.begin(), other.remotes.end());
   record.first_seen.insert(other.first_seen.begin(), other.first_seen.end());
@@ -87,7 +97,8 @@ class Migration {
     if (oldest_ == 1) add_roster(grades);
     keep_grades(grades);
 
-    store(folder_ / "roster.json", roster_.in_order());
+    store(folder_ / "roster.json",
+          roster_.students() | std::views::values | std::ranges::to<std::vector>());
     store(folder_ / "published.json", publications_);
     for (const auto& [file, notes] : notes_) store(file, notes);
     for (const auto& [file, marks] : marks_) store(file, marks);

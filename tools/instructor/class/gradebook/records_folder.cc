@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <ranges>
 #include <tuple>
 
 #include "runtime/read_file.h"
@@ -82,7 +83,8 @@ Roster RecordsFolder::read_roster() const {
 }
 
 void RecordsFolder::save_roster(const Roster& roster) const {
-  store(folder_ / "roster.json", roster.in_order());
+  store(folder_ / "roster.json",
+        roster.students() | std::views::values | std::ranges::to<std::vector>());
 }
 
 void RecordsFolder::save_publications(const Publications& publications) const {

@@ -66,21 +66,14 @@ void add_commits(const std::string& remote, const History& history,
   }
 }
 
-/// Returns the time of the last snapshot whose commits are all in `history`.
-plan::Timestamp searched_until(const History& history, const std::vector<Snapshot>& snapshots) {
-  if (history.snapshots == 0) return {};
-  std::size_t last = history.snapshots - 1;
-  while (last + 1 < snapshots.size() && snapshots[last + 1].branches == snapshots[last].branches)
-    ++last;
-  return snapshots[last].time;
-}
-
 void add_repository(const std::string& remote, const plan::Assignment& assignment,
                     const Records& records, const RawScores& scores, TeamWork& work) {
   const auto& [snapshots, problem] = records.repositories.at(remote);
   const auto history = scores.histories.find(remote);
   if (history != scores.histories.end() && history->second.snapshots <= snapshots.size()) {
-    work.known_until = std::min(work.known_until, searched_until(history->second, snapshots));
+    const std::size_t covered = snapshots_covered(history->second, snapshots);
+    work.known_until =
+        std::min(work.known_until, covered == 0 ? plan::Timestamp() : snapshots[covered - 1].time);
     add_commits(remote, history->second, assignment, records, work);
   } else {
     work.known_until = {};
@@ -146,6 +139,14 @@ std::string absence_in(const TeamWork& work) {
 }
 
 }  // namespace
+
+std::size_t snapshots_covered(const History& history, const std::vector<Snapshot>& snapshots) {
+  std::size_t count = history.snapshots;
+  while (count > 0 && count < snapshots.size() &&
+         snapshots[count].branches == snapshots[count - 1].branches)
+    ++count;
+  return count;
+}
 
 plan::Team whole_team(const std::string& student, const plan::Assignment& assignment,
                       const Records& records) {

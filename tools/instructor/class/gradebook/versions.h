@@ -55,6 +55,9 @@ struct TeamWork {
   Publication publication = {};  // of this student
 };
 
+/// Counts the snapshots that `history` has searched, and the following ones that show nothing new.
+std::size_t snapshots_covered(const History& history, const std::vector<Snapshot>& snapshots);
+
 /// Returns the transitive closure of partnerships from the course file and platform groups. Sharing
 /// a repository doesn't make a team, because anyone can hand in a classmate's URL.
 plan::Team whole_team(const std::string& student, const plan::Assignment& assignment,

@@ -29,16 +29,14 @@ struct AttemptNotes {
   std::vector<FreshRun> fresh = {};
   bool has_questions = false;  // whether oral exam questions were generated, even if none resulted
   std::vector<quiz::Question> questions = {};
-  std::string file = {};      // where this grade is stored, relative to the term's folder
   std::string fallback = {};  // explains which folders we replaced with the starter's
   bool has_compile_error = false;
   std::string broken_folder = {};  // the part's folder in which that error lies, if we can tell
   bool is_upper_bound = false;     // some tests haven't run, and are recorded as passed
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AttemptNotes, problem, first_seed, seconds,
-                                                pictures, fresh, has_questions, questions, file,
-                                                fallback, has_compile_error, broken_folder,
-                                                is_upper_bound)
+                                                pictures, fresh, has_questions, questions, fallback,
+                                                has_compile_error, broken_folder, is_upper_bound)
 
 struct AttemptResults : lab::Grade, AttemptNotes {
   Points total() const { return score() + bonus(); }

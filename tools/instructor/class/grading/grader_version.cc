@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "runtime/read_file.h"
@@ -50,9 +51,6 @@ std::string without_comment_lines(const fs::path& file) {
   return code;
 }
 
-/// Source code by its path in the tree.
-using Code = std::map<fs::path, std::string>;
-
 /// Returns the folder name of the part that a file of a stage or of its grader belongs to, or "".
 std::string owner_of(const fs::path& file, const std::vector<lab::StageFolder>& stages) {
   for (const lab::StageFolder& stage : stages) {
@@ -69,57 +67,40 @@ std::string owner_of(const fs::path& file, const std::vector<lab::StageFolder>& 
 /// Drops the files of the parts that `stage.parts` neither link nor include, directly or
 /// indirectly. Otherwise, adding or editing any part would invalidate the grades of all later
 /// stages.
-Code without_unrelated_parts(const Code& all, const lab::StageFolder& stage,
-                             const std::vector<lab::StageFolder>& stages) {
-  Code kept;
-  std::map<std::string, Code> unrelated;  // by part folder
-  for (const auto& file : all) {
-    const std::string owner = owner_of(file.first, stages);
-    (owner.empty() ? kept : unrelated[owner]).insert(file);
-  }
+lab::SolutionFiles without_unrelated_parts(const lab::SolutionFiles& all,
+                                           const lab::StageFolder& stage,
+                                           const std::vector<lab::StageFolder>& stages) {
+  std::map<std::string, std::string> owners;  // by file
+  for (const auto& [file, text] : all) owners[file] = owner_of(file, stages);
 
-  std::vector<std::string> related;
-  const auto follow_includes = [&](const Code& code) {
-    for (const auto& [file, text] : code) {
-      if (*file.begin() != "graders" && !file.string().starts_with("stage")) continue;
-      for (const auto& [folder, files] : unrelated) {
-        if (mentions_folder(text, folder)) related.push_back(folder);
-      }
-    }
-  };
-  follow_includes(kept);
+  auto unrelated = owners | std::views::values | std::ranges::to<std::set>();
+  unrelated.erase("");
   for (const lab::Part& part : stage.parts) {
-    related.push_back(part.folder);
-    related.insert(related.end(), part.links.begin(), part.links.end());
+    unrelated.erase(part.folder);
+    for (const std::string& linked : part.links) unrelated.erase(linked);
   }
-
-  while (!related.empty()) {
-    auto part = unrelated.extract(related.back());
-    related.pop_back();
-    if (!part) continue;
-    follow_includes(part.mapped());
-    kept.merge(part.mapped());
-  }
-  return kept;
+  return without_unused(all, unrelated, [&](const std::string& file) { return owners.at(file); });
 }
 
 }  // namespace
 
 std::string grader_version(const lab::Project& project, const lab::StageFolder& stage) {
-  Code code;
+  lab::SolutionFiles code;
+  lab::SolutionFiles of_stages;  // only these can include a part
   for (const fs::path& folder : grading_folders(project, stage)) {
     for (const fs::path& file : lab::tree_files(folder, {".h", ".cc", ".cmake"})) {
       const std::string name = file.lexically_relative(project.root());
       if (name == "runtime/version.h" || name.find("/tests/") != name.npos) continue;
-      code[name] = without_comment_lines(file);
+      const bool is_of_stage = name.starts_with("graders/") || name.starts_with("stage");
+      (is_of_stage ? of_stages : code)[name] = without_comment_lines(file);
     }
   }
+  code.merge(without_unrelated_parts(of_stages, stage, project.stages()));
 
   std::string all;
   for (const lab::Part& part : stage.parts)
     all += fmt::format("{}={} {}\n", part.id, part.points, fmt::join(part.safety, " "));
-  for (const auto& [file, text] : without_unrelated_parts(code, stage, project.stages()))
-    all += fmt::format("{} {}\n{}", file.string(), text.size(), text);
+  for (const auto& [file, text] : code) all += fmt::format("{} {}\n{}", file, text.size(), text);
   return hex_digest(all);
 }
 

@@ -1,9 +1,7 @@
 #include "tools/instructor/class/grading/unassigned_code.h"
 
 #include <algorithm>
-#include <set>
 
-#include "tools/shared/files/files.h"
 #include "tools/shared/lessons/lesson.h"
 #include "tools/shared/project/plain.h"
 #include "tools/shared/submission/submission.h"
@@ -35,17 +33,11 @@ std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
   return folders;
 }
 
-std::string cpp_examples_in(const std::string& page) {
-  std::string code;
-  bool is_example = false;
-  for (const std::string& line : lab::lines_of(page)) {
-    if (line.find("```") != line.npos) {
-      is_example = line.ends_with("```cpp");
-    } else if (is_example) {
-      code += line + '\n';
-    }
-  }
-  return code;
+bool mentions_folder(const std::string& code, const std::string& folder) {
+  // The name has to be a whole component, or "stage2-clocks-rpc/" would count as a mention of rpc.
+  return std::ranges::any_of(std::string_view("\"</"), [&](char before) {
+    return code.find(before + folder + "/") != std::string::npos;
+  });
 }
 
 }  // namespace
@@ -82,26 +74,13 @@ lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::stri
   return files;
 }
 
-bool mentions_folder(const std::string& code, const std::string& folder) {
-  // The name has to be a whole component, or "stage2-clocks-rpc/" would count as a mention of rpc.
-  return std::ranges::any_of(std::string_view("\"</"), [&](char before) {
-    return code.find(before + folder + "/") != std::string::npos;
-  });
-}
-
-lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::StageFolder& stage) {
-  std::set<std::string> unused;
-  for (const lab::Part& part : stage.left_out) unused.insert(part.folder);
-  for (const lab::Part& part : stage.parts) {
-    for (const std::string& linked : part.links) unused.erase(linked);
-  }
-
+lab::SolutionFiles without_unused(const lab::SolutionFiles& files, std::set<std::string> unused,
+                                  const std::function<std::string(const std::string&)>& folder_of) {
   lab::SolutionFiles relevant;
   for (bool has_grown = true; has_grown;) {
     has_grown = false;
     for (const auto& file : files) {
-      const bool is_unused = unused.contains(file.first.substr(0, file.first.find('/')));
-      if (is_unused || !relevant.insert(file).second) continue;
+      if (unused.contains(folder_of(file.first)) || !relevant.insert(file).second) continue;
 
       const auto is_mentioned = [&](const std::string& folder) {
         return mentions_folder(file.second, folder);
@@ -112,6 +91,16 @@ lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::St
   return relevant;
 }
 
+lab::SolutionFiles relevant_files(const lab::SolutionFiles& files, const lab::StageFolder& stage) {
+  std::set<std::string> unused;
+  for (const lab::Part& part : stage.left_out) unused.insert(part.folder);
+  for (const lab::Part& part : stage.parts) {
+    for (const std::string& linked : part.links) unused.erase(linked);
+  }
+  return without_unused(files, unused,
+                        [](const std::string& file) { return file.substr(0, file.find('/')); });
+}
+
 std::vector<std::string> released_code(const lab::Project& project, const lab::StageFolder& stage) {
   std::vector<std::string> code;
   const auto add_folder = [&](const std::filesystem::path& folder) {
@@ -119,7 +108,7 @@ std::vector<std::string> released_code(const lab::Project& project, const lab::S
   };
   add_folder(stage.folder / "api");
   for (const lab::Part& part : stage.compiled_parts())
-    code.push_back(cpp_examples_in(lab::load_lesson(stage.folder / part.lesson()).text()));
+    code.append_range(lab::load_lesson(stage.folder / part.lesson()).code_blocks("cpp"));
 
   const std::vector<lab::StageFolder> stages = project.stages();
   std::set<std::string> folders;

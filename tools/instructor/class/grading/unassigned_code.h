@@ -1,5 +1,7 @@
 #pragma once
 
+#include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,8 +31,10 @@ bool has_unclear_origin(const std::string& broken_folder, const lab::SolutionFil
 lab::SolutionFiles with_starter_folder(lab::SolutionFiles files, const std::string& folder,
                                        const lab::StageFolder& stage);
 
-/// True if `code` contains a path through a folder of this name, as an #include would.
-bool mentions_folder(const std::string& code, const std::string& folder);
+/// Drops the files whose `folder_of` is `unused`, unless a remaining file has a path through that
+/// folder, as in an #include.
+lab::SolutionFiles without_unused(const lab::SolutionFiles& files, std::set<std::string> unused,
+                                  const std::function<std::string(const std::string&)>& folder_of);
 
 /// Returns the files that can affect the assignment's score. We drop the folders of other parts,
 /// unless its programs link them or a remaining file mentions them.

@@ -30,7 +30,7 @@ namespace fs = std::filesystem;
 struct Verdict {
   enum class Kind { no_result, fail, pass };
   Kind kind = Kind::no_result;
-  std::string reason = "not graded yet";
+  std::string reason = "still being graded";
 
   const char* word() const {
     if (kind == Kind::no_result) return "no result";
@@ -48,14 +48,11 @@ Verdict verdict_of(const AttemptResults& grade) {
 /// What a student has handed in for one bug.
 struct Repair {
   std::string student;
-  std::string seat;      // the name of her folder
-  std::string bug;       // "bug-1"
-  std::string part;      // "2c"
-  std::string dealt;     // digest of the folder that she was given, if the key has it
-  std::string incident;  // likewise, of its incident report
+  std::string seat;  // the name of her folder
+  exam::DealtBug bug;
   Attempt attempt = {};
   Verdict verdict = {};
-  bool has_run = false;
+  bool is_queued = false;  // for the grader, which hasn't finished with it
 };
 
 /// What we need to grade the repairs of one part.
@@ -128,41 +125,34 @@ class ExamRun {
       } else if (is_of_another_bug(repair)) {
         repair.verdict.reason =
             "its incident.yaml describes another bug; check the folder and the key";
-      } else if (!collected_.contains(repair.student) && !repair.dealt.empty()) {
+      } else if (!collected_.contains(repair.student) && !repair.bug.dealt.empty()) {
         repair.verdict.reason = "the folders are unchanged";
-      } else if (!job_.course.file.empty() && !repair.dealt.empty() && !is_edited(repair)) {
+      } else if (!job_.course.file.empty() && !repair.bug.dealt.empty() && !is_edited(repair)) {
         repair.verdict = {Verdict::Kind::fail, "the folder is unchanged"};
       } else {
-        read(folder_of(repair), repair);
+        read(repair);
       }
     }
   }
 
   void grade() {
-    std::map<std::string, std::vector<Repair*>> by_files;
-    for (Repair* const repair : ungraded_) {
-      ExamPart& part = part_named(repair->part);
-      if (!part.grader) part.grader = make_grader(project_, job_, part.stage);
-      by_files[part.results.name_of(repair->attempt, options_)].push_back(repair);
+    plan::Names students;
+    for (const Repair& repair : repairs_) {
+      if (repair.is_queued) students.insert(repair.student);
     }
-
     std::vector<Task> tasks;
-    for (const auto& [files, identical] : by_files) {
-      Task& task =
-          tasks.emplace_back(Task{.run = [this, repairs = identical] { return run(repairs); }});
-      for (const Repair* const repair : identical) task.students.insert(repair->student);
-    }
+    for (const std::string& name : students)
+      tasks.push_back({.students = {name}, .run = [this, name] { return run(name); }});
 
     const auto publish = [&] { write_early_reports(project_, job_, {.marks = marks()}, {}); };
     Budgets budgets(job_.budget);
     const std::vector<Task> slow = run_tasks(tasks, budgets, budgets.turn(), publish);
-    if (lab::DelayedInterrupt::is_pending()) return;
-
-    for (Repair* const repair : ungraded_) {
-      if (!repair->has_run) repair->verdict.reason = budgets.advice();
-    }
     if (!slow.empty()) std::ignore = run_contained(publish);
     run_tasks(slow, budgets, budgets.whole(), publish);
+
+    for (Repair& repair : repairs_) {
+      if (repair.is_queued) repair.verdict.reason = budgets.advice();
+    }
   }
 
   void report() const {
@@ -170,9 +160,9 @@ class ExamRun {
     plan::Names without_result;
     for (const Repair& graded : repairs_) {
       const Repair repair = as_reported(graded);
-      table +=
-          fmt::format("{},{},{},{},{}\n", lab::csv_cell(repair.student), lab::csv_cell(repair.bug),
-                      repair.part, repair.verdict.word(), lab::csv_cell(repair.verdict.reason));
+      table += fmt::format("{},{},{},{},{}\n", lab::csv_cell(repair.student),
+                           lab::csv_cell(repair.bug.folder), repair.bug.part, repair.verdict.word(),
+                           lab::csv_cell(repair.verdict.reason));
       if (repair.verdict.kind == Verdict::Kind::no_result && collected_.contains(repair.student) &&
           !job_.assignment.correction_for(repair.student).points)
         without_result.insert(repair.student);
@@ -197,37 +187,36 @@ class ExamRun {
 
     for (const exam::DealtBug& bug : hand.bugs) {
       check_part_ids(project_.stage(bug.part.substr(0, 1)), {bug.part});
-      repairs_.push_back({.student = student,
-                          .seat = hand.student,
-                          .bug = bug.folder,
-                          .part = bug.part,
-                          .dealt = bug.dealt,
-                          .incident = bug.incident});
+      repairs_.push_back({student, hand.student, bug});
     }
   }
 
-  fs::path folder_of(const Repair& repair) const { return folder_ / repair.seat / repair.bug; }
+  fs::path folder_of(const Repair& repair) const {
+    return folder_ / repair.seat / repair.bug.folder;
+  }
 
   /// Folders can be mixed up when they are collected, or come from a makeup exam with another seed.
   bool is_of_another_bug(const Repair& repair) const {
     std::string digest;
     const auto error = run_contained([&] { digest = exam::digest_of_incident(folder_of(repair)); });
-    return !error && !digest.empty() && !repair.incident.empty() && digest != repair.incident;
+    return !error && !digest.empty() && !repair.bug.incident.empty() &&
+           digest != repair.bug.incident;
   }
 
   /// A folder that is exactly as we dealt it may never have been collected.
   bool is_edited(const Repair& repair) const {
     if (!is_real_folder(folder_ / repair.seat) || !is_real_folder(folder_of(repair))) return false;
-    if (is_of_another_bug(repair) || repair.dealt.empty()) return false;
+    if (is_of_another_bug(repair) || repair.bug.dealt.empty()) return false;
 
     std::string digest;
     const auto error = run_contained([&] { digest = exam::digest_of_bug(folder_of(repair)); });
-    return error || digest != repair.dealt;
+    return error || digest != repair.bug.dealt;
   }
 
   /// If the key has no digests, only a repaired bug shows that a student's folders were collected.
   void settle(Repair& repair, const Verdict& verdict) {
     repair.verdict = verdict;
+    repair.is_queued = false;
     if (verdict.kind == Verdict::Kind::pass) collected_.insert(repair.student);
   }
 
@@ -253,45 +242,50 @@ class ExamRun {
   }
 
   /// Settles the repair if it can't be graded or has a saved grade, and otherwise queues it.
-  void read(const fs::path& folder, Repair& repair) {
-    const ExamPart& part = part_named(repair.part);
-    repair.attempt = read_folder(part.whole_stage, folder);
+  void read(Repair& repair) {
+    ExamPart& part = part_named(repair.bug.part);
+    repair.attempt = read_folder(part.whole_stage, folder_of(repair));
     std::erase(repair.attempt.ungraded, lab::incident_file);
+
     if (!repair.attempt.problem.empty()) {
       repair.verdict.reason = repair.attempt.problem;
-      return;
-    }
-
-    const std::optional<AttemptResults> saved = part.results.find(repair.attempt, options_);
-    if (saved && !job_.regrade) {
+    } else if (const std::optional<AttemptResults> saved = saved_grade(repair)) {
       settle(repair, verdict_of(*saved));
     } else {
-      ungraded_.push_back(&repair);
+      repair.is_queued = true;
+      if (!part.grader) part.grader = make_grader(project_, job_, part.stage);
     }
   }
 
-  /// Grades repairs that have identical files.
-  std::string run(const std::vector<Repair*>& repairs) {
-    const Repair& first = *repairs.front();
-    const ExamPart& part = parts_.at(first.part);
-    Verdict verdict;
-    const auto error = run_contained([&] {
-      const AttemptResults grade = part.grader(first.attempt, options_);
-      part.results.save(first.attempt, options_, grade);
-      verdict = verdict_of(grade);
-    });
-    if (error && !lab::DelayedInterrupt::is_pending()) verdict.reason = *error;
+  std::optional<AttemptResults> saved_grade(const Repair& repair) const {
+    if (job_.regrade) return std::nullopt;
+    return parts_.at(repair.bug.part).results.find(repair.attempt, options_);
+  }
 
-    const std::lock_guard lock(mutex_);
-    for (Repair* const repair : repairs) {
-      settle(*repair, verdict);
-      repair->has_run = true;
+  /// Grades the student's queued repairs, unless a classmate's identical one has been graded since.
+  std::string run(const std::string& student) {
+    std::vector<std::string> lines;
+    for (Repair& repair : repairs_) {
+      if (repair.student != student || !repair.is_queued) continue;
+      const ExamPart& part = parts_.at(repair.bug.part);
+      Verdict verdict;
+      const auto error = run_contained([&] {
+        std::optional<AttemptResults> grade = saved_grade(repair);
+        if (!grade) grade = part.grader(repair.attempt, options_);
+        part.results.save(repair.attempt, options_, *grade);
+        verdict = verdict_of(*grade);
+      });
+      if (lab::DelayedInterrupt::is_pending()) break;
+
+      const std::lock_guard lock(mutex_);
+      settle(repair, error ? Verdict{.reason = *error} : verdict);
+      lines.push_back(describe(repair));
     }
-    return describe(first);
+    return fmt::to_string(fmt::join(lines, ", "));
   }
 
   static std::string describe(const Repair& repair) {
-    const std::string what = fmt::format("{} in {}", repair.bug, repair.part);
+    const std::string what = fmt::format("{} in {}", repair.bug.folder, repair.bug.part);
     if (repair.verdict.kind == Verdict::Kind::pass) return what + " is fixed";
     const char* const state =
         repair.verdict.kind == Verdict::Kind::fail ? "is not fixed" : "has no result";
@@ -317,11 +311,11 @@ class ExamRun {
       if (repair.verdict.kind == Verdict::Kind::no_result) mark.problem = describe(repair);
       if (repair.verdict.kind == Verdict::Kind::fail) {
         for (const std::string& file : repair.attempt.ungraded)
-          mark.ungraded.push_back(repair.bug + "/" + file);
+          mark.ungraded.push_back(repair.bug.folder + "/" + file);
       }
 
       // With an older key, a folder that is still being graded may yet show that she was there.
-      const bool is_waiting = std::ranges::contains(ungraded_, &graded) &&
+      const bool is_waiting = graded.attempt.problem.empty() && !graded.attempt.own.empty() &&
                               graded.verdict.kind == Verdict::Kind::no_result;
       if (is_waiting) waiting.insert(repair.student);
       mark.is_absent = is_absent && !waiting.contains(repair.student);
@@ -339,7 +333,6 @@ class ExamRun {
   GradingOptions options_ = job_.grading;
   std::map<std::string, ExamPart> parts_;  // by id
   std::vector<Repair> repairs_;
-  std::vector<Repair*> ungraded_;
   mutable std::mutex mutex_;  // guards the verdicts and collected_ while tasks run
 };
 

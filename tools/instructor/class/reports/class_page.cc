@@ -56,13 +56,13 @@ std::string summary_of(const plan::ByStudent<GradebookEntry>& entries, int full_
 
 json waiting_section(const ClosingSection& section) {
   json items;
-  for (const ClosingItem& item : section.items) {
+  for (const auto& [text, waiting] : section.items) {
     json students;
-    for (const auto& [name, points] : item.students) {
+    for (const auto& [name, points] : waiting) {
       students.push_back(link_to(name, students.empty() ? "" : ", "));
       students.back()["points"] = points_text(points);
     }
-    items.push_back({{"text", item.text}, {"students", students}});
+    items.push_back({{"text", text}, {"students", students}});
   }
   return {{"title", section.title}, {"items", items}};
 }

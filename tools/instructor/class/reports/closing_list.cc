@@ -3,19 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
-
 namespace octet::classroom {
-namespace {
 
-void add(const std::string& text, const WaitingStudent& student, ClosingSection& section) {
-  auto item = std::ranges::find(section.items, text, &ClosingItem::text);
-  if (item == section.items.end()) item = section.items.insert(item, {text});
-  if (item->students.empty() || item->students.back().name != student.name)
-    item->students.push_back(student);
-}
-
-}  // namespace
+constexpr const char* unscored = "No score yet, even after closing";
 
 bool is_on_closing_list(const GradebookEntry& entry) {
   return entry.is_blocked || !entry.questions.empty();
@@ -27,13 +17,13 @@ ClosingList closing_list(const plan::ByStudent<GradebookEntry>& entries) {
                       {"Dates that we couldn't verify"},
                       {"Changes that we didn't grade"},
                       {"Work that is shared outside a declared team"},
-                      {"No score yet, even after closing"}};
+                      {unscored}};
 
   for (const auto& [name, entry] : entries) {
-    if (entry.is_blocked) add(entry.waits_for, {name, std::nullopt}, list.back());
+    if (entry.is_blocked) list.back().items[entry.waits_for][name] = std::nullopt;
     for (const Question& question : entry.questions)
-      add(question.text, {name, entry.points_if_closed},
-          list.at(static_cast<std::size_t>(question.kind)));
+      list.at(static_cast<std::size_t>(question.kind)).items[question.text][name] =
+          entry.points_if_closed;
   }
 
   std::erase_if(list, [](const ClosingSection& section) { return section.items.empty(); });
@@ -41,7 +31,7 @@ ClosingList closing_list(const plan::ByStudent<GradebookEntry>& entries) {
 }
 
 std::string closing_advice(const ClosingList& list) {
-  if (!list.front().items.front().students.front().points) return {};
+  if (list.front().title == unscored) return {};
   return "Collect what is missing, and add a correction where you disagree.\n"
          "To confirm the points in parentheses, grade this assignment with --close.";
 }
@@ -52,11 +42,11 @@ std::string as_text(const ClosingList& list, const std::string& assignment) {
   std::string text = fmt::format("\nThese grades of {} wait for you:\n", assignment);
   for (const ClosingSection& section : list) {
     text += "\n" + section.title + "\n";
-    for (const ClosingItem& item : section.items) {
+    for (const auto& [reason, students] : section.items) {
       std::vector<std::string> names;
-      for (const auto& [name, points] : item.students)
+      for (const auto& [name, points] : students)
         names.push_back(points ? fmt::format("{} ({})", name, *points) : name);
-      text += fmt::format("  {}\n    {}\n", fmt::join(names, ", "), item.text);
+      text += fmt::format("  {}\n    {}\n", fmt::join(names, ", "), reason);
     }
   }
 

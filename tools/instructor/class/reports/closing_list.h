@@ -1,5 +1,6 @@
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -8,20 +9,12 @@
 /// The one list of an assignment's grades that wait for the staff.
 namespace octet::classroom {
 
-struct WaitingStudent {
-  std::string name;
-  std::optional<double> points;  // after closing; unset if closing can't settle her grade
-};
-
-/// Students to whom the same thing has happened.
-struct ClosingItem {
-  std::string text;
-  std::vector<WaitingStudent> students = {};
-};
+/// Each student's points after closing, which are unset if closing can't settle her grade.
+using WaitingStudents = plan::ByStudent<std::optional<double>>;
 
 struct ClosingSection {
   std::string title;
-  std::vector<ClosingItem> items = {};
+  std::map<std::string, WaitingStudents> items = {};  // by what has happened to them
 };
 
 /// The sections that aren't empty.

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "runtime/version.h"
+#include "tools/instructor/class/reports/page_data.h"
 #include "tools/shared/files/csv_cell.h"
 #include "tools/shared/files/files.h"
 
@@ -16,12 +17,8 @@ std::string one_line(const std::string& text) {
   return fmt::format("{}", fmt::join(lab::lines_of(text), "; "));
 }
 
-std::string cell_of(std::optional<double> points) {
-  return points ? fmt::format("{}", *points) : "";
-}
-
 std::string cell_of(const GradebookEntry& entry) {
-  return entry.is_excused ? "excused" : cell_of(entry.points);
+  return entry.is_excused ? "excused" : points_text(entry.points);
 }
 
 }  // namespace
@@ -33,7 +30,7 @@ std::string results_table(const Class& all) {
   for (const GradedStudent& student : all.students) {
     const AttemptResults& grade = student.grade();
     const auto cell = [&](double points) {
-      return student.is_pending() ? "," : "," + cell_of(points);
+      return student.is_pending() ? "," : "," + points_text(points);
     };
     text += csv_cell(student.student.name) + cell(student.score()) + cell(student.bonus());
     for (const lab::Part& part : all.stage.parts) text += cell(student.score_of(part));
@@ -64,7 +61,7 @@ std::string gradebook_table(const Gradebook& book) {
 
     if (open.empty())
       open.emplace_back(to_text(row.is_final ? Status::final : Status::provisional));
-    text += fmt::format(",{},{},{}\n", cell_of(row.total), row.free_days_left,
+    text += fmt::format(",{},{},{}\n", points_text(row.total), row.free_days_left,
                         fmt::join(open, " and "));
   }
   return text;
@@ -74,7 +71,7 @@ std::string registrar_table(const Gradebook& book, const Roster& roster) {
   std::string text = "student number,student,final total\n";
   for (const auto& [student, row] : book.rows) {
     text += fmt::format("{},{},{}\n", csv_cell(roster.students().at(student).identity.sis_id),
-                        csv_cell(student), row.is_final ? cell_of(row.total) : "");
+                        csv_cell(student), row.is_final ? points_text(row.total) : "");
   }
   return text;
 }
@@ -89,7 +86,7 @@ std::string reasons_table(const Gradebook& book) {
       const RawScore score = entry.score.value_or(RawScore());
       text += fmt::format("{},{},{},{},{},{},{},{},{},{}\n", csv_cell(student), assignment.name,
                           cell_of(entry), assignment.full_points(), assignment.weight,
-                          entry.score ? cell_of(score.points) : "", score.commit, score.file,
+                          entry.score ? points_text(score.points) : "", score.commit, score.file,
                           csv_cell(entry.explanation()), to_text(entry.status));
     }
   }

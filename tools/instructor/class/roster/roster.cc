@@ -113,12 +113,6 @@ std::string Roster::insert(const Enrolled& student) {
   return label;
 }
 
-std::vector<Enrolled> Roster::in_order() const {
-  std::vector<Enrolled> all;
-  for (const auto& [label, student] : students_) all.push_back(student);
-  return all;
-}
-
 Renaming Roster::labels_by_id() const {
   Renaming labels;
   for (const auto& [label, student] : students_) labels[student.id] = label;

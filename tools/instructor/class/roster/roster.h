@@ -40,7 +40,6 @@ class Roster {
   std::string update(const std::string& label, const Identity& current);
 
   const plan::ByStudent<Enrolled>& students() const { return students_; }
-  std::vector<Enrolled> in_order() const;
   Renaming labels_by_id() const;
   Renaming ids_by_label() const;
 

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <ranges>
 
 #include "tools/instructor/class/gradebook/migration.h"
 #include "tools/instructor/class/grading/unassigned_code.h"
@@ -33,14 +32,6 @@ bool has_work_on(const lab::StageFolder& stage, const Attempt& attempt) {
   });
 }
 
-/// Whether the snapshots that `history` lacks show nothing new.
-bool is_current(const History& history, const std::vector<Snapshot>& snapshots) {
-  if (history.snapshots == 0 || history.snapshots > snapshots.size()) return false;
-  const std::vector<Branch>& known = snapshots[history.snapshots - 1].branches;
-  return std::ranges::all_of(snapshots | std::views::drop(history.snapshots),
-                             [&](const Snapshot& each) { return each.branches == known; });
-}
-
 }  // namespace
 
 void TeamScores::find_versions() {
@@ -52,26 +43,17 @@ void TeamScores::find_versions() {
       scores_.histories[remote] = context_.previous.histories.at(remote);
 
     const auto known = scores_.histories.find(remote);
-    if (known != scores_.histories.end() && is_current(known->second, snapshots)) {
+    if (known != scores_.histories.end() &&
+        snapshots_covered(known->second, snapshots) == snapshots.size()) {
       known->second.snapshots = snapshots.size();
       continue;
     }
-    History history = read_history(context_.folder.mirror_of(remote), snapshots, assignment_.stage);
-    scores_.histories[remote] = std::move(history);
+    scores_.histories[remote] =
+        read_history(context_.folder.mirror_of(remote), snapshots, assignment_.stage);
   }
 
   work_ = work_of(member_, assignment_, context_.records, scores_);
   if (can_recall()) recall_scores();
-}
-
-void TeamScores::record(const Version& version, const Attempt& attempt,
-                        const GradingOptions& options, AttemptResults results) {
-  results.file = file_of(attempt, options);
-  store(version, attempt, results);
-}
-
-void TeamScores::record_problem(const Version& version, const Attempt& attempt) {
-  store(version, attempt, without_tests(attempt.problem));
 }
 
 std::string TeamScores::summary() const {
@@ -121,8 +103,8 @@ void TeamScores::recall_scores() {
   }
 }
 
-void TeamScores::store(const Version& version, const Attempt& attempt,
-                       const AttemptResults& results) {
+void TeamScores::record(const Version& version, const Attempt& attempt,
+                        const AttemptResults& results) {
   RawScore& score = scores_.versions[version.id];
   score = {.points = results.total().value(),
            .is_upper_bound = results.is_upper_bound,
@@ -132,7 +114,7 @@ void TeamScores::store(const Version& version, const Attempt& attempt,
 
   score.problem = results.tests.empty() ? results.problem : "";
   score.commit = attempt.commit;
-  score.file = results.file;
+  score.file = attempt.problem.empty() ? file_of(attempt, context_.job.grading) : "";
   score.remarks = attempt.remarks;
   score.warning = results.fallback;
   score.signs = attempt.signs;

@@ -34,12 +34,7 @@ class TeamScores {
   const TeamWork& work() const { return work_; }
   const VersionScores& by_version() const { return scores_.versions; }
 
-  /// Records the score of a version whose results were saved with these options.
-  void record(const Version& version, const Attempt& attempt, const GradingOptions& options,
-              AttemptResults results);
-
-  /// Records a version that has nothing to test.
-  void record_problem(const Version& version, const Attempt& attempt);
+  void record(const Version& version, const Attempt& attempt, const AttemptResults& results);
 
   /// Describes the best score, as in "18 of 20".
   std::string summary() const;
@@ -49,7 +44,6 @@ class TeamScores {
  private:
   bool can_recall() const;
   void recall_scores();
-  void store(const Version& version, const Attempt& attempt, const AttemptResults& results);
   std::string file_of(const Attempt& attempt, const GradingOptions& options) const;
 
   const GradingContext& context_;

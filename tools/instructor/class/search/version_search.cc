@@ -11,20 +11,8 @@ namespace octet::classroom {
 VersionSearch::VersionSearch(const GradingContext& context, plan::Names members, bool regrades)
     : context_(context),
       members_(std::move(members)),
-      scores_(context, *members_.begin(), regrades),
-      cache_(context.results, regrades) {}
-
-void VersionSearch::look_up() {
-  search([&](const Candidate& candidate) {
-    const std::optional<Attempt> attempt = open_for_tests(candidate.version);
-    if (!attempt) return true;
-
-    const GradingOptions options = options_for(candidate);
-    const std::optional<AttemptResults> results = cache_.find(*attempt, options);
-    if (results) scores_.record(candidate.version, *attempt, options, *results);
-    return results.has_value();
-  });
-}
+      regrades_(regrades),
+      scores_(context, *members_.begin(), regrades) {}
 
 void VersionSearch::give_feedback(const Grader& grader) {
   scores_.find_versions();
@@ -35,29 +23,18 @@ void VersionSearch::give_feedback(const Grader& grader) {
   std::set<int> days_done;
   for (const Version& version : std::views::reverse(scores_.work().versions)) {
     if (days_done.contains(version.late_days)) continue;
-    const Attempt attempt = open(version);
-    if (!attempt.problem.empty()) continue;
-
-    const AttemptResults results = cache_.find_or_grade(attempt, options, grader);
-    if (!results.tests.empty()) days_done.insert(version.late_days);
+    if (!results_of(open(version), grader, options)->tests.empty())
+      days_done.insert(version.late_days);
   }
 }
 
 std::string VersionSearch::grade(const Grader& grader) {
   slow_ = in_progress_;
-  std::optional<lab::ObjectCache> objects;
+  lab::ObjectCache objects;
+  GradingOptions options = context_.job.grading;
+  options.objects = &objects;
 
-  search([&](const Candidate& candidate) {
-    in_progress_ = candidate.version.id;
-    const std::optional<Attempt> attempt = open_for_tests(candidate.version);
-    if (!attempt) return true;
-
-    GradingOptions options = options_for(candidate);
-    options.objects = objects ? &*objects : &objects.emplace();
-    scores_.record(candidate.version, *attempt, options,
-                   cache_.find_or_grade(*attempt, options, grader));
-    return true;
-  });
+  search(grader, options);
   return is_finished_ ? scores_.summary() : "not graded: " + error_;
 }
 
@@ -69,7 +46,7 @@ void VersionSearch::add_to(RawScores& scores, const std::string& otherwise) cons
   }
 }
 
-void VersionSearch::search(const Scorer& score) {
+void VersionSearch::search(const Grader& grader, const GradingOptions& options) {
   is_finished_ = false;
   error_ = run_contained([&] { scores_.find_versions(); }).value_or("");
   if (!error_.empty()) return;
@@ -79,7 +56,7 @@ void VersionSearch::search(const Scorer& score) {
   while (const std::optional<Candidate> candidate = next_candidate(failed)) {
     lab::TimeLimit::check();
     bool has_score = false;
-    const auto error = run_contained([&] { has_score = score(*candidate); });
+    const auto error = run_contained([&] { has_score = score(*candidate, grader, options); });
 
     if (lab::DelayedInterrupt::is_pending() || (!error && !has_score)) return;
     if (!error) continue;
@@ -89,6 +66,35 @@ void VersionSearch::search(const Scorer& score) {
 
   is_finished_ = !next_candidate({});
   if (!is_finished_) error_ = "no result: " + last_error;
+}
+
+bool VersionSearch::score(const Candidate& candidate, const Grader& grader,
+                          GradingOptions options) {
+  if (grader) in_progress_ = candidate.version.id;
+  options.rival = candidate.rival;
+
+  const Attempt attempt = open(candidate.version);
+  const std::optional<AttemptResults> results = results_of(attempt, grader, options);
+  if (results) scores_.record(candidate.version, attempt, *results);
+  return results.has_value();
+}
+
+std::optional<AttemptResults> VersionSearch::results_of(const Attempt& attempt,
+                                                        const Grader& grader,
+                                                        const GradingOptions& options) {
+  if (!attempt.problem.empty()) return without_tests(attempt.problem);
+
+  const std::string file = context_.results.name_of(attempt, options);
+  std::optional<AttemptResults> results = context_.results.find(attempt, options);
+  const bool lacks_questions = results && options.has_questions && !results->has_questions &&
+                               !results->tests.empty() && !results->is_upper_bound;
+  if (results && (fresh_.contains(file) || (!regrades_ && !lacks_questions))) return results;
+  if (!grader) return std::nullopt;
+
+  results = grader(attempt, options);
+  context_.results.save(attempt, options, *results);
+  fresh_.insert(file);
+  return results;
 }
 
 /// Members can have different corrections, so we serve one after the other.
@@ -131,30 +137,12 @@ double VersionSearch::previous_points(const Version& version) const {
   return is_known ? score->second.points : 0;
 }
 
-/// If the version has nothing to test, records that instead.
-std::optional<Attempt> VersionSearch::open_for_tests(const Version& version) {
-  Attempt attempt = open(version);
-  if (attempt.problem.empty()) return attempt;
-
-  scores_.record_problem(version, attempt);
-  return std::nullopt;
-}
-
 /// Throws unless the version's contents alone determine the result.
-Attempt VersionSearch::open(const Version& version) {
+Attempt VersionSearch::open(const Version& version) const {
   Attempt attempt = context_.folder.open(version, context_.whole_stage);
   if (lab::DelayedInterrupt::is_pending()) throw lab::Failure("interrupted");
   if (!attempt.is_readable) throw ReadError(attempt.problem);
-
-  if (!first_attempt_) first_attempt_ = attempt;
   return attempt;
-}
-
-GradingOptions VersionSearch::options_for(const Candidate& candidate) const {
-  GradingOptions options = context_.job.grading;
-  options.safety_cap = context_.job.course.safety_cap;
-  options.rival = candidate.rival;
-  return options;
 }
 
 }  // namespace octet::classroom

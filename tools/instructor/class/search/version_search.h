@@ -1,11 +1,9 @@
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <set>
 #include <string>
 
-#include "tools/instructor/class/search/results_cache.h"
 #include "tools/instructor/class/search/team_scores.h"
 
 namespace octet::classroom {
@@ -19,7 +17,7 @@ class VersionSearch {
   VersionSearch(const GradingContext& context, plan::Names members, bool regrades);
 
   /// Goes as far as the saved results allow.
-  void look_up();
+  void look_up() { search({}, context_.job.grading); }
 
   /// Runs the visible tests on the newest version of each day that compiles.
   void give_feedback(const Grader& grader);
@@ -35,34 +33,31 @@ class VersionSearch {
   /// or `otherwise`.
   void add_to(RawScores& scores, const std::string& otherwise) const;
 
-  /// Returns the first version that we have read, if any.
-  const std::optional<Attempt>& first_attempt() const { return first_attempt_; }
-
  private:
   struct Candidate {
     Version version;
     std::optional<Rival> rival = {};
   };
 
-  /// Records the candidate's score, or returns false to end the search.
-  using Scorer = std::function<bool(const Candidate&)>;
+  /// Without a grader, these three give up at the first attempt that has no saved results.
+  void search(const Grader& grader, const GradingOptions& options);
+  bool score(const Candidate& candidate, const Grader& grader, GradingOptions options);
+  std::optional<AttemptResults> results_of(const Attempt& attempt, const Grader& grader,
+                                           const GradingOptions& options);
 
-  void search(const Scorer& score);
   std::optional<Candidate> next_candidate(const std::set<std::string>& skipped) const;
   std::optional<Rival> rival_with(const RawScore& score) const;
   double previous_points(const Version& version) const;
-  std::optional<Attempt> open_for_tests(const Version& version);
-  Attempt open(const Version& version);
-  GradingOptions options_for(const Candidate& candidate) const;
+  Attempt open(const Version& version) const;
 
   const GradingContext& context_;
   const plan::Names members_;
+  const bool regrades_;
   TeamScores scores_;
-  ResultsCache cache_;
 
-  std::optional<Attempt> first_attempt_;
-  std::string in_progress_;  // the ID of the last version that we began to grade
-  std::string slow_;         // likewise, as of the end of the previous turn
+  std::set<std::string> fresh_;  // the files of the results from this run
+  std::string in_progress_;      // the ID of the last version that we began to grade
+  std::string slow_;             // likewise, as of the end of the previous turn
   std::string error_;
   bool is_finished_ = false;
 };

@@ -64,7 +64,7 @@ std::vector<Entry> entries_in(const fs::path& folder) {
   }
 
   std::ranges::sort(entries, {}, [](const Entry& each) {
-    return std::tuple(each.account(), each.upload ? each.upload->file_id : FileId(), each.path);
+    return std::tuple(each.account(), each.upload ? each.upload->file_id : "", each.path);
   });
   return entries;
 }

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <climits>
 #include <regex>
 
 namespace octet::classroom {
@@ -26,11 +27,10 @@ std::optional<UploadName> parse_upload_name(const std::string& name, bool is_fol
   const Identity canvas_user{.name = found.str(full_name), .canvas_id = id};
   const Identity participant{fmt::format("{} ({})", found.str(full_name), id)};
 
-  const std::string file_id = found.str(canvas_file_id);
   return UploadName{.account = (is_canvas ? "Canvas user " : "Moodle participant ") + id,
                     .in_assignment = is_canvas ? canvas_user : participant,
                     .in_course = is_canvas ? canvas_user : Identity{found.str(full_name)},
-                    .file_id = {.length = file_id.size(), .digits = file_id},
+                    .file_id = fmt::format("{:0>{}}", found.str(canvas_file_id), NAME_MAX),
                     .is_text = !found[canvas_file_id].matched && !found[moodle_file].matched,
                     .is_marked_late = found[late_mark].matched};
 }

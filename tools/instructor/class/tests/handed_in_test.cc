@@ -248,9 +248,23 @@ TEST(ReadClass, AStudentWhoUploadsNoCodeIsNotAbsent) {
 }
 
 TEST(ReadClass, RefusesAnAnonymousDownload) {
+  for (const std::string prefix : {"anon", "LATE_anon", "anon_LATE"}) {
+    const Fixture fixture;
+    fixture.hand_in(prefix + "_aB3xz_901_work.zip");
+    EXPECT_HAS(fixture.error_message(), "turn off anonymous grading");
+  }
+}
+
+TEST(ReadClass, ASourceInUtf16IsConvertedOrReportedToTheStaff) {
   const Fixture fixture;
-  fixture.hand_in("anon_LATE_aB3xz_901_work.zip");
-  EXPECT_HAS(fixture.error_message(), "turn off anonymous grading");
+  fixture.run("class", R"(
+    save() { mkdir -p "$0/$1"; printf "$2int größe;\r\n" | iconv -f UTF-8 -t $3 >"$0/$1/codec.cc"; }
+    save ann '\xef\xbb\xbf' UTF-16LE; save bob '\xef\xbb\xbf' UTF-16BE; save cem '' UTF-16LE)");
+
+  const std::vector<Student> students = fixture.read();
+  EXPECT_EQ(students.at(0).attempts.at(0).files.at(source), "int größe;\n");
+  EXPECT_EQ(students.at(1).attempts.at(0).files.at(source), "int größe;\n");
+  EXPECT_EQ(students.at(2).attempts.at(0).ungraded, std::vector<std::string>{"codec.cc"});
 }
 
 TEST(ReadClass, RejectsNamesakesOnMoodle) {

@@ -1,11 +1,9 @@
 #include <gtest/gtest.h>
 
-#include <atomic>
 #include <mutex>
 #include <thread>
 
-#include "runtime/random.h"
-#include "tools/instructor/class/grading/tasks.h"
+#include "tools/instructor/class/grading/budgets.h"
 #include "tools/instructor/class/tests/term.h"
 
 namespace octet::classroom {
@@ -119,10 +117,10 @@ TEST_F(Progress, WhoeverRunsOutOfTimeIsPendingUntilALaterRunFinishes) {
   int turns = 0;
   const auto stall = [&](int points) {
     if (points != slow_version) return;
-    if (++turns == 2) EXPECT_HAS(read("echo/class.html"), "fay");
+    if (++turns == 2) EXPECT_HAS(read("echo/class.html"), "still being graded");
     throw lab::OutOfTime();
   };
-  EXPECT_THROW(run(stall), lab::Failure);
+  EXPECT_THROW(run(stall), lab::NoResult);
   EXPECT_EQ(turns, 2);
   EXPECT_HAS(read("gradebook.csv"), "\neve,,,0,echo is pending\nfay,40,100,0,final\n");
   EXPECT_HAS(read("reasons.csv"), "needs more than 15 min");
@@ -179,39 +177,6 @@ TEST_F(Progress, AnotherPartsFolderCountsIfTheSolutionIncludesIt) {
   push("ann", 6, "1a", 30);
   push("ann", 8, "1b", 10);
   EXPECT_EQ(run(), (std::vector{30, 30}));
-}
-
-/// One student's first task blocks until every other student is done, wherever it is in the queue.
-TEST(Tasks, InRandomQueuesAStudentDelaysOnlyHerself) {
-  if (std::thread::hardware_concurrency() < 2) GTEST_SKIP() << "this machine has a single core";
-  for (std::uint64_t seed = 1; seed <= 100 && !HasFailure(); ++seed) {
-    Random random(seed, "tasks");
-    std::atomic<int> others_left = 0;
-    std::array<std::atomic<int>, 4> finished = {}, queued = {};
-
-    std::vector<Task> tasks;
-    for (int i = 0; i < 12; ++i) {
-      const std::size_t student = random.below(finished.size());
-      const bool is_blocked = student == 0;
-      if (!is_blocked) ++others_left;
-
-      const auto work = [&, student, is_blocked, turn = queued[student]++] {
-        EXPECT_EQ(finished[student], turn) << "seed " << seed;
-        if (is_blocked)
-          EXPECT_TRUE(eventually([&] { return others_left == 0; })) << "seed " << seed;
-        if (!is_blocked) --others_left;
-        ++finished[student];
-        return "done";
-      };
-      tasks.push_back({.students = {std::to_string(student)}, .run = work});
-    }
-
-    testing::internal::CaptureStdout();
-    Budgets budgets(std::chrono::hours(1));
-    run_tasks(tasks, budgets, budgets.whole());
-    const std::string printed = testing::internal::GetCapturedStdout();
-    EXPECT_HAS(printed, "[12/12]");
-  }
 }
 
 }  // namespace

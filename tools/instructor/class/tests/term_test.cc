@@ -128,7 +128,8 @@ TEST_F(TermTest, AGradeOutlivesItsHistoryAndItsRepository) {
 TEST_F(TermTest, NoResultIsPending) {
   push("ann", 6, "1a", 30);
   listed.insert("unreachable");
-  EXPECT_THROW(grade_class(project(), job_on(20)), lab::Failure);
+  EXPECT_THROW(snapshot_on(19), lab::NoResult);
+  EXPECT_THROW(grade_class(project(), job_on(20)), lab::NoResult);
   EXPECT_HAS(read("gradebook.csv"), "\nann,,,0,echo is pending\nunreachable,,,0,echo is pending\n");
 }
 
