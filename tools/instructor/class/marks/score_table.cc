@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
+#include <regex>
 
 #include "runtime/text/untrusted_text.h"
 #include "tools/instructor/class/roster/people.h"
@@ -47,6 +48,13 @@ std::optional<double> days_in(const std::string& lateness) {
   if (std::sscanf(lateness.c_str(), "%6d:%2d:%2d%c", &hours, &minutes, &seconds, &rest) != 3)
     return std::nullopt;
   return std::ceil((hours + minutes / 60.0 + seconds / 3600.0) / 24);
+}
+
+/// Judges a cell in a column that we don't know.
+bool may_affect_grade(const std::string& title, const std::string& cell) {
+  static const std::regex decision("late|delay|penal|deduct|bonus|adjust|excus|exten");
+  if (const std::optional<double> number = number_in(cell)) return *number != 0;
+  return cell.ends_with('%') || (!cell.empty() && std::regex_search(title, decision));
 }
 
 class ScoreTable {
@@ -129,9 +137,8 @@ class ScoreTable {
       const std::string title = "the column " + printable_line(table_.written_titles[column]);
       report_ignored(table_.file, title);
 
-      const std::string& cell = row.cells[column];
-      const bool may_be_late = !cell.empty() && table_.titles[column].contains("late");
-      if (number_in(cell).value_or(may_be_late ? 1 : 0) != 0) mark.ungraded.push_back(title);
+      if (may_affect_grade(table_.titles[column], row.cells[column]))
+        mark.ungraded.push_back(title);
     }
   }
 

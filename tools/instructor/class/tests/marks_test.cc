@@ -176,6 +176,8 @@ TEST_F(MarkedTerm, WhatWeDoNotUnderstandKeepsAScoreFromBecomingFinal) {
       {"Name,Points,Days late,Comment\ncem,12,3\nTotal,12", "9.6,12,1,12,,,3 days late"},
       {"Name,Points,Delay\ncem,12,3", "not graded: the column Delay,provisional"},
       {"Name,Points,Late?\ncem,12,yes", "not graded: the column Late?,provisional"},
+      {"Name,Points,Minus\ncem,12,20%", "not graded: the column Minus,provisional"},
+      {"Name,Points,Excused\ncem,0,yes", "not graded: the column Excused"},
       {"Name,Points,Reader\ncem,12,Kim", "on time,final"},
       {"Name,oral (Real)\ncem,12", "on time,final"},
       {"Name,Total Score,Status\ncem,5,Ungraded", "import the scores again\",pending"},
