@@ -12,7 +12,7 @@ endfunction()
 
 # Each layer may include and link only the layers before it (README.md).
 add_folders(shared student instructor/class instructor/exam instructor/release maintainer/variants maintainer/puzzles
-            maintainer/selftest maintainer/diagrams maintainer/sandboxes tests)
+            maintainer/causes maintainer/selftest maintainer/diagrams maintainer/sandboxes tests)
 
 option(OCTET_PACKAGE "Declare the Debian package, for tools/package/build" OFF)
 if(OCTET_PACKAGE)

@@ -159,8 +159,9 @@ std::string function(const Piece& piece) {
   std::string text = piece.text + " {\n";
   for (const auto& [variant, body] : piece.bodies) {
     if (variant != users[body].front()) continue;
-    text += fmt::format("if (octet_variant == {}) {{\n#line 1 \"variant-{}\"\n{}\n}} else ",
-                        fmt::join(users[body], " || octet_variant == "), variant, body);
+    text += fmt::format(
+        "if (octet_variant == {}) {{\noctet_mark_step();\n#line 1 \"variant-{}\"\n{}\n}} else ",
+        fmt::join(users[body], " || octet_variant == "), variant, body);
   }
   return text + fmt::format("{{\n#line 1 \"reference\"\n{}\n}}}}\n", piece.body);
 }
@@ -241,7 +242,7 @@ class Schema {
   }
 
   std::string text() const {
-    std::string text = "extern int octet_variant;\n";
+    std::string text = "extern int octet_variant;\nvoid octet_mark_step();\n";
     for (const Piece& piece : pieces_) {
       if (piece.kind == Declaration::Kind::function) {
         text += function(piece);

@@ -9,6 +9,7 @@
 ///
 ///     void Raft::on(const HeartbeatTimeout&, Context& ctx) {
 ///     if (octet_variant == 112) {
+///       octet_mark_step();
 ///       ...the body from variant 112...
 ///     } else {
 ///       ...the original...

@@ -14,15 +14,16 @@ std::string without_blanks(std::string text) {
 
 TEST(Schemata, TheNumberChoosesABody) {
   const std::string original = "int f() {\n  return 1;\n}\nint g() { return 2; }\n";
-  EXPECT_EQ(
-      without_blanks(
-          make_schema(original, {{7, "int f() { return 3; }\nint g() { return 2; }\n"},
-                                 {8, "int f() { return 4; }\nint g() { return 2; }\n"}})),
-      without_blanks("extern int octet_variant;"
-                     "int f() { if (octet_variant == 7) { #line 1 \"variant-7\" return 3; } else"
-                     " if (octet_variant == 8) { #line 1 \"variant-8\" return 4; } else"
-                     " { #line 1 \"reference\" return 1; } }"
-                     "int g() { { #line 1 \"reference\" return 2; } }"));
+  EXPECT_EQ(without_blanks(
+                make_schema(original, {{7, "int f() { return 3; }\nint g() { return 2; }\n"},
+                                       {8, "int f() { return 4; }\nint g() { return 2; }\n"}})),
+            without_blanks("extern int octet_variant; void octet_mark_step();"
+                           "int f() { if (octet_variant == 7) { octet_mark_step();"
+                           " #line 1 \"variant-7\" return 3; } else"
+                           " if (octet_variant == 8) { octet_mark_step();"
+                           " #line 1 \"variant-8\" return 4; } else"
+                           " { #line 1 \"reference\" return 1; } }"
+                           "int g() { { #line 1 \"reference\" return 2; } }"));
 }
 
 TEST(Schemata, AllVariantsGetWhatOneAdds) {
@@ -40,7 +41,7 @@ TEST(Schemata, AVariantMayUseAParameterThatHadNoName) {
 TEST(Schemata, TheNumberChoosesAValue) {
   EXPECT_EQ(without_blanks(make_schema("static constexpr int most = 1;\n",
                                        {{7, "static constexpr int most = 2;\n"}})),
-            without_blanks("extern int octet_variant;"
+            without_blanks("extern int octet_variant; void octet_mark_step();"
                            "static inline const int most = octet_variant == 7 ? (2) : (1);"));
 }
 

@@ -27,7 +27,7 @@ struct Settings {
   bool every_test = false;  // grade variants with all tests of the stage
   bool whole_part = false;  // grade mutants with all tests of their part
   bool general = false;     // report the share of mutants that general tests catch
-  bool show = false;        // print what a student sees when a checkpoint fails
+  bool show = false;        // print what a student sees when a checkpoint or mutant fails
   bool rewrite = false;     // write generated files instead of comparing them
 
   bool operator==(const Settings&) const = default;
@@ -86,6 +86,7 @@ Checks check_drills(const Request& request);
 Checks check_template(const Request& request);
 Checks check_designs(const Request& request);
 Checks check_survivors(const Request& request);
+Checks check_causes(const Request& request);
 Checks check_class(const Request& request);
 Checks check_attacks(const Request& request);
 Checks check_format(const Request& request);

@@ -43,7 +43,7 @@ foreach(id 1a 2a 2c 2d 7a)
                PROPERTIES COST 200 RUN_SERIAL ON)
 endforeach()
 
-foreach(suite designs survivors debian)
+foreach(suite designs survivors causes debian)
   add_suite(${suite} ${suite} LABELS manual PROPERTIES RUN_SERIAL ON)
 endforeach()
 
