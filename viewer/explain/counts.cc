@@ -77,8 +77,7 @@ void add_traffic(const Run& run, const Mentions::Traffic& counted, int distance,
       counted.from ? "sends" : "send", counted.to ? " node " + codec::id_text(*counted.to) : "");
   if (types.empty()) text += " nothing";
 
-  // After a missed deadline, the latest round already is an example.
-  const int to_example = run.trace().is_timeout ? 8 : 2;
+  constexpr int to_example = 2;
   for (std::size_t row = 0; row < std::min(types.size(), max_rows); ++row) {
     text += (row == 0 ? " " : "\n  and ") + describe_type(types[row], counted);
     search.add(distance + to_example + 3 * static_cast<int>(row), example_of(run, types[row]));

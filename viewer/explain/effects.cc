@@ -36,7 +36,9 @@ std::set<Number> effects_in_detail(const Run& run, const Finding& finding, bool 
   for (const Number number : run.effects_of(finding.event)) {
     const trace::Event& effect = run.at(number);
     const bool is_local = effect.kind == Kind::persist || effect.kind == Kind::emit;
-    if (number == asked_for && run.deliveries_of(number).empty()) chosen.insert(number);
+    const bool is_passed_on = !has_room && run.at(finding.event).json.contains(effect.json);
+    if (number == asked_for && run.deliveries_of(number).empty() && !is_passed_on)
+      chosen.insert(number);
     if (has_room && is_local && ++counts[effect.name] <= max_of_a_type) chosen.insert(number);
   }
   return chosen;

@@ -8,6 +8,7 @@
 #include "viewer/explain/ending.h"
 #include "viewer/explain/search.h"
 #include "viewer/explain/stall.h"
+#include "viewer/explain/survey.h"
 
 namespace octet::explain {
 namespace {
@@ -35,9 +36,15 @@ class Sources {
 
   void add_fields(int distance) {
     const Number end = last_witness() > 0 ? last_witness() + 1 : end_;
-    for (const auto& [node, path] : about_.fields) {
-      const Number step = run_.views().last_change(node, path, end);
-      if (step == 0 || !run_.views().is_changed_by(node, step)) continue;
+    for (const auto& [node, field] : about_.fields) {
+      // A long trace drops its oldest views, but may still have a member that is named like the
+      // field.
+      const bool has_view = run_.views().last_change(node, field, end) > 0;
+      const States& states = has_view ? run_.views() : run_.members();
+      const std::string path = has_view ? field : field + '_';
+
+      const Number step = states.last_change(node, path, end);
+      if (step == 0 || !states.is_changed_by(node, step)) continue;
 
       // In a long run, it is news that nothing has touched the field since.
       const std::string remark = run_.is_minimal() ? "" : "last change of " + path;
@@ -92,7 +99,7 @@ class Sources {
     if (is_stall) return;
 
     // A minimal run shows how a state has come about, whereas a long one can only show the result.
-    int distance = run_.is_minimal() ? 8 : 4;
+    int distance = run_.is_minimal() ? 11 : 8;
     for (const NodeId node : nodes) {
       // A step that fails without returning already shows the state before it.
       const Number witness = last_witness();
@@ -118,9 +125,9 @@ class Sources {
         return event.kind == kind && trace::has_value(event.json, value);
       });
     };
-    search_.add(distance + 1, {.event = last_with_value(Kind::input)});
-    search_.add(distance + 3, {.event = last_with_value(Kind::emit)});
-    search_.add(distance + 5, {.event = last_with_value(Kind::deliver)});
+    search_.add(distance + 4, {.event = last_with_value(Kind::input)});
+    search_.add(distance + 5, {.event = last_with_value(Kind::emit)});
+    search_.add(distance + 6, {.event = last_with_value(Kind::deliver)});
 
     // Many nodes can have a copy. We take the first to get it, and the last to drop it.
     Number first_gain = end_;
@@ -139,7 +146,7 @@ class Sources {
                                (witness > 0 && run_.at(witness).node == node);
       if (is_involved) search_.add(distance + 3, {.event = step});
     }
-    search_.add(distance + 2, {.event = first_gain});
+    search_.add(distance + 3, {.event = first_gain});
     search_.add(distance + 2, {.event = last_loss});
   }
 
@@ -173,6 +180,7 @@ std::vector<Finding> findings_of(const Run& run) {
     sources.add_nodes();
   }
   sources.add_values();
+  add_survey(run, search);
   sources.add_final_states(has_stalled);
   sources.add_remaining_steps();
 

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
+#include <vector>
 
 #include "runtime/codec/json.h"
 
@@ -44,16 +46,7 @@ std::string in_braces(const NodeSet& nodes) {
   return text + "}";
 }
 
-}  // namespace
-
-bool has_cut_links(std::span<const trace::Event> events) {
-  return !cut_links(events).empty();
-}
-
-std::string describe_links(std::span<const trace::Event> events) {
-  const CutLinks links = cut_links(events);
-  if (links.empty()) return "all links work again";
-
+std::string describe_ends(const CutLinks& links) {
   std::string groups;
   std::string directions;
   for (const auto& [receivers, senders] : links) {
@@ -62,7 +55,32 @@ std::string describe_links(std::span<const trace::Event> events) {
     directions += in_braces(senders) + " to " + in_braces(receivers);
   }
 
-  return "links are cut " + (is_partition(links) ? "between " + groups : directions);
+  return is_partition(links) ? "between " + groups : directions;
+}
+
+}  // namespace
+
+bool has_cut_links(std::span<const trace::Event> events) {
+  return !cut_links(events).empty();
+}
+
+std::string describe_links(std::span<const trace::Event> events) {
+  const CutLinks links = cut_links(events);
+  return links.empty() ? "all links work again" : "links are cut " + describe_ends(links);
+}
+
+std::string describe_link_change(std::span<const trace::Event> events) {
+  // Links that heal together follow each other, and we find them by inverting those events.
+  std::vector<trace::Event> inverted;
+  for (const trace::Event& event : events | std::views::reverse) {
+    if (event.kind != trace::Event::Kind::heal || event.at != events.back().at) break;
+    inverted.push_back({.kind = trace::Event::Kind::cut, .node = event.node, .peer = event.peer});
+  }
+
+  const CutLinks remaining = cut_links(events);
+  if (inverted.empty() || remaining.empty()) return describe_links(events);
+  return "links are restored " + describe_ends(cut_links(inverted)) + ", but remain cut " +
+         describe_ends(remaining);
 }
 
 }  // namespace octet::explain

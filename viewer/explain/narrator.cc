@@ -17,8 +17,6 @@
 namespace octet::explain {
 namespace {
 
-constexpr std::size_t row_width = 66;  // what 80 columns leave beside a label, after wrapping
-
 /// Returns the keys in the paths of the check's fields, in JSON: 40 for "members.40.status".
 trace::Focus keys_of(const Mentions& about) {
   trace::Focus keys;
@@ -35,15 +33,21 @@ trace::Focus keys_of(const Mentions& about) {
 }
 
 std::size_t limit_for(Narrator::Rows rows) {
-  return rows.details * row_width / 3;
+  constexpr std::size_t per_row = 22;
+  return rows.details * per_row;
 }
 
-/// Words a step without any recorded effect or change. Effects can still be waiting for the disk,
-/// so their absence means something only at a start.
-std::string describe_inaction(const Run& run, Number step) {
+constexpr const char* silence = "sends nothing and sets no timer";
+
+/// Effects can still be waiting for the disk, so their absence means something only at a start.
+bool is_silent_start(const Run& run, Number step) {
   const bool is_cut_short = step < run.size() && run.at(step + 1).kind == Kind::crash;
-  if (run.at(step).kind == Kind::start && run.effects_of(step).empty() && !is_cut_short)
-    return "sends nothing and sets no timer";
+  return run.at(step).kind == Kind::start && run.effects_of(step).empty() && !is_cut_short;
+}
+
+/// Words a step without any recorded effect or change.
+std::string describe_inaction(const Run& run, Number step) {
+  if (is_silent_start(run, step)) return silence;
 
   const bool sees_all = !run.members().after(run.at(step).node, step - 1).empty();
   return sees_all ? "changes nothing" : "";
@@ -109,6 +113,14 @@ Narrator::Narrator(const Run& run)
   focus_.insert(focus_.end(), keys_.begin(), keys_.end());
 }
 
+/// Returns how many characters usually fit in this many rows of 80 columns, beside a label such as
+/// "#12" or "6.093 s", given that we wrap between words.
+std::size_t Narrator::room_in(std::size_t rows) const {
+  constexpr std::size_t loss_per_break = 3;
+  const std::size_t width = run_.is_minimal() ? 69 : 65;
+  return rows * width - (rows - 1) * loss_per_break;
+}
+
 std::string Narrator::describe(const Finding& finding, Rows rows) const {
   if (finding.ending) return describe_ending(finding, rows);
   if (finding.event == 0) return finding.remark;
@@ -117,16 +129,16 @@ std::string Narrator::describe(const Finding& finding, Rows rows) const {
   if (event.kind == Kind::note)
     return event.node == NodeId() ? event.text : node_name(event.node) + ": " + event.text;
   if (event.kind == Kind::cut || event.kind == Kind::heal)
-    return describe_links(std::span(run_.trace().events).first(finding.event));
+    return describe_link_change(std::span(run_.trace().events).first(finding.event));
 
   // After a crash in the middle of a handler, the text ends with the next effect's contents.
   if (event.kind == Kind::crash) return action_of(event).substr(0, action_of(event).find('{'));
 
-  std::string text = with_fields(describe_arrival(finding), event, rows.message * row_width);
+  std::string text = with_fields(describe_arrival(finding), event, room_in(rows.message));
   if (!run_.is_step(finding.event)) return text;
 
   const std::string details = describe_details(finding, rows);
-  const bool fits_in_row = text.size() + details.size() + 2 <= row_width;
+  const bool fits_in_row = text.size() + details.size() + 2 <= room_in(1);
   if (!details.empty()) text += (fits_in_row ? "; " : "\n  ") + details;
   return text + prints_of(event, std::max<std::size_t>(1, rows.details / 2));
 }
@@ -151,6 +163,8 @@ std::string Narrator::describe_arrival(const Finding& finding) const {
 
 std::string Narrator::with_fields(const std::string& action, const trace::Event& event,
                                   std::size_t room) const {
+  if (lacks_content(event)) return action;
+
   const std::size_t left = room - std::min(action.size() + 2, room / 2);
   const std::string fields = trace::fields_of(event.json, left, focus_, constant_fields_);
   return fields.empty() ? action : action + ": " + fields;
@@ -160,7 +174,7 @@ std::string Narrator::with_fields(const std::string& action, const trace::Event&
 std::string Narrator::describe_details(const Finding& finding, Rows rows) const {
   const Number step = finding.event;
   const trace::Event& event = run_.at(step);
-  const std::size_t room = rows.details * row_width;
+  const std::size_t room = room_in(rows.details);
 
   std::vector<Phrase> phrases = changes_of(step, finding.path, rows);
   const auto is_time = [](const Phrase& change) { return change.priority == Priority::time; };
@@ -175,27 +189,29 @@ std::string Narrator::describe_details(const Finding& finding, Rows rows) const 
 
   const std::vector<Phrase> effects = effects_of(finding, rows);
   phrases.insert(phrases.end(), effects.begin(), effects.end());
+  if (has_changed && is_silent_start(run_, step))
+    phrases.push_back({Priority::action, silence, /*is_action=*/true});
   if (has_changed) return fit(phrases, room);
 
   const bool has_returned = !event.state.empty();
-  std::string done = fit(phrases, std::max(room / 2, row_width * 2 / 3));
+  std::string done = fit(phrases, std::max(room / 2, room_in(1) * 2 / 3));
   if (done.empty() && is_same && has_returned) done = describe_inaction(run_, step);
 
   std::vector<std::string> entries = run_.entries_with_keys(event.node, step - 1, keys_);
   if (entries.empty()) entries = run_.entries_addressed_by(step);
-  rows.details = std::max(rows.details, ample.details);
   const std::vector<Phrase> state =
       state_of(event.node, has_returned ? step : step - 1, entries, rows);
   if (state.empty()) return done;
 
   const std::string lead =
       (done.empty() ? "" : done + "; ") + (has_returned ? "has " : "before that, it had ");
-  const std::size_t all = rows.details * row_width;
-  return lead + fit(state, all - std::min(all / 2, lead.size()));
+  constexpr std::size_t min_room_for_state = 20;
+  if (lead.size() + min_room_for_state > room) return done;
+  return lead + fit(state, room - lead.size());
 }
 
 std::string Narrator::describe_changes(Number step) const {
-  return fit(changes_of(step, "", whole), whole.details * row_width);
+  return fit(changes_of(step, "", whole), room_in(whole.details));
 }
 
 std::vector<Phrase> Narrator::changes_of(Number step, const std::string& path, Rows rows) const {
@@ -241,7 +257,7 @@ std::vector<Phrase> Narrator::effects_of(const Finding& finding, Rows rows) cons
   constexpr std::size_t max_rows = 4;
   const bool has_room = rows.details >= on_page.details;
   const auto describe_contents = [&](const std::string& action, const trace::Event& effect) {
-    return with_fields(action, effect, std::min(rows.details, max_rows) * row_width * 2 / 3);
+    return with_fields(action, effect, std::min(rows.details, max_rows) * room_in(1) * 2 / 3);
   };
   return effect_phrases(run_, finding,
                         {.has_room = has_room,
@@ -258,7 +274,7 @@ std::vector<Phrase> Narrator::state_of(NodeId node, Number event, std::vector<st
 
 std::string Narrator::describe_ending(const Finding& finding, Rows rows) const {
   const NodeId node = *finding.ending;
-  rows.details = std::max<std::size_t>(rows.details, 3);
+  rows.details = std::max<std::size_t>(rows.details, 2);
 
   std::vector<std::string> entries = run_.entries_with_keys(node, run_.size(), focus_);
   if (entries.empty()) {
@@ -268,8 +284,15 @@ std::string Narrator::describe_ending(const Finding& finding, Rows rows) const {
     }
     entries = run_.entries_with_keys(node, run_.size(), others);
   }
-  const std::string fields =
-      fit(state_of(node, run_.size(), entries, rows), rows.details * row_width);
+  const Number outage = run_.outage_of(node);
+  const bool has_crashed = outage > 0 && run_.at(outage).kind == Kind::crash;
+
+  // A check may notice a violation late, and a crash in between has nothing to do with it.
+  const Numbers& witnesses = run_.trace().witnesses;
+  const bool is_crash_later = has_crashed && !witnesses.empty() && outage > witnesses.back();
+  const Number moment = is_crash_later ? witnesses.back() : run_.size();
+  const std::string fields = fit(state_of(node, moment, entries, rows), room_in(rows.details));
+  if (is_crash_later) return "at the failure, " + node_name(node) + " had " + fields;
 
   // A handler that throws or crashes leaves no state in the trace.
   const Number step = run_.find_last(run_.size() + 1, [&](const trace::Event& event) {
@@ -278,9 +301,7 @@ std::string Narrator::describe_ending(const Finding& finding, Rows rows) const {
   if (step > 0 && run_.at(step).state.empty())
     return "before its last step, " + node_name(node) + " had " + fields;
 
-  const Number outage = run_.outage_of(node);
-  if (outage > 0 && run_.at(outage).kind == Kind::crash)
-    return "before it crashed, " + node_name(node) + " had " + fields;
+  if (has_crashed) return "before it crashed, " + node_name(node) + " had " + fields;
   return node_name(node) + " ends with " + fields;
 }
 

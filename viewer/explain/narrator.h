@@ -42,6 +42,7 @@ class Narrator {
   std::string describe_changes(Number step) const;
 
  private:
+  std::size_t room_in(std::size_t rows) const;
   std::string describe_arrival(const Finding& finding) const;
   std::string describe_details(const Finding& finding, Rows rows) const;
   std::string describe_ending(const Finding& finding, Rows rows) const;

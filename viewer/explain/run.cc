@@ -116,6 +116,7 @@ Number Run::step_of(Number event) const {
 Number Run::original_of(Number step) const {
   const trace::Event& copy = at(step);
   if ((copy.kind != Kind::deliver && copy.kind != Kind::input) || copy.json == "{}") return 0;
+  if (lacks_content(copy)) return 0;
 
   for (Number number = 1; number < step; ++number) {
     const trace::Event& event = at(number);

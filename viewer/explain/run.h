@@ -20,6 +20,12 @@ inline StepType step_type_of(const trace::Event& step) {
   return {step.node, step.kind, step.name, step.peer};
 }
 
+/// Whether a long trace has replaced the event's content by a notice
+/// (runtime/trace/content_limit.h).
+inline bool lacks_content(const trace::Event& event) {
+  return event.json.starts_with("\"left out");
+}
+
 /// The dependencies between the events of a trace, which must outlive this object. The trace can
 /// come from anywhere, so we ignore any reference to an event that doesn't exist.
 class Run {

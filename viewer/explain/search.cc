@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "runtime/trace/json_text.h"
+#include "viewer/explain/behavior.h"
 
 namespace octet::explain {
 namespace {
@@ -16,9 +17,16 @@ constexpr int restart = 1;
 constexpr int message = 2;
 constexpr int duplicate = 2;
 constexpr int variable = 3;
-constexpr int fault = 4;
+constexpr int fault = 6;
 constexpr int timer = 5;
 }  // namespace edge
+
+/// How much farther away a step counts for each one that we show of the same handler, and for each
+/// that has also done the same things.
+namespace repetition {
+constexpr int of_handler = 3;
+constexpr int of_behavior = 4;
+}  // namespace repetition
 
 /// A step that merely passes something on, or repeats others, counts as this much farther away.
 constexpr int detour = 4;
@@ -57,7 +65,36 @@ Number Search::add_last_change(int distance, const States& states, NodeId node,
 }
 
 std::vector<Finding> Search::nearest(std::size_t count) {
+  std::vector<Reached> left = explore(count + count / 2);
   std::vector<Finding> found;
+  std::set<Handler> handlers;
+  while (!left.empty() && found.size() < count) {
+    const auto next = std::ranges::min_element(left, {}, &Reached::distance);
+    const Number chosen = found.emplace_back(std::move(next->finding)).event;
+    left.erase(next);
+    if (chosen == 0) continue;
+
+    const Behavior shown = behavior_of(run_, chosen);
+    const Number original = run_.is_step(chosen) ? run_.original_of(chosen) : 0;
+    const bool is_first = handlers.insert(shown.handler).second;
+    for (auto& [distance, finding] : left) {
+      if (finding.event == 0) continue;
+
+      // The step that wrote what another has overwritten, or that got the same message, is often
+      // the other half of a mistake.
+      const bool is_counterpart = !finding.path.empty() || finding.event == original;
+      if (is_first && is_counterpart) continue;
+
+      const Behavior behavior = behavior_of(run_, finding.event);
+      if (behavior.handler == shown.handler)
+        distance += behavior == shown ? repetition::of_behavior : repetition::of_handler;
+    }
+  }
+  return found;
+}
+
+std::vector<Search::Reached> Search::explore(std::size_t count) {
+  std::vector<Reached> found;
   std::set<Number> followed;
   std::map<StepType, int> like_steps;
   while (!queue_.empty() && found.size() < count) {
@@ -65,10 +102,12 @@ std::vector<Finding> Search::nearest(std::size_t count) {
     const int distance = next.key();
     const Finding& finding = next.mapped();
 
-    const auto same = std::ranges::find(found, finding.event, &Finding::event);
+    const auto same = std::ranges::find(found, finding.event,
+                                        [](const Reached& each) { return each.finding.event; });
     if (finding.event > 0 && same != found.end()) {
-      if (same->remark.empty()) same->remark = finding.remark;
-      if (same->path.empty()) same->path = finding.path;
+      if (same->finding.remark.empty()) same->finding.remark = finding.remark;
+      if (same->finding.path.empty()) same->finding.path = finding.path;
+      if (same->finding.effect == 0) same->finding.effect = finding.effect;
       continue;
     }
 
@@ -85,16 +124,16 @@ std::vector<Finding> Search::nearest(std::size_t count) {
         continue;
       }
     }
-    found.push_back(finding);
+    found.push_back({distance, finding});
   }
   return found;
 }
 
-/// Whether we came here for a message that the step has sent on a timer, without visible change.
+/// Whether we came here for a message that the step has sent on a timer, without any change.
 bool Search::only_passes_on(const Finding& finding) const {
   const bool is_sender = finding.effect > 0 && run_.at(finding.effect).kind == Kind::send;
   return is_sender && finding.remark.empty() && run_.at(finding.event).kind == Kind::fire &&
-         !run_.views().is_changed_by(run_.at(finding.event).node, finding.event);
+         !run_.changes_state(finding.event);
 }
 
 void Search::follow(Number step, int distance) {

@@ -23,9 +23,16 @@ class Search {
   Number add_last_change(int distance, const States& states, NodeId node, const std::string& path,
                          Number end);
 
+  /// Returns the nearest findings, except that a step yields to those of handlers not yet shown.
   std::vector<Finding> nearest(std::size_t count);
 
  private:
+  struct Reached {
+    int distance;
+    Finding finding;
+  };
+
+  std::vector<Reached> explore(std::size_t count);
   void follow(Number step, int distance);
   void follow_overwritten(Number step, int distance);
   void follow_addressed(Number step, int distance);

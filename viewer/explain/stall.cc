@@ -8,16 +8,16 @@
 #include <set>
 #include <tuple>
 
-#include "runtime/trace/json_text.h"
 #include "viewer/explain/ending.h"
 #include "viewer/explain/narrator.h"
+#include "viewer/explain/subject.h"
 
 namespace octet::explain {
 namespace {
 
 /// Orders groups of like steps, with the greatest shown first.
 struct Relevance {
-  bool repeats_quoted_value = false;
+  bool repeats_subject = false;
   bool repeats_with_named_node = false;
   bool repeats_an_exchange = false;
   std::ptrdiff_t count = 0;
@@ -28,7 +28,7 @@ struct Relevance {
 
 class Stall {
  public:
-  Stall(const Run& run, Search& search) : run_(run), search_(search), values_(run.quoted_values()) {
+  Stall(const Run& run, Search& search) : run_(run), search_(search), subject_(run) {
     const Mentions& about = run.trace().violation.mentions;
     named_ = about.nodes;
     for (const Mentions::ViewField& field : about.fields) named_.push_back(field.node);
@@ -46,7 +46,7 @@ class Stall {
 
   /// Adds the named nodes' last crash or restart, the unanswered request, and the last progress.
   void add_beginning() {
-    for (const NodeId node : run_.trace().violation.mentions.nodes) {
+    for (const NodeId node : std::set(named_.begin(), named_.end())) {
       const Number start = run_.find_last(end(), [&](const trace::Event& event) {
         return event.kind == Kind::start && event.node == node;
       });
@@ -63,32 +63,36 @@ class Stall {
       calm_ = std::max(calm_, *call);
     }
 
+    progress_ = run_.states_of(*awaited_, run_.size()).last_change(*awaited_, "", end());
+    if (progress_ > 0 && run_.changes_state(progress_))
+      search_.add(2, {.event = progress_, .remark = "last change of its state"});
+
     const Number change = run_.views().last_change(*awaited_, "", end());
     const bool has_field = !run_.trace().violation.mentions.fields.empty();
     if (change > 0 && run_.views().is_changed_by(*awaited_, change))
-      search_.add(has_field ? 6 : 3, {.event = change, .remark = "last change of its view"});
+      search_.add(has_field ? 7 : 4, {.event = change, .remark = "last change of its view"});
   }
 
-  /// Adds the latest round of each exchange, beginning with the one that matters most.
+  /// Adds a round of each exchange, beginning with the one that matters most.
   void add_exchanges() {
-    int distance = 1;
+    int distance = 3;
     for (const Numbers& steps : groups_of_steps()) {
       if (shown_.contains(step_type_of(run_.at(steps.back())))) continue;
       const Numbers round = add_round(example_of(steps), distance, repetitions_of(steps));
       if (first_round_.empty()) first_round_ = round;
-      distance += 4;
+      distance += 5;
     }
   }
 
   void add_ending() {
-    search_.add_fact(3, describe_faults_at_end(run_));
-    search_.add_fact(awaited_ ? 4 : 1, describe_nodes_without_timers(run_, awaited_));
+    search_.add_fact(5, describe_faults_at_end(run_));
+    search_.add_fact(awaited_ ? 8 : 1, describe_nodes_without_timers(run_, awaited_));
     if (!awaited_) return;
-    add_state_of(*awaited_, 2);
-    search_.add_fact(3, describe_timers_of(run_, *awaited_));
+    add_state_of(*awaited_, 6);
+    search_.add_fact(5, describe_timers_of(run_, *awaited_));
 
     const auto other = std::ranges::find_if(named_, [&](NodeId node) { return node != *awaited_; });
-    if (other != named_.end()) add_state_of(*other, 3);
+    if (other != named_.end()) add_state_of(*other, 8);
   }
 
  private:
@@ -109,11 +113,6 @@ class Stall {
                       [&](const trace::Event& event) {
                         return event.kind == Kind::crash && event.node == node;
                       });
-  }
-
-  bool has_quoted_value(const trace::Event& event) const {
-    return std::ranges::any_of(
-        values_, [&](const std::string& value) { return trace::has_value(event.json, value); });
   }
 
   /// Groups the steps of the awaited node, or of all nodes if the check has named none.
@@ -144,7 +143,7 @@ class Stall {
         (event.kind == Kind::deliver && std::ranges::contains(named_, event.peer)) ||
         (receiver > 0 && std::ranges::contains(named_, run_.at(receiver).node));
     const bool is_exchange = event.kind == Kind::deliver || receiver > 0 || loss_in(example) > 0;
-    return {.repeats_quoted_value = count > 0 && has_quoted_value(event),
+    return {.repeats_subject = count > 0 && subject_.is_in(event),
             .repeats_with_named_node = count > 0 && is_with_named,
             .repeats_an_exchange = count > 0 && is_exchange,
             .count = count,
@@ -160,14 +159,19 @@ class Stall {
     return count >= min_count ? count : 0;
   }
 
-  /// Picks one of several alike steps to show, preferably a recent one with a value that the
-  /// violation quotes. We avoid the last step if the run ends with its messages still in flight.
+  /// Picks one of several alike steps to show. The first one after the last progress shows how the
+  /// stall began. If the node keeps changing, we take the last step whose messages have arrived.
   Number example_of(const Numbers& steps) const {
-    const std::ptrdiff_t count = repetitions_in(steps);
-    const auto oldest = count > 0 ? steps.rbegin() + count / 4 : steps.rend();
-    const auto quoting = std::find_if(steps.rbegin(), oldest,
-                                      [&](Number step) { return has_quoted_value(run_.at(step)); });
-    if (quoting != oldest && quoting != steps.rbegin()) return *quoting;
+    const auto is_about_subject = [&](Number step) { return subject_.is_in(run_.at(step)); };
+    const auto stalled = std::ranges::subrange(
+        std::ranges::upper_bound(steps, std::max(calm_, progress_)), steps.end());
+    if (stalled.size() > 1) {
+      const auto first = std::ranges::find_if(stalled, is_about_subject);
+      return first == stalled.end() ? stalled.front() : *first;
+    }
+
+    const auto last = std::find_if(steps.rbegin(), steps.rend(), is_about_subject);
+    if (last != steps.rend() && last != steps.rbegin()) return *last;
 
     const Numbers& effects = run_.effects_of(steps.back());
     const bool is_cut_short = std::ranges::any_of(effects, [&](Number effect) {
@@ -195,7 +199,7 @@ class Stall {
     Numbers round = {step};
     Number later = step;
     for (int hop = 1; hop <= max_hops && is_new(later = receiver_of(later)); ++hop) {
-      search_.add(distance + hop - 1, {.event = later, .effect = loss_in(later)});
+      search_.add(distance + hop, {.event = later, .effect = loss_in(later)});
       round.push_back(later);
     }
 
@@ -203,8 +207,7 @@ class Stall {
     for (int hop = 1; hop <= max_hops && run_.at(earlier).kind == Kind::deliver; ++hop) {
       earlier = run_.step_of(run_.trigger_of(earlier));
       if (!is_new(earlier)) break;
-      search_.add(distance + (run_.at(earlier).kind == Kind::fire ? 2 : 0) + hop - 1,
-                  {.event = earlier});
+      search_.add(distance + hop, {.event = earlier});
       round.push_back(earlier);
     }
     return round;
@@ -233,10 +236,11 @@ class Stall {
 
   const Run& run_;
   Search& search_;
-  std::vector<std::string> values_;
+  Subject subject_;
   std::vector<NodeId> named_;
   std::optional<NodeId> awaited_;
-  Number calm_ = 0;  // the last fault or unanswered call
+  Number calm_ = 0;      // the last fault or unanswered call
+  Number progress_ = 0;  // the last step that has changed the awaited node
   std::set<StepType> shown_;
   Numbers first_round_;
 };

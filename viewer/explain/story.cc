@@ -37,13 +37,17 @@ std::vector<std::size_t> in_order(const Run& run, std::span<const Finding> findi
 }  // namespace
 
 std::vector<StoryLine> story_of(const Run& run, const std::vector<Finding>& findings) {
-  constexpr std::size_t max_ample = 2;
+  constexpr std::size_t max_with_state = 3;
   const Narrator narrator(run);
 
   std::vector<StoryLine> lines;
   for (const std::size_t rank : in_order(run, findings)) {
     const Finding& finding = findings[rank];
-    const Narrator::Rows rows = rank < max_ample ? Narrator::ample : Narrator::brief;
+    // A step that changes nothing makes sense only with the state on which it has acted.
+    const bool needs_state = rank < max_with_state && finding.event > 0 &&
+                             run.at(finding.event).kind == Kind::deliver &&
+                             !run.changes_state(finding.event);
+    const Narrator::Rows rows = rank == 0 || needs_state ? Narrator::ample : Narrator::brief;
     lines.push_back({rank, when(run, finding.event), printable(narrator.describe(finding, rows))});
   }
   return lines;

@@ -84,6 +84,54 @@ TEST(Explain, FollowsAMessageAndAVariablePastAnyTraffic) {
   EXPECT_PRED_FORMAT2(IsSubstring, "n_ 7 -> 0", script.text());
 }
 
+TEST(Explain, ShowsAStepThatWritesWhatTheFailingOneOnlyReads) {
+  Script script;
+  const Number writer =
+      script.step({.kind = Kind::input, .node = 2, .name = "Trim"}, R"({"n_":0,"m_":1})");
+  Number witness = 0;
+  for (int n = 1; n <= 20; ++n) {
+    const Number tick = script.step({.kind = Kind::fire, .node = 1, .name = "Tick"});
+    witness = script.deliver(tick, "Count", R"({"n_":)" + std::to_string(n) + R"(,"m_":1})");
+  }
+  script.trace.witnesses = {witness};
+
+  EXPECT_TRUE(std::ranges::contains(script.nearest(3), writer)) << script.text();
+}
+
+TEST(Explain, PointsOutARequestThatGetsNoReplyUnlikeAllOthers) {
+  Script script;
+  const auto ask = [&] {
+    return script.deliver(script.step({.kind = Kind::input, .node = 1, .name = "Ask"}), "Request");
+  };
+  for (int i = 0; i < 9; ++i) script.deliver(ask(), "Reply");
+  const Number ignored = ask();
+  script.heartbeats(50);
+  script.trace.is_timeout = true;
+  script.trace.violation.mentions.nodes = {1};
+
+  EXPECT_TRUE(std::ranges::contains(script.nearest(3), ignored)) << script.text();
+  EXPECT_PRED_FORMAT2(IsSubstring, "(no Reply, unlike 9 other such steps)", script.text());
+}
+
+TEST(Explain, SaysThatALinkIsRestoredWhileAnotherRemainsCut) {
+  Script script;
+  script.add({.kind = Kind::cut, .node = 1, .peer = 2});
+  script.add({.kind = Kind::cut, .node = 2, .peer = 1});
+  script.add({.kind = Kind::heal, .node = 1, .peer = 2});
+  script.trace.witnesses = {script.step({.kind = Kind::input, .node = 2, .name = "Ask"})};
+
+  EXPECT_PRED_FORMAT2(IsSubstring, "restored from {1} to {2}, but remain cut from {2} to {1}",
+                      script.text());
+}
+
+TEST(Explain, IgnoresACrashAfterTheViolation) {
+  Script script;
+  script.trace.witnesses = {script.step({.kind = Kind::input, .node = 2, .name = "Ask"})};
+  script.add({.kind = Kind::crash, .node = 2});
+
+  EXPECT_PRED_FORMAT2(IsSubstring, "at the failure, node 2 had n_ 0", script.text());
+}
+
 TEST(Explain, BeginsWithTheFieldThatTheCheckHasRead) {
   Script script;
   const std::string leading = R"({"role":"leader"})";
@@ -102,7 +150,8 @@ TEST(Explain, AStallShowsWhatRepeatsAndCountsOnlyThat) {
   script.trace.is_timeout = true;
   script.trace.violation.mentions.nodes = {2};
 
-  EXPECT_PRED_FORMAT2(IsSubstring, "node 2 gets Beat from 1 again (one of 20 since", script.text());
+  EXPECT_PRED_FORMAT2(IsSubstring, "node 2 gets Beat from 1 (one of 20 since 0.050 s)",
+                      script.text());
   EXPECT_PRED_FORMAT2(IsSubstring, "node 2 has no timer running", script.text());
 }
 
