@@ -24,8 +24,8 @@ struct Marks {
   std::string why = {};                // why that operation can't come next
   std::vector<std::string> tour = {};  // for a tour, the caption of each witness
   std::vector<TimerSpan> timers = {};  // for a tour, which omits the events that set them
-  /// The file and line of the handler for each type of event, and for "start".
-  std::map<std::string, std::string> handlers = {};
+  /// For each of the trace's nodes, the file and line of its handlers, by event type or "start".
+  std::vector<std::map<std::string, std::string>> handlers = {};
 };
 
 /// Serializes a run as the JSON object that page/run/recording.js describes:

@@ -101,7 +101,7 @@ trace::Trace run_with_members() {
 
 std::string steps_with_members(const Selection& selection) {
   std::ostringstream out;
-  write_steps(out, run_with_members(), selection, {.handlers = {{"Reject", "raft.cc:7"}}});
+  write_steps(out, run_with_members(), selection, {.handlers = {{{"Reject", "raft.cc:7"}}}});
   return out.str();
 }
 
@@ -120,6 +120,61 @@ TEST(Steps, WhyListsTheHistoryOfOneVariable) {
 
   EXPECT_FALSE(has(steps_with_members({.why = "followers_[4].match"}), "Reject"));
   EXPECT_TRUE(has(steps_with_members({.until = 2, .why = "followers_[4]"}), "step 2: "));
+}
+
+TEST(Steps, WhyShowsWhatHasChangedInsideAMap) {
+  const std::string text = steps_with_members({.why = "followers_"});
+  EXPECT_TRUE(has(text, "  followers_[4].next 2 -> 1\n")) << text;
+}
+
+TEST(Steps, WhyChoosesTheVariableOfTheFailure) {
+  trace::Trace trace = run_with_members();
+  trace.witnesses = {3};
+  std::ostringstream out;
+  write_steps(out, trace, {.why = variable_of_failure});
+  EXPECT_TRUE(has(out.str(), "  followers_[4].next 3 -> 2\n")) << out.str();
+}
+
+TEST(Steps, WhyKeepsTheLatestChangesThatFitOnTheScreen) {
+  trace::Trace trace = run_with_members();
+  for (int round = 0; round < 50; ++round) {
+    trace.events.insert(trace.events.end(), {trace.events[1], trace.events[2]});
+  }
+  std::ostringstream out;
+  write_steps(out, trace, {.why = "followers_"}, {.rows = 20});
+
+  EXPECT_LE(std::ranges::count(out.str(), '\n'), 20) << out.str();
+  EXPECT_TRUE(has(out.str(), "earlier changes, which --full shows")) << out.str();
+  EXPECT_TRUE(has(out.str(), " 104 ")) << out.str();
+}
+
+TEST(Steps, EachNodeGetsTheHandlerOfItsOwnClass) {
+  const lab::SolutionFiles files = {{"a.h", R"(struct Client {
+    void on(const Ping& ping) {}
+    void on(const Call& call) {}
+  };
+  struct Log {
+    void on(const Ping& ping) {}
+    int entries_;
+  };
+  struct Server {
+    void on(const Ping& ping);
+    Log log_;
+  };
+  void Server::on(const Ping& ping) {})"}};
+  const trace::Trace trace{.nodes = {1, 2, 3},
+                           .events = {{.kind = Kind::deliver,
+                                       .node = 1,
+                                       .name = "Ping",
+                                       .members = R"({"log_":{"entries_":0}})"},
+                                      {.kind = Kind::input, .node = 2, .name = "Call"},
+                                      {.kind = Kind::deliver, .node = 2, .name = "Ping"},
+                                      {.kind = Kind::deliver, .node = 3, .name = "Ping"}}};
+  const Handlers handlers = locate_handlers(trace, files, "starter");
+
+  EXPECT_EQ(location_of(trace.events[0], trace, handlers), "starter/a.h:13");
+  EXPECT_EQ(location_of(trace.events[2], trace, handlers), "starter/a.h:2");
+  EXPECT_EQ(location_of(trace.events[3], trace, handlers), std::nullopt);
 }
 
 TEST(Steps, WhyNamesTheVariablesThatExist) {

@@ -34,15 +34,33 @@ export function isGame({ page }) {
 }
 
 /**
- * Shows a value on a card. On the page of a trace, a value that stands for a field of the view is a
- * button, which leads to the step that set it (viewer/run_page.js).
+ * What a value on a card stands for: a field of the view, one entry of that, or an event.
+ * @typedef {{field: string | undefined, entry?: string, eventIndex?: number}} Origin
+ */
+
+/**
+ * Shows a value on a card. On the page of a trace, a value with an origin is a button, which leads
+ * to the step that set it (viewer/run_page.js).
  * @param {Display | undefined} display
- * @param {{field: string | undefined, className: string}} value
+ * @param {Origin & {className: string}} value
  * @param {Child} content
  */
-export function valueOnCard(display, { field, className }, content) {
-  if (display?.page !== 'trace' || !field) return element('span', { class: className }, content);
+export function valueOnCard(display, { field, entry, eventIndex, className }, content) {
+  const hasOrigin = Boolean(field) || eventIndex !== undefined;
+  if (display?.page !== 'trace' || !hasOrigin)
+    return element('span', { class: className }, content);
 
-  const title = `Go to the step that set ${field}`;
-  return element('button', { class: className, 'data-field': field, title }, content);
+  if (eventIndex !== undefined) {
+    const title = 'Go to the step in which this happened';
+    return element(
+      'button',
+      { class: className, 'data-event': String(eventIndex), title },
+      content,
+    );
+  }
+
+  const subscript = entry === undefined ? '' : `.${entry}`;
+  const title = `Go to the step that set ${field}${subscript}`;
+  const attributes = { class: className, 'data-field': field, 'data-subscript': subscript, title };
+  return element('button', attributes, content);
 }

@@ -8,6 +8,8 @@ import { assert, assertEqual, check, finishReport, started } from './support/rep
 import { assertWellFormed, find, textsOf } from './support/user.js';
 
 const maxVisitedOutages = 12;
+const maxClicksPerCard = 4;
+const maxSlidEvents = 20;
 const stepKinds = ['start', 'deliver', 'fire', 'input'];
 
 /** @type {RunPage} */
@@ -20,6 +22,28 @@ check('the page explains the failure', () => {
   assert(findAll(document, '#explanation li').length > 0, 'it lists no findings');
   assert(!/(\\u0000){6}/.test(find('#head').textContent), 'its header has binary data');
 });
+
+check('the diagram keeps the order of calls and results', () => {
+  const { rows } = pane.layout;
+  const lowest = { call: -Infinity, result: -Infinity };
+  for (const event of events.filter((each) => rows.isShown(each))) {
+    const { kind, index } = event;
+    if (kind !== 'call' && kind !== 'result') continue;
+
+    const other = kind === 'call' ? 'result' : 'call';
+    assert(rows.y(event) > lowest[other], `#${index + 1} isn't below an earlier ${other}`);
+    lowest[kind] = Math.max(lowest[kind], rows.y(event));
+  }
+});
+
+if (run.handlers.length > 0) {
+  check('every step has its handler', () => {
+    // A node needn't have a start().
+    for (const step of events.filter(({ kind }) => stepKinds.includes(kind) && kind !== 'start')) {
+      assert(run.locationOf(step), `${step.name} at node ${step.node} has none`);
+    }
+  });
+}
 
 if (player) {
   const outages = events.filter(({ kind }) => kind === 'crash' || kind === 'restart');
@@ -59,8 +83,81 @@ if (player) {
       compareVariables(step.node, step.index);
     }
   });
+
+  check('a click on a value leads to the last step that has changed it', () => {
+    for (const [position, node] of run.head.nodes.entries()) {
+      const valuesOnCard = () => {
+        page.goTo(run.failure);
+        return findAll(player.scene.cards[position].box, 'button[data-field]');
+      };
+      for (const number of range(Math.min(valuesOnCard().length, maxClicksPerCard))) {
+        compareClick(valuesOnCard()[number], node);
+      }
+    }
+  });
+
+  check('the slider visits every event once', () => {
+    const last = run.failure?.index ?? 0;
+    const first = Math.max(Number(player.slider.min) + 1, last - maxSlidEvents);
+    for (const index of range(last + 1 - first).map((offset) => first + offset)) {
+      player.slider.value = String(index);
+      player.slider.dispatchEvent(new Event('input'));
+      assertEqual([pane.chosen?.index, Number(player.slider.value)], [index, index]);
+    }
+  });
+
+  check('the arrow keys move by one step', () => {
+    const step = events.findLast(({ kind }) => stepKinds.includes(kind));
+    page.goTo(step);
+    player.button.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
+    assert(player.event.index < (step?.index ?? 0), 'the player stays');
+
+    player.button.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+    assertEqual(player.event.index, step?.index);
+  });
+
+  check('the address keeps the place, and an earlier address restores it', () => {
+    page.goTo(events[1]);
+    page.place.save();
+    assertEqual([location.hash, page.place.wasInScene], ['#event/2', true]);
+
+    history.replaceState(history.state, '', '#event/1');
+    dispatchEvent(new PopStateEvent('popstate'));
+    assertEqual(player.event.index, 0);
+  });
 }
 finishReport();
+
+/**
+ * Clicks a value on a node's card, and expects the step that ./lab replay --why would list last.
+ * @param {HTMLElement} button
+ * @param {number} node
+ */
+function compareClick(button, node) {
+  const { field = '', subscript = '' } = button.dataset;
+  /** @param {any} view */
+  const valueIn = (view) => {
+    const owner = [view, ...Object.values(view ?? {})].find((each) => each?.[field] !== undefined);
+    const keys = field === 'values' ? [subscript.slice(1)] : subscript.split('.').slice(1);
+    const value = (subscript ? keys : []).reduce((outer, key) => outer?.[key], owner?.[field]);
+    return JSON.stringify(value);
+  };
+
+  // A crash erases the view.
+  const end = run.endOfStep(run.failure?.index ?? 0);
+  const versions = events
+    .slice(0, end + 1)
+    .filter((each) => each.node === node && (each.state !== undefined || each.kind === 'crash'));
+  const current = valueIn(versions.at(-1)?.state);
+  if (current === undefined) return;
+
+  const setter = versions[versions.findLastIndex(({ state }) => valueIn(state) !== current) + 1];
+  button.click();
+  assertEqual(
+    `${field}${subscript}: ${pane.chosen?.index}`,
+    `${field}${subscript}: ${setter.index}`,
+  );
+}
 
 /**
  * Returns what the trace says about a node after the event at index `last`.

@@ -87,7 +87,7 @@ check('the slider reaches each event, and says where it happens', () => {
 
   for (const event of visitedEvents) {
     slideTo(event.index);
-    assertEqual(player.shownIndex, event.index);
+    assertEqual(player.event.index, event.index);
 
     const isAtNode = !isClientEvent(event) && event.node !== noNode;
     assertIncludes(slider.ariaValueText, isAtNode ? names.tag(event.node) : actorOf(event, names));

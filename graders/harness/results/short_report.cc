@@ -9,6 +9,7 @@
 #include <regex>
 #include <set>
 #include <sstream>
+#include <tuple>
 
 #include "graders/harness/results/frames.h"
 #include "graders/harness/text.h"
@@ -208,7 +209,9 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
     const auto& [rank, when, text] = story[i];
     const std::string label = when.empty() ? "  " : fmt::format("  {:>{}}  ", when, width);
     const bool is_explained = !outcome.story.empty();  // its lines are made to fit
-    const Rows rows = rows_of(text, label, room.columns, is_explained || rank <= 1 ? 3 : 2);
+    Rows rows = rows_of(text, label, room.columns, is_explained || rank <= 1 ? 3 : 2);
+    if (is_explained && !when.empty() && height + rows.size() > room.rows)
+      rows = rows_of(text, label, room.columns, /*max_rows=*/1);  // better cut than left out
     if (height + rows.size() > room.rows) continue;
     height += rows.size();
     shown += when.empty() ? 0 : 1;
@@ -224,13 +227,14 @@ Rows story_rows(const Outcome& outcome, Screen room, const Palette& palette) {
   return rows;
 }
 
-/// Shortens the commands by relying on defaults: ./lab view opens the latest failure, and the seed
-/// is 1.
+/// Shortens the commands by relying on defaults: ./lab view and ./lab replay open the latest
+/// failure, and the seed is 1.
 Rows command_rows(const Results& results, const TestResult& failure) {
   Rows rows;
   if (failure.outcome.story.empty()) rows.emplace_back();  // an explanation can use this row
   for (auto [purpose, command] : commands_for(results, failure)) {
     if (purpose == "look") command = "./lab view";
+    if (purpose == "replay") std::tie(purpose, command) = std::pair("why", "./lab replay --why");
     if (const std::size_t at = (command + ' ').find(" --seed 1 "); at != command.npos)
       command.erase(at, 9);
     rows.push_back(purpose == "again" ? "  more    " + command + " --full"

@@ -1,6 +1,7 @@
 // Puzzle recorder, linked with all of a stage's models and mutants (selected using OCTET_VARIANT).
 //
 //     PROGRAM PART                          checks that random games violate no invariant
+//     PROGRAM PART TEST                     checks that a game ends like the test's counterexample
 //     PROGRAM PART RUNS NAME TABLE          writes the JSON table for puzzle NAME in the file RUNS
 //     PROGRAM PART RUNS NAME TABLE correct  likewise, but requires that the game is unwinnable
 
@@ -9,6 +10,8 @@
 
 #include <fstream>
 
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/model_check.h"
 #include "graders/harness/world/models.h"
 #include "runtime/random.h"
 #include "tools/maintainer/puzzles/search.h"
@@ -64,6 +67,27 @@ void try_models(const std::string& part) {
   }
 }
 
+/// Exits from inside the test once it has a counterexample, which a game must then repeat.
+void try_counterexample(const std::string& name) {
+  grading::on_counterexample = [](const model_checker::Model& model,
+                                  const model_checker::Result& result) {
+    const Opening opening = opening_of(model, result.trace);
+    LiveGame game(model, /*death=*/{}, opening);
+    for (const std::string& move : opening.moves) game.play(move);
+
+    const bool is_same = !game.verdict().empty() && result.violation.text.contains(game.verdict());
+    if (!is_same) {
+      fmt::print(stderr, "the test reports \"{}\", but the game \"{}\" after {}\n",
+                 std::string(result.violation.text), game.verdict(), fmt::join(opening.moves, " "));
+    }
+    std::_Exit(is_same ? 0 : 1);
+  };
+
+  for (const grading::GradedTest& test : grading::graded_tests()) {
+    if (test.suite + "." + test.name == name) test.body();
+  }
+}
+
 nlohmann::json record(const std::string& part, const lab::Puzzle& puzzle, bool must_win) {
   const model_checker::Model model = model_of(part, puzzle);
   Rows rows(model, puzzle);
@@ -99,6 +123,10 @@ int main(int argc, char** argv) try {
   const std::vector<std::string> words(argv, argv + argc);
   if (argc == 2) {
     try_models(words[1]);
+    return 0;
+  }
+  if (argc == 3) {
+    try_counterexample(words[2]);
     return 0;
   }
 

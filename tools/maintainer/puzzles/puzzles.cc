@@ -5,6 +5,7 @@
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
+#include "tools/maintainer/selftest/graders/trial.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"
@@ -56,6 +57,22 @@ std::string problem_of_models(const fs::path& recorder, const std::string& part)
   return result.status == 0 ? "" : fmt::format("status {}: {}", result.status, result.output);
 }
 
+/// Checks that ./lab play opens each counterexample of the part's mutants at the same violation.
+void add_counterexamples(const fs::path& recorder, const lab::StageFolder& stage,
+                         const std::string& part, std::vector<Job>& jobs) {
+  for (const Trial& mutant : catalog_trials(stage)) {
+    for (const std::string& test : mutant.graded.must_fail) {
+      if (mutant.graded.part != part || !test.contains(".ModelCheck")) continue;
+
+      const std::string variant = fmt::format("OCTET_VARIANT={}", mutant.variant.number());
+      jobs.emplace_back(fmt::format("{} can be played for {}", test, mutant.variant.name), [=] {
+        const lab::Captured result = lab::capture({"env", variant, recorder, part, test});
+        return result.status == 0 ? "" : fmt::format("status {}: {}", result.status, result.output);
+      });
+    }
+  }
+}
+
 }  // namespace
 
 Checks check_puzzles(const Request& request) {
@@ -83,6 +100,7 @@ Checks check_puzzles(const Request& request) {
       if (!tries_models) continue;
       jobs.emplace_back("no random game of " + id + " breaks the reference",
                         [=] { return problem_of_models(recorder, id); });
+      add_counterexamples(recorder, stage, id, jobs);
     }
   }
   return run_in_parallel(jobs);

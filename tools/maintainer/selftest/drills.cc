@@ -9,6 +9,7 @@
 #include "tools/shared/building/build.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/grading/grader_run.h"
+#include "tools/shared/replay/handlers.h"
 #include "tools/student/drill/working_folder.h"
 #include "tools/student/view/pages.h"
 #include "viewer/recording.h"
@@ -44,9 +45,11 @@ lab::TestResult run_drill(const lab::GraderProgram& grader, const drill::Drill& 
 
 /// Returns the page that ./lab view makes of a trace.
 std::string page_of(const lab::Project& project, const std::filesystem::path& lesson,
-                    const std::filesystem::path& trace_file) {
+                    const std::filesystem::path& trace_file, const variants::Sources& sources) {
   std::ifstream lines(trace_file);
-  return lab::viewer_page(project, view::script_of(trace::read_json_lines(lines)), lesson);
+  const trace::Trace trace = trace::read_json_lines(lines);
+  const view::Marks marks{.handlers = replay::locate_handlers(trace, sources, "drill")};
+  return lab::viewer_page(project, view::script_of(trace, nullptr, marks), lesson);
 }
 
 void check_drills_of(const lab::Project& project, const lab::StageFolder& stage,
@@ -74,7 +77,8 @@ void check_drills_of(const lab::Project& project, const lab::StageFolder& stage,
     const lab::TestResult test = run_drill(grader, each, traces.path());
     if (!test.trace_file.empty()) {
       std::ofstream(browser.file(each.bug.name + ".html"))
-          << page_of(project, stage.folder / part.lesson(), test.trace_file);
+          << page_of(project, stage.folder / part.lesson(), test.trace_file,
+                     drill::sources_with(stage, part, each.bug));
       browser.add_test(each.bug.name, "cards.js");
       has_pages = true;
     }

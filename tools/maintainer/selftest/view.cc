@@ -69,7 +69,8 @@ class ExamplePages : public Browser {
   /// Starts ./lab play on our solution to `part`, and writes its address to the page PART-sandbox.
   void serve_sandbox(const std::string& part) {
     ChildProcess& game = games_.emplace_back(
-        Launch{.command = {root_ / "lab", "play", part, "--reference", "--port", "0"},
+        Launch{.command = {"env", "OCTET_ALLOWED_HOSTS=game.test", root_ / "lab", "play", part,
+                           "--reference", "--port", "0"},
                .output = Launch::Output::pipe});
     while (const std::optional<std::string> line = game.read_line()) {
       const std::size_t begin = line->find("http://");

@@ -6,7 +6,6 @@
 
 #include "runtime/parse.h"
 #include "tools/shared/project/sources.h"
-#include "tools/shared/submission/classes.h"
 
 namespace octet::lab {
 namespace {
@@ -37,7 +36,7 @@ std::optional<RunOrigin> origin_of(const Project& project, const trace::Trace& r
   return std::nullopt;
 }
 
-std::map<std::string, std::string> handlers_of(const Project& project, const trace::Trace& run) {
+replay::Handlers handlers_of(const Project& project, const trace::Trace& run) {
   const std::optional<RunOrigin> origin = origin_of(project, run);
   if (!origin || !origin->solution) return {};
 
@@ -48,14 +47,7 @@ std::map<std::string, std::string> handlers_of(const Project& project, const tra
     return origin->part && !std::ranges::contains(origin->part->links, top);
   });
 
-  const auto locations = handler_locations(files);
-  std::map<std::string, std::string> handlers;
-  for (const trace::Event& event : run.events) {
-    const std::string name = event.kind == trace::Event::Kind::start ? "start" : event.name;
-    if (handlers.contains(name) || locations.count(name) != 1) continue;
-    handlers[name] = folder.lexically_relative(project.root()) / locations.find(name)->second;
-  }
-  return handlers;
+  return replay::locate_handlers(run, files, folder.lexically_relative(project.root()));
 }
 
 }  // namespace octet::lab

@@ -1,11 +1,10 @@
 #pragma once
 
-#include <map>
 #include <optional>
-#include <string>
 
 #include "runtime/trace/trace.h"
 #include "tools/shared/project/project.h"
+#include "tools/shared/replay/handlers.h"
 
 namespace octet::lab {
 
@@ -19,8 +18,8 @@ struct RunOrigin {
 /// Returns nullopt if the run comes from no test of this project.
 std::optional<RunOrigin> origin_of(const Project& project, const trace::Trace& run);
 
-/// Maps the type of each event in the run, and "start", to the file and line of its handler. We
-/// leave a type out unless the part's sources have exactly one handler for it.
-std::map<std::string, std::string> handlers_of(const Project& project, const trace::Trace& run);
+/// Locates the handlers of the run's nodes in the sources of its solution, if they are in this
+/// tree.
+replay::Handlers handlers_of(const Project& project, const trace::Trace& run);
 
 }  // namespace octet::lab

@@ -4,7 +4,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
+#include <sstream>
 #include <string>
 #include <utility>
 
@@ -19,8 +21,6 @@
 
 namespace octet::replay {
 namespace {
-
-constexpr std::string_view any_variable = "?";  // asks for a list of them
 
 using explain::Kind;
 using explain::Number;
@@ -48,6 +48,39 @@ std::set<std::string> variables_of(const explain::Run& run, const Selection& sel
   return names;
 }
 
+/// Returns the first variable on which the explanation of the failure rests, and its node.
+std::optional<Selection> selection_for_failure(const trace::Trace& trace, Selection asked) {
+  const explain::Run run(trace);
+  for (const explain::Finding& finding : explain::findings_of(run)) {
+    if (finding.event == 0 || !run.is_step(finding.event)) continue;
+    const NodeId node = run.at(finding.event).node;
+    if (node != asked.node.value_or(node.value)) continue;
+
+    const auto changes = run.states_of(node, finding.event).changes_in(node, finding.event);
+    if (finding.path.empty() && changes.empty()) continue;
+    return Selection{.until = asked.until.value_or(run.size()),
+                     .node = node.value,
+                     .why = finding.path.empty() ? changes.front().field : finding.path};
+  }
+  return std::nullopt;
+}
+
+/// Describes a step's effect on one variable, down to the entries and fields that it has changed.
+std::string describe_change(const explain::States& states, NodeId node, Number step,
+                            const std::string& path, std::size_t room) {
+  const auto text_after = [&](Number event) {
+    const std::string_view json = value_at(states.after(node, event), path, states.layer());
+    return json.empty() ? "absent" : trace::text_of(json, room);
+  };
+  if (states.after(node, step - 1).empty()) return fmt::format("{} is {}", path, text_after(step));
+
+  std::vector<trace::Change> changes = states.changes_in(node, step);
+  std::erase_if(changes, [&](const auto& change) { return !trace::is_within(change.field, path); });
+  if (changes.empty())
+    return fmt::format("{} {} -> {}", path, text_after(step - 1), text_after(step));
+  return explain::fit(explain::change_phrases(changes, {.limit = room / 2}), room);
+}
+
 class Listing {
  public:
   Listing(std::ostream& out, const explain::Run& run, const Style& style)
@@ -60,8 +93,10 @@ class Listing {
     out_ << wrap_text(trace.violation.empty() ? "no property was violated\n"
                                               : "VIOLATED: " + trace.violation + "\n",
                       style_.columns);
-    for (const std::string& fault : trace.plan) write("fault: ", fault);
-    out_ << '\n';
+  }
+
+  void write_faults() {
+    for (const std::string& fault : run_.trace().plan) write("fault: ", fault);
   }
 
   void write_events(const Selection& selection, Number end) {
@@ -85,27 +120,10 @@ class Listing {
     write_fold(skipped);
   }
 
-  /// Lists the steps that change a variable, and returns the last one, or 0.
-  Number write_history(const Selection& selection, Number end) {
-    const explain::States& states = *states_with(run_, selection);
-    Number last = 0;
-    for (Number step = 1; step <= end; ++step) {
-      const NodeId node = run_.at(step).node;
-      if (!run_.is_step(step) || node != selection.node.value_or(node.value)) continue;
-
-      const std::string_view old = states.after(node, step - 1);
-      const std::string_view now = states.after(node, step);
-      if (old.data() == now.data() || now.empty()) continue;
-      const std::string_view before = value_at(old, selection.why, states.layer());
-      const std::string_view after = value_at(now, selection.why, states.layer());
-      if (before == after) continue;
-
-      write_event(last = step);
-      write(margin, describe_change(selection.why, old.empty(), before, after));
-    }
-
-    if (last == 0) write("", fmt::format("No step up to #{} sets {}.", end, selection.why));
-    return last;
+  /// Shows one step in the history of a variable.
+  void write_change(Number step, const explain::States& states, const std::string& path) {
+    write_event(step);
+    write(margin, describe_change(states, run_.at(step).node, step, path, 2 * style_.columns));
   }
 
   /// Shows a step's whole message, and the ways to continue from it.
@@ -121,8 +139,8 @@ class Listing {
     }
 
     // Neither a path nor a command survives being wrapped.
-    const auto handler = style_.handlers.find(event.kind == Kind::start ? "start" : event.name);
-    if (handler != style_.handlers.end()) out_ << "  handler   " << handler->second << '\n';
+    if (const auto location = location_of(event, run_.trace(), style_.handlers))
+      out_ << "  handler   " << *location << '\n';
     if (const std::string gdb = explain::debugger_command(run_.trace()); !gdb.empty())
       out_ << "  debug     " << gdb << step << '\n';
   }
@@ -175,15 +193,6 @@ class Listing {
                            : narrator_.describe_changes(step));
   }
 
-  std::string describe_change(const std::string& path, bool is_first, std::string_view before,
-                              std::string_view after) const {
-    const auto text = [&](std::string_view json) {
-      return json.empty() ? "absent" : trace::text_of(json, 2 * style_.columns);
-    };
-    if (is_first) return fmt::format("{} is {}", path, text(after));
-    return fmt::format("{} {} -> {}", path, text(before), text(after));
-  }
-
   void write_fold(std::size_t events) {
     if (events > 0)
       write(margin, "... " + count_of(events, "similar event") + " without a change ...");
@@ -203,6 +212,68 @@ class Listing {
   Number handler_ = 0;  // the last one written
 };
 
+/// Returns the steps up to `end` that change the selected variable.
+explain::Numbers history_of(const explain::Run& run, const explain::States& states,
+                            const Selection& selection, Number end) {
+  explain::Numbers steps;
+  for (Number step = 1; step <= end; ++step) {
+    const NodeId node = run.at(step).node;
+    if (!run.is_step(step) || node != selection.node.value_or(node.value)) continue;
+
+    const std::string_view old = states.after(node, step - 1);
+    const std::string_view now = states.after(node, step);
+    if (old.data() == now.data() || now.empty()) continue;
+    if (value_at(old, selection.why, states.layer()) !=
+        value_at(now, selection.why, states.layer()))
+      steps.push_back(step);
+  }
+  return steps;
+}
+
+/// Writes the latest changes of a variable that fit on the screen, and locates the last one.
+void write_history(std::ostream& out, const explain::Run& run, const Selection& selection,
+                   const Style& style) {
+  const Number end = selection.until.value_or(run.size());
+  const explain::States& states = *states_with(run, selection);
+  const explain::Numbers steps = history_of(run, states, selection, end);
+
+  std::ostringstream buffer;
+  Listing listing(buffer, run, style);
+  const auto take_text = [&] { return std::exchange(buffer, std::ostringstream()).str(); };
+
+  listing.write_head();
+  const std::string head = take_text() + '\n';
+  if (steps.empty()) {
+    out << head << printable(fmt::format("No step up to #{} sets {}.\n", end, selection.why));
+    return;
+  }
+  listing.write_details(steps.back());
+  const std::string details = take_text();
+
+  std::size_t rows = count_rows(head + details, style.columns) + 1;  // and one for the omission
+  std::vector<std::string> shown;
+  for (const Number step : steps | std::views::reverse) {
+    listing.write_change(step, states, selection.why);
+    const std::string text = take_text();
+    rows += count_rows(text, style.columns);
+    if (!shown.empty() && rows > style.rows.value_or(rows)) break;
+    shown.push_back(text);
+  }
+
+  out << head;
+  if (const std::size_t omitted = steps.size() - shown.size(); omitted > 0)
+    out << fmt::format("... {}, which --full shows ...\n", count_of(omitted, "earlier change"));
+  for (const std::string& text : shown | std::views::reverse) out << text;
+  out << details;
+}
+
+void write_variables(std::ostream& out, const explain::Run& run, const Selection& selection,
+                     const Style& style) {
+  out << wrap_text(printable(fmt::format("This run has the variables {}\n",
+                                         fmt::join(variables_of(run, selection), ", "))),
+                   style.columns);
+}
+
 }  // namespace
 
 void check(const trace::Trace& trace, const Selection& selection) {
@@ -217,7 +288,9 @@ void check(const trace::Trace& trace, const Selection& selection) {
                                       codec::id_text(*selection.node), fmt::join(ids, ", ")));
   }
 
-  if (selection.why.empty() || selection.why == any_variable) return;
+  if (selection.why.empty() || selection.why == any_variable ||
+      selection.why == variable_of_failure)
+    return;
   const explain::Run run(trace, explain::Run::Extent::whole);
   if (states_with(run, selection) != nullptr) return;
   throw lab::UsageError(fmt::format("there is no variable {}: this run has {}", selection.why,
@@ -227,21 +300,23 @@ void check(const trace::Trace& trace, const Selection& selection) {
 void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& selection,
                  const Style& style) {
   const explain::Run run(trace, explain::Run::Extent::whole);
-  if (selection.why == any_variable) {
-    out << wrap_text(printable(fmt::format("This run has the variables {}\n",
-                                           fmt::join(variables_of(run, selection), ", "))),
-                     style.columns);
+  if (!selection.why.empty()) {
+    std::optional<Selection> chosen = selection;
+    if (selection.why == variable_of_failure) chosen = selection_for_failure(trace, selection);
+
+    if (chosen && chosen->why != any_variable && states_with(run, *chosen) != nullptr) {
+      write_history(out, run, *chosen, style);
+    } else {
+      write_variables(out, run, selection, style);
+    }
     return;
   }
 
   const Number end = selection.until.value_or(run.size());
   Listing listing(out, run, style);
   listing.write_head();
-
-  if (!selection.why.empty()) {
-    if (const Number last = listing.write_history(selection, end)) listing.write_details(last);
-    return;
-  }
+  listing.write_faults();
+  out << '\n';
 
   listing.write_events(selection, end);
   if (!selection.until) return;

@@ -1,15 +1,20 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <ostream>
 #include <string>
 
 #include "runtime/trace/trace.h"
+#include "tools/shared/replay/handlers.h"
 
 /// Prints a run step by step, for a terminal.
 namespace octet::replay {
+
+/// Values of Selection::why that ask for a list of the variables, and for the one that has most to
+/// do with the failure.
+inline constexpr const char* any_variable = "?";
+inline constexpr const char* variable_of_failure = "*";
 
 /// The part of a run to print.
 struct Selection {
@@ -20,7 +25,8 @@ struct Selection {
 
 struct Style {
   std::size_t columns = 80;
-  std::map<std::string, std::string> handlers = {};  // see handlers_of()
+  std::optional<std::size_t> rows = {};  // to which we shorten the history of a variable
+  Handlers handlers = {};
 };
 
 /// Throws lab::UsageError if the trace has no such event, node or variable.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <ranges>
 #include <regex>
 #include <set>
 
@@ -124,6 +125,7 @@ class Classes {
   std::vector<Class> all;
   std::multimap<std::string, std::string> handlers;   // see handler_locations()
   std::multimap<std::string, std::string> functions;  // see function_locations()
+  std::map<std::string, HandlerClass> owners;         // of the handlers, by their qualified names
 
  private:
   void read(const SolutionFiles::value_type& file, Tokens code, const std::string& scope) {
@@ -159,14 +161,21 @@ class Classes {
     const Declaration& self = function.self;
     const std::string_view name = self.name.back().text;
     functions.emplace(name, function.location_of(self));
-    if (name == "start") handlers.emplace(name, function.location_of(self));
+    if (name == "start") add_handler(name, function);
 
     const std::size_t open = source::find(self.head, "(");
     if (name != "on" || open == self.head.size()) return;
     const Tokens parameters = self.head.subspan(open + 1);
     for (const Token& token : parameters.first(source::find(parameters, ","))) {
-      if (token.is_word()) handlers.emplace(token.text, function.location_of(self));
+      if (token.is_word()) add_handler(token.text, function);
     }
+  }
+
+  void add_handler(std::string_view type, const Class& function) {
+    const std::string name = function.scope + name_in(function.self);
+    const std::string location = function.location_of(function.self);
+    handlers.emplace(type, location);
+    owners[name.substr(0, name.rfind("::"))].handlers.emplace(type, location);
   }
 
   /// Records the names that a function initializes or assigns.
@@ -212,6 +221,18 @@ std::optional<std::string> find_named_class(const SolutionFiles& files, std::str
 
 std::multimap<std::string, std::string> handler_locations(const SolutionFiles& files) {
   return Classes(files).handlers;
+}
+
+std::vector<HandlerClass> handler_classes(const SolutionFiles& files) {
+  Classes classes(files);
+  for (const Classes::Class& each : classes.all) {
+    const auto owner = classes.owners.find(each.scope + name_in(each.self));
+    if (owner == classes.owners.end()) continue;
+    for (const Declaration& member : source::declarations_of(each.self.body)) {
+      if (is_variable(member)) owner->second.members.insert(name_in(member));
+    }
+  }
+  return classes.owners | std::views::values | std::ranges::to<std::vector>();
 }
 
 std::multimap<std::string, std::string> function_locations(const SolutionFiles& files) {

@@ -2,6 +2,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +20,13 @@ std::optional<std::string> find_named_class(const SolutionFiles& files, std::str
 /// Maps the name of a message, timer or input to the definitions of on() that take it, and "start"
 /// to those of start().
 std::multimap<std::string, std::string> handler_locations(const SolutionFiles& files);
+
+/// A class that defines on() or start().
+struct HandlerClass {
+  std::set<std::string> members;
+  std::multimap<std::string, std::string> handlers;  // as in handler_locations()
+};
+std::vector<HandlerClass> handler_classes(const SolutionFiles& files);
 
 /// Maps the unqualified name of every function to the locations of its definitions.
 std::multimap<std::string, std::string> function_locations(const SolutionFiles& files);

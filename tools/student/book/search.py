@@ -7,7 +7,7 @@ import html
 import json
 import re
 
-from course import ROOT, RULE
+from course import LESSON_PAGES, ROOT, RULE
 
 CHAPTER = r"stage[^/]*/lessons/(\d[a-z])-[^/]*/index\.html"
 # Where to start on a topic that many pages mention.
@@ -16,6 +16,12 @@ TOPICS = {"sharding": "3a 3b", "Raft": "4a 4b 4c 4d", "SWIM": "5b", "MapReduce":
 
 def plain(markup):
     return " ".join(html.unescape(re.sub(r"<[^>]*>", "", markup)).split())
+
+
+def without_tabs(text: str) -> str:
+    """Removes the labels of a lesson's tabs, with which an excerpt would otherwise begin."""
+    label = "|".join(LESSON_PAGES.values())
+    return re.sub(rf"^\s*(<p>)?(?:(?:{label})\b\s*){{2,}}(</p>)?", "", text)
 
 
 def is_source(page):
@@ -60,6 +66,7 @@ def rank_lessons_first(site):
         if is_source(page):
             continue
         markup = (site / page).read_text()
+        entries[0]["text"] = without_tabs(entries[0]["text"])
         if chapter := re.fullmatch(CHAPTER, page):
             entries = chapter_entries(chapter[1], entries, markup)
         index["docs"] += entries + rules(page, markup)

@@ -1,5 +1,7 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <fstream>
 #include <iostream>
 #include <optional>
 
@@ -25,6 +27,7 @@ struct Options {
   std::uint64_t seed = 1;
   GraderRequest build;
   bool gdb = false;
+  bool full = false;
   replay::Selection selection;
 };
 
@@ -45,7 +48,43 @@ int debug(const replay::Job& job, const std::string& part, std::optional<std::ui
   return run(command);
 }
 
+int print_run(const Project& project, const trace::Trace& trace, const fs::path& file,
+              const Options& options) {
+  constexpr std::size_t rows_after = 2;  // for the picture's command and the shell's prompt
+  const std::optional<Screen> screen = stdout_screen();
+  replay::Style style{.columns = screen.value_or(Screen()).columns,
+                      .handlers = handlers_of(project, trace)};
+  if (screen && !options.full) style.rows = screen->rows - std::min(screen->rows, rows_after);
+
+  replay::write_steps(std::cout, trace, options.selection, style);
+  const std::string view = "./lab view " + fs::proximate(file).string();
+  if (options.selection.why.empty()) {
+    fmt::print("\nas a picture:\n{}\n", view);
+  } else if (!options.test.empty()) {
+    fmt::print("  look      {}\n", view);
+  }
+  return trace.violation.empty() ? 0 : 1;
+}
+
+/// Prints the run that ./lab grade has saved, which needs no build.
+int replay_latest_failure(const Project& project, const Options& options) {
+  std::ifstream in(project.latest_failure(), std::ios::binary);
+  if (!in)
+    throw Failure("your last ./lab grade left no failed run to replay; name a stage and a test");
+
+  trace::Trace trace;
+  try {
+    trace = trace::read_json_lines(in);
+  } catch (const trace::ParseError& error) {
+    throw Failure(
+        fmt::format("the saved run is damaged ({}); run ./lab grade again", error.what()));
+  }
+  replay::check(trace, options.selection);
+  return print_run(project, trace, project.latest_failure(), options);
+}
+
 int replay_test(const Project& project, const Options& options) {
+  if (options.stage.empty()) return replay_latest_failure(project, options);
   const StageFolder stage = resolve_stage(project, options.stage).stage;
 
   GraderRequest request = options.build;
@@ -75,22 +114,22 @@ int replay_test(const Project& project, const Options& options) {
     return debug(job, request.parts.front(), is_effect ? event.cause : *options.selection.until);
   }
 
-  replay::write_steps(std::cout, trace, options.selection,
-                      {.columns = stdout_screen().value_or(Screen()).columns,
-                       .handlers = handlers_of(project, trace)});
-  fmt::print("\nas a picture:\n./lab view {}\n", fs::proximate(job.trace_file()).string());
-  return trace.violation.empty() ? 0 : 1;
+  return print_run(project, trace, job.trace_file(), options);
 }
 
 void define(CLI::App& app, Options& options) {
-  app.add_option("STAGE", options.stage)->required();
-  app.add_option("TEST", options.test)->required();
+  CLI::Option* const stage = app.add_option("STAGE", options.stage);
+  stage->needs(app.add_option("TEST", options.test));
   app.add_option("--seed", options.seed);
   add_reference_flag(app, options.build.kind);
   app.add_option("--until", options.selection.until);
   app.add_option("--node", options.selection.node);
   app.add_flag("--gdb", options.gdb);
-  app.add_option("--why", options.selection.why)->excludes("--gdb");
+  app.add_option("--why", options.selection.why)
+      ->expected(0, 1)
+      ->default_str(replay::variable_of_failure)
+      ->excludes("--gdb");
+  app.add_flag("--full", options.full);
   app.add_option("--sanitizer", options.build.sanitizer)
       ->check(CLI::IsMember({"address", "thread"}));
   app.add_option("--program", options.build.program)
@@ -99,6 +138,11 @@ void define(CLI::App& app, Options& options) {
   app.add_flag("--on-reference", options.build.on_reference)
       ->excludes("--reference", "--gdb", "--sanitizer", "--program");
   add_drill_flag(app, options.build.kind)->excludes("--program");
+
+  // These choose what to run, whereas the latest failure has been run already.
+  for (const char* const name :
+       {"--seed", "--reference", "--gdb", "--sanitizer", "--program", "--on-reference", "--drill"})
+    app.get_option(name)->needs(stage);
 }
 
 const Subcommand subcommand("replay", define, replay_test);

@@ -101,10 +101,11 @@ function describeEvent(pane, event, choose) {
  * @param {RunEvent} step
  * @returns {Child[]}
  */
-function handlerLines({ handlers, debuggerCommand }, step) {
+function handlerLines(run, step) {
   if (!isStep(step)) return [];
 
-  const location = handlers.get(step.kind === 'start' ? 'start' : step.name);
+  const { debuggerCommand } = run;
+  const location = run.locationOf(step);
   const command = debuggerCommand && `${debuggerCommand}${step.index + 1}`;
   /** @type {(label: string, text: string) => HTMLElement} */
   const line = (label, text) => {

@@ -67,9 +67,9 @@ export class Inspector {
     const field = [...outer, ...outer.flatMap(subtreesOf)].find((each) => each.name === name);
     if (!field) return;
 
-    // Only a log counts its entries in the same way on a card and in a path.
+    // Among lists, only a log counts its entries in the same way on a card and in a path.
     const isLog = name === 'log' && field.json.startsWith('[');
-    const path = field.path + (isLog ? subscript : '');
+    const path = field.path + (isLog || subscript.startsWith('.') ? subscript : '');
     this.follow({ node, layer: 'view', path }, event, choose);
   }
 

@@ -163,11 +163,12 @@ export class Player {
     }
 
     const event = run.events[last];
+    const position = run.isTour || !this.#isAtStop ? last : (this.stop.focus?.index ?? last);
     setChildren(this.#facts, `time: ${durationText(event?.at ?? 0)}`, this.#describeCutsAt(last));
     keepHeight(this.#facts);
 
-    this.slider.value = String(last);
-    this.slider.ariaValueText = event ? describe(event, this.display) : 'the start';
+    this.slider.value = String(position);
+    this.slider.ariaValueText = event ? describe(run.events[position], this.display) : 'the start';
   }
 
   #createBox() {
@@ -194,10 +195,16 @@ export class Player {
     return this.timeline.beats.ofStop(stop);
   }
 
-  /** @param {number} last */
-  #slideTo(last) {
-    const stop = this.stops.find((each) => each.last === last);
-    this.goTo(stop ?? { focus: this.run.events[last], last });
+  /**
+   * A tour's slider passes the captions, whereas that of a trace visits every event once.
+   * @param {number} index
+   */
+  #slideTo(index) {
+    const { isTour, events } = this.run;
+    const stop = this.stops.find(({ focus, last }) =>
+      isTour || !focus ? last === index : focus.index === index,
+    );
+    this.goTo(stop ?? { focus: events[index], last: index });
   }
 
   /**

@@ -22,7 +22,8 @@
  * @property {number} decisive the event at which the page of a failed run opens, or 0
  * @property {Marks} marks
  * @property {RecordedFinding[]} [explanation] nearest to the failed check first; absent in a tour
- * @property {Record<string, string>} [handlers] a file and line, by the event's name or "start"
+ * @property {Record<string, string>[]} [handlers] for each node, a file and line by the event's name
+ *   or "start"
  * @property {string} [debugger] a command that lacks only the number of a step, or ''
  */
 

@@ -34,7 +34,7 @@ export class Run {
     this.events = events;
     this.exports = data.exports;
     this.clocks = data.clocks;
-    this.handlers = new Map(Object.entries(data.handlers ?? {}));
+    this.handlers = (data.handlers ?? []).map((ofNode) => new Map(Object.entries(ofNode)));
     this.debuggerCommand = data.debugger ?? '';
     this.states = new States(events);
 
@@ -102,6 +102,14 @@ export class Run {
    */
   findingOf(event) {
     return this.findings.find((finding) => finding.event === stepOf(event));
+  }
+
+  /**
+   * Returns the file and line of a step's handler, if they are known.
+   * @param {RunEvent} step
+   */
+  locationOf({ kind, node, name }) {
+    return this.handlers[this.laneOfNode(node)]?.get(kind === 'start' ? 'start' : name);
   }
 
   /**

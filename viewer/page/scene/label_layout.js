@@ -24,6 +24,7 @@ import { range } from '../util/lists.js';
 export const acceptableCost = 60;
 const costOfHidingPacket = 500;
 const costOfHidingPointOfCut = 5;
+const costOfSeemingToBeOfAnotherNode = 300;
 const costPerPixelOffAxis = 1 / 8;
 
 const packetRadius = 9;
@@ -39,6 +40,7 @@ const searchWidth = { ordinary: 90, focus: 300 };
 
 export class LabelLayout {
   #room;
+  #discs;
   #taken;
   #packets;
   #visibleCuts;
@@ -52,6 +54,7 @@ export class LabelLayout {
    */
   constructor(room, { discs, packets, cuts }) {
     this.#room = room;
+    this.#discs = discs;
     this.#taken = [...discs];
     this.#packets = packets.map((center) => boxAround(center, packetRadius));
     this.#visibleCuts = cuts.map(([from, to]) => samplePoints(from, to));
@@ -77,7 +80,9 @@ export class LabelLayout {
       const distance = gapBetween(box, subject) + offAxis * costPerPixelOffAxis;
       if (distance >= limit || !this.#isFree(box, subject)) continue;
 
-      const cost = distance + this.#penaltyAt(box);
+      const isMisleading = prefersSide && this.#isCloserToAnotherNode(box, subject);
+      const cost =
+        distance + this.#penaltyAt(box) + (isMisleading ? costOfSeemingToBeOfAnotherNode : 0);
       if (cost >= limit) continue;
       best = { ...box, cost };
       limit = cost;
@@ -129,6 +134,14 @@ export class LabelLayout {
   #isFree(box, subject) {
     if (gapBetween(box, subject) < minGapToSubject) return false;
     return !this.#taken.some((other) => areTooClose(box, other));
+  }
+
+  /**
+   * @param {Box} box
+   * @param {Point} subject the center of a node's disc
+   */
+  #isCloserToAnotherNode(box, subject) {
+    return this.#discs.some((disc) => gapBetween(box, disc) < gapBetween(box, subject));
   }
 
   /**

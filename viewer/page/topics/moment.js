@@ -9,6 +9,7 @@
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {WriteFate} from '../run/writes.js' */
 /** @import {AnyId} from '../text/names.js' */
+import { sourceOfField } from '../json/items.js';
 import { noNode } from '../run/events.js';
 
 export class Moment {
@@ -47,6 +48,16 @@ export class Moment {
    */
   get views() {
     return this.#log.stateReports(this.id, this.last).map(({ state }) => state);
+  }
+
+  /**
+   * The variables that the node's serialize() lists, or null if the run doesn't have them.
+   * @returns {any}
+   */
+  get members() {
+    const reports = this.#log.stateReports(this.id, this.last);
+    const report = reports.findLast(({ source }) => sourceOfField(source, 'members') !== '');
+    return report ? JSON.parse(sourceOfField(report.source, 'members')) : null;
   }
 
   get isDown() {

@@ -3,7 +3,7 @@
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {Moment} from './moment.js' */
 import { spaced } from './operations.js';
-import { chip, latest } from './rows.js';
+import { aboutEvent, chip, latest } from './rows.js';
 
 /**
  * @typedef {object} Request
@@ -74,9 +74,11 @@ export function recentRequests(at, requests, count) {
  * Describes a request that is still open, or whose response says only how it has failed.
  * @param {Request} request
  */
-export function unsuccessfulChip({ end }) {
-  if (!end) return chip('waiting', 'busy');
-  return chip(end.kind === 'crash' ? 'crashed before responding' : spaced(end.name), 'bad');
+export function unsuccessfulChip({ input, end }) {
+  if (!end) return aboutEvent(input, chip('waiting', 'busy'));
+
+  const text = end.kind === 'crash' ? 'crashed before responding' : spaced(end.name);
+  return aboutEvent(end, chip(text, 'bad'));
 }
 
 /**
@@ -86,5 +88,5 @@ export function unsuccessfulChip({ end }) {
  * @param {string} text
  */
 export function responseChip(at, response, text) {
-  return chip(text, at.cited.toneOf(response));
+  return aboutEvent(response, chip(text, at.cited.toneOf(response)));
 }

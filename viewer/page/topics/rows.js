@@ -1,6 +1,7 @@
 // What topics make their cards of: rows, each with a title and some colored chips.
 
 /** @import {Display} from '../display.js' */
+/** @import {RunEvent} from '../run/events.js' */
 import { valueOnCard } from '../display.js';
 import { classNames, element, span } from '../util/dom.js';
 import { present, range } from '../util/lists.js';
@@ -11,7 +12,12 @@ import { present, range } from '../util/lists.js';
  * @typedef {'large' | 'tile' | 'cell'} Size
  * @typedef {'' | Tone | Size | `${Size} ${Tone}`} Look
  *
- * @typedef {{text: string, look: Look}} Chip
+ * @typedef {object} Chip
+ * @property {string} text
+ * @property {Look} look
+ * @property {string} [entry] see aboutEntry()
+ * @property {number} [eventIndex] see aboutEvent()
+ *
  * @typedef {{title: string, chips: Chip[], field?: string}} Row
  */
 
@@ -51,6 +57,26 @@ export function row(title, ...chips) {
  */
 export function aboutField(field, shown) {
   return { ...shown, field };
+}
+
+/**
+ * Declares that a chip shows only one entry of its row's field, so that a click follows that entry.
+ * @param {string | number} entry a key, or a path such as "0.serves"
+ * @param {Chip} shown
+ * @returns {Chip}
+ */
+export function aboutEntry(entry, shown) {
+  return { ...shown, entry: String(entry) };
+}
+
+/**
+ * Declares that a chip shows the result of an event rather than a field, so that a click leads there.
+ * @param {RunEvent | undefined} event
+ * @param {Chip} shown
+ * @returns {Chip}
+ */
+export function aboutEvent(event, shown) {
+  return { ...shown, eventIndex: event?.index };
 }
 
 /**
@@ -108,10 +134,10 @@ export function drawRows(rows, oldRows, display) {
     const sameRows = present(oldRows).filter((old) => old.title === title);
     const oldChips = sameRows.flatMap((old) => old.chips);
 
-    const shapes = chips.map(({ text, look }) => {
+    const shapes = chips.map(({ text, look, entry, eventIndex }) => {
       const isNew = !oldChips.some((old) => old.text === text && old.look === look);
       const className = classNames('chip', look, isNew && 'fresh');
-      return valueOnCard(display, { field: text && field, className }, text);
+      return valueOnCard(display, { field: text && field, entry, eventIndex, className }, text);
     });
     return element('li', { class: 'chips' }, title && span('quiet', title), ...shapes);
   });

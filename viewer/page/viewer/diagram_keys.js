@@ -1,8 +1,9 @@
-// The keys that navigate the space-time diagram of a recorded run.
+// The keys that navigate a recorded run.
 
 /** @import {Pane} from '../diagram/pane.js' */
 /** @import {RunPage} from './run_page.js' */
 /** @import {Shortcut} from './shortcuts.js' */
+import { stepOf } from '../run/events.js';
 import { findAll } from '../util/dom.js';
 import { clamp } from '../util/geometry.js';
 import { isShowingScene } from './mode.js';
@@ -43,7 +44,36 @@ export function listenToKeys(page) {
     ...key,
     isEnabled,
   }));
-  return new Shortcuts([...always, ...inDiagram], introduction);
+  return new Shortcuts([...always, sceneKeys(page), ...inDiagram], introduction);
+}
+
+/**
+ * @param {RunPage} page
+ * @returns {Shortcut}
+ */
+function sceneKeys(page) {
+  /** @param {1 | -1} direction */
+  const move = (direction) => () => page.goTo(neighboringStep(page, direction));
+
+  return {
+    label: '← →',
+    meaning: 'in the animation, the previous or next step',
+    actions: { ArrowLeft: move(-1), ArrowRight: move(1) },
+    isEnabled: isShowingScene,
+  };
+}
+
+/**
+ * Returns the step or fault before or after the player's. Effects belong to their steps.
+ * @param {RunPage} page
+ * @param {1 | -1} direction
+ */
+function neighboringStep({ player }, direction) {
+  if (!player) return undefined;
+
+  const steps = player.run.events.filter((event) => stepOf(event) === event);
+  if (direction > 0) return steps.find(({ index }) => index > player.event.index);
+  return steps.findLast(({ index }) => index < player.event.index);
 }
 
 /**

@@ -10,6 +10,7 @@ import { showPanel } from '../diagram/panel.js';
 import { eventLine } from '../diagram/tooltip.js';
 import { Player } from '../player/player.js';
 import { isAboutDisks } from '../player/stops.js';
+import { stepOf } from '../run/events.js';
 import { announce, byId, element, setChildren } from '../util/dom.js';
 import { button } from '../util/widgets.js';
 import { Comparison } from './comparison.js';
@@ -18,6 +19,7 @@ import { Explanation } from './explanation.js';
 import { exportMenu } from './export_menu.js';
 import { showHeader } from './header.js';
 import { isShowingScene, onNewColorScheme, setShowingScene } from './mode.js';
+import { Place } from './place.js';
 import { Search } from './search.js';
 
 const maxNodesInScene = 24;
@@ -42,8 +44,9 @@ export class RunPage {
     this.activePane = this.panes[0];
     this.comparison = runs.length > 1 ? new Comparison(this.panes[0], this.panes[1]) : null;
     this.search = new Search(this);
+    this.place = new Place(run);
 
-    showHeader(this.panes, simplifications, (pane, event) => this.goTo(event, pane));
+    showHeader(this.panes, simplifications, (pane, event) => this.follow(event, pane));
     if (run.findings.length > 0 && !this.comparison) {
       this.#explanation = new Explanation(run, (event) => this.#showFinding(event));
     }
@@ -51,13 +54,17 @@ export class RunPage {
     this.choose(this.activePane, null);
     this.#scrollToOpening();
 
+    const linked = this.place.eventInAddress;
     const nodeCount = run.head.nodes.length;
     const fitsScene = nodeCount > 0 && nodeCount <= maxNodesInScene && run.events.length > 0;
     if (fitsScene && !this.comparison) this.#addPlayer(run, display);
 
     // Without a scene, it is up to the panel to say what has happened at the failure.
     const isTooLargeForScene = nodeCount > maxNodesInScene;
-    if (isTooLargeForScene && run.head.violation && !this.comparison) this.goToFailure();
+    if (isTooLargeForScene && run.head.violation && !this.comparison) this.goTo(run.failure);
+
+    if (!this.player) this.goTo(linked);
+    addEventListener('popstate', () => this.#returnToAddress());
 
     onNewColorScheme(() => {
       for (const pane of this.panes) pane.requestPaint();
@@ -77,6 +84,7 @@ export class RunPage {
     this.#updatePanel();
 
     if (!event) return;
+    if (!this.comparison) this.place.moveTo(event);
     if (this.player) {
       this.player.jumpTo(event);
     } else {
@@ -96,8 +104,18 @@ export class RunPage {
     pane.reveal(event);
   }
 
+  /**
+   * Like goTo(), for a link, from which the browser's Back button returns.
+   * @param {RunEvent | undefined} event
+   * @param {Pane} pane
+   */
+  follow(event, pane = this.activePane) {
+    if (event && !this.comparison) this.place.jumpTo(event);
+    this.goTo(event, pane);
+  }
+
   goToFailure() {
-    this.goTo(this.activePane.run.failure);
+    this.follow(this.activePane.run.failure);
   }
 
   /** Makes the other one of two compared runs the active one. */
@@ -162,18 +180,18 @@ export class RunPage {
    */
   #addPlayer(run, display) {
     this.player = new Player(run, display, () => this.#followPlayer());
-    this.player.scene.box.addEventListener('click', ({ target }) => this.#followField(target));
+    this.player.scene.box.addEventListener('click', ({ target }) => this.#followCard(target));
     byId('head').prepend(this.#toggle);
     document.body.classList.toggle('failed', run.head.violation !== '');
     document.body.classList.toggle('traced', !run.isTour);
     if (!run.isTour) this.player.onRest = () => this.#describePlayerEvent();
 
     // The linearizability checker's marks appear only in the diagram.
-    const linked = eventInAddress(run);
+    const linked = this.place.eventInAddress;
     const hasCheckerMarks = run.operations.some(({ whyUnexplained }) => whyUnexplained);
     const isSmall = run.head.nodes.length <= maxNodesToOpenWithScene;
     const prefersScene = isSmall || this.#explanation !== null;
-    this.#showScene(prefersScene && !linked && !hasCheckerMarks);
+    this.#showScene(linked ? this.place.wasInScene : prefersScene && !hasCheckerMarks);
 
     if (linked) {
       this.player.jumpTo(linked);
@@ -183,21 +201,35 @@ export class RunPage {
     }
   }
 
+  #returnToAddress() {
+    const event = this.place.eventInAddress;
+    if (!event) return;
+
+    if (this.player) this.#showScene(this.place.wasInScene);
+    this.goTo(event);
+  }
+
   /**
    * On a narrow screen, the player is far below the explanation.
    * @param {RunEvent} event
    */
   #showFinding(event) {
-    this.goTo(event);
+    this.follow(event);
     this.player?.caption.scrollIntoView({ block: 'nearest' });
   }
 
   /**
-   * Goes to the step that set the field on which the reader has clicked in a card, if any.
+   * Goes to the step behind whatever the reader has clicked in a card, if there is one.
    * @param {EventTarget | null} target
    */
-  #followField(target) {
+  #followCard(target) {
     if (!this.player || !(target instanceof Element)) return;
+
+    const index = target.closest('[data-event]')?.getAttribute('data-event');
+    if (index) {
+      this.follow(stepOf(this.player.run.events[Number(index)]));
+      return;
+    }
 
     const name = target.closest('[data-field]')?.getAttribute('data-field');
     const subscript = target.closest('[data-subscript]')?.getAttribute('data-subscript') ?? '';
@@ -207,7 +239,7 @@ export class RunPage {
 
     const field = { node: Number(scene.parties[position].id), name, subscript };
     const event = run.events[run.endOfStep(shownIndex ?? 0)];
-    this.activePane.inspector.followField(field, event, (setter) => this.goTo(setter));
+    this.activePane.inspector.followField(field, event, (setter) => this.follow(setter));
   }
 
   /** Keeps the panel beside the scene at the player's event. */
@@ -215,6 +247,7 @@ export class RunPage {
     const event = this.player?.event;
     if (!event || !isShowingScene() || event === this.activePane.chosen) return;
 
+    this.place.moveTo(event);
     this.activePane.choose(event, { fadesUnrelated: false });
     this.#updatePanel();
   }
@@ -234,9 +267,12 @@ export class RunPage {
 
   /** Takes the diagram to the player's event, without fading anything yet. */
   #followPlayer() {
-    if (!this.player || isShowingScene()) return;
+    if (!this.player) return;
 
     const { event } = this.player;
+    this.place.moveTo(event);
+    if (isShowingScene()) return;
+
     this.activePane.choose(event, { fadesUnrelated: false });
     this.activePane.center(event);
     this.#updatePanel();
@@ -252,7 +288,7 @@ export class RunPage {
 
   #updatePanel() {
     const pane = this.activePane;
-    showPanel(pane, (event) => this.goTo(event, pane));
+    showPanel(pane, (event) => this.follow(event, pane));
     this.#explanation?.follow(pane.chosen);
 
     // Two runs need the room more than an unused panel does.
@@ -269,16 +305,4 @@ export class RunPage {
     for (const pane of this.panes) pane.rearrange();
     this.search.update();
   }
-}
-
-/**
- * Returns the event that an address such as "#event/12" names, or the last one of a shorter run.
- * @param {Run} run
- */
-function eventInAddress({ events }) {
-  const match = location.hash.match(/^#event\/(\d+)$/);
-  if (!match) return undefined;
-
-  const number = Math.min(Number(match[1]), events.length);
-  return events[number - 1];
 }

@@ -13,7 +13,7 @@ import { button, checkbox } from '../util/widgets.js';
  */
 
 /** Inside these elements, the arrow keys scroll or move a slider. */
-const arrowKeyOwners = '#panel, #player, .game .scroller';
+const arrowKeyOwners = '#player input, .game #panel, .game .scroller';
 
 export class Shortcuts {
   /** The reader can turn these off, since they interfere with speech input. */
@@ -67,8 +67,10 @@ export class Shortcuts {
 
   /** @param {KeyboardEvent} event */
   #handle(event) {
-    const shortcut = this.#shortcuts.find(({ actions }) => event.key in actions);
-    if (!shortcut || shortcut.isEnabled?.() === false || this.#isMeantForBrowser(event)) return;
+    const shortcut = this.#shortcuts.find(
+      ({ actions, isEnabled }) => event.key in actions && isEnabled?.() !== false,
+    );
+    if (!shortcut || this.#isMeantForBrowser(event)) return;
 
     event.preventDefault();
     shortcut.actions[event.key]();
@@ -82,6 +84,7 @@ export class Shortcuts {
 
     if (!(target instanceof Element)) return false;
     if (target.matches('input[type=search]')) return true;
+    if ((key === 'ArrowUp' || key === 'ArrowDown') && target.closest('#panel')) return true;
     return key.startsWith('Arrow') && target.closest(arrowKeyOwners) !== null;
   }
 }

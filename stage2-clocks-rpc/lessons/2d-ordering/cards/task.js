@@ -26,11 +26,10 @@ export const task = {
       text: 'Multicast once more, and wait until the network is quiet.',
       find: (at, { drop }) => {
         const quiet = quietAfterNextMulticast(at, drop);
-        return quiet && stuckMembers(quiet).length > 0 ? [{ quiet }] : [];
+        return quiet && isHarmful(quiet, drop) ? [{ quiet }] : [];
       },
       missed: (at, { drop }) =>
-        quietAfterNextMulticast(at, drop) &&
-        'All members have delivered everything despite that loss.',
+        quietAfterNextMulticast(at, drop) && 'That loss has kept no member from delivering.',
     },
   ],
   obstacle,
@@ -114,13 +113,23 @@ function stuckMembers(at) {
 }
 
 /**
+ * Whether the receiver of a lost message is stuck, and hasn't received a copy of it either.
+ * @param {Moment} at
+ * @param {RunEvent} loss
+ */
+function isHarmful(at, { id, peer }) {
+  const hasArrived = at.all('deliver').some((delivery) => delivery.id === id);
+  return !hasArrived && stuckMembers(at).some((member) => member.id === peer);
+}
+
+/**
  * The first step needs every member, so one that is stuck before then ends the task.
  * @param {Moment} at
  * @param {number} doneCount
  * @returns {Obstacle | undefined}
  */
 function obstacle(at, doneCount) {
-  const loss = at.all('lose').at(0);
+  const loss = at.all('lose').find((each) => isHarmful(at, each));
   if (doneCount > 0 || !loss) return undefined;
 
   const quiet = quietMoments(at).findLast(({ last }) => last >= loss.index);
@@ -129,9 +138,11 @@ function obstacle(at, doneCount) {
   );
   if (stuck.length === 0) return undefined;
 
+  const isDropped = dropsOf(at).some(({ index }) => index === loss.index);
+  const fate = isDropped ? 'was dropped' : 'was lost to a pause or an isolation';
   return {
     reason:
-      `A message from ${at.tag(loss.node)} to ${at.tag(loss.peer)} was lost before step 1 was ` +
+      `A message from ${at.tag(loss.node)} to ${at.tag(loss.peer)} ${fate} before step 1 was ` +
       `done, and delivery is stuck at ${listOf(stuck.map(({ id }) => at.tag(id)))}.`,
     unless: 'the members recover from a loss, which the lesson’s protocol never does',
   };

@@ -6,12 +6,13 @@
 import { quoted } from '../../../../viewer/page/text/format.js';
 import { between } from '../../../../viewer/page/topics/progress.js';
 import { requestsAt } from '../../../../viewer/page/topics/requests.js';
-import { dropsOf, handlersOf, viewAsOf } from '../../../../viewer/page/topics/tasks.js';
+import { dropsOf, viewAsOf } from '../../../../viewer/page/topics/tasks.js';
 
 /**
  * @typedef {object} Evidence
  * @property {RunEvent} append its response
  * @property {RunEvent} fault
+ * @property {number} oldOwner the server that was handing the slot over at the fault
  * @property {RunEvent} read its response
  */
 
@@ -25,16 +26,14 @@ export const task = {
       find: (at) => responsesTo(at, 'Append').map((append) => ({ append })),
     },
     {
-      text: 'Let it learn of the next map. While the slot is moving, drop a message or crash a server.',
+      text: 'Give the owner a new map. While the slot is moving, drop a message or crash a server.',
       find: faultsDuringMove,
-      missed: (at, { append }) =>
-        departureAfter(at, append) && 'The slot has moved without a dropped message or a crash.',
     },
     {
       text: 'Read x at the new owner once the slot has arrived, which may take a restart.',
-      find: (at, { append, fault }) => {
+      find: (at, { oldOwner, fault }) => {
         const reads = between(responsesTo(at, 'Get'), fault);
-        return reads.filter(({ node }) => node !== append.node).map((read) => ({ read }));
+        return reads.filter(({ node }) => node !== oldOwner).map((read) => ({ read }));
       },
     },
   ],
@@ -63,31 +62,25 @@ function responsesTo(at, operation) {
 }
 
 /**
- * Returns the handler in which the server of an append has given up its copy of the slot.
- * @param {Moment} at
- * @param {RunEvent} append
- */
-function departureAfter(at, append) {
-  return between(handlersOf(at.of(append.node)), append).find(({ state }) => !state.held[slot]);
-}
-
-/**
+ * Any later move will do, so a player who was too slow can simply move the slot again.
  * @param {Moment} at
  * @param {Evidence} evidence
  */
 function faultsDuringMove(at, { append }) {
-  const faults = between([...dropsOf(at), ...at.all('crash')], append, departureAfter(at, append));
-  const fault = faults.find((each) => isHandingOver(at.of(append.node), each));
-  return fault ? [{ fault }] : [];
+  return between([...dropsOf(at), ...at.all('crash')], append).flatMap((fault) => {
+    const owner = at.ofEachNode().find((server) => isHandingOver(server, fault));
+    return owner ? [{ fault, oldOwner: owner.id }] : [];
+  });
 }
 
 /**
- * Whether a server that holds the slot has frozen it, or has a current map that gives it away.
+ * Whether a server holds the slot, and has frozen it or has a current map that gives it away.
  * @param {Moment} server
  * @param {RunEvent} event
  */
 function isHandingOver(server, event) {
   const { held, epoch } = viewAsOf(server, event);
+  if (!held[slot]) return false;
   if (!held[slot].serves) return true;
 
   const map = server.own('input NewMap').findLast(({ index }) => index < event.index)?.content.map;
@@ -98,11 +91,11 @@ function isHandingOver(server, event) {
  * @param {Moment} at
  * @param {Evidence} evidence
  */
-function outcome(at, { append, fault, read }) {
+function outcome(at, { oldOwner, fault, read }) {
   const value = read.content.result.Found.value ?? '';
   const mishap = fault.kind === 'crash' ? `${at.tag(fault.node)} crashed` : 'a message was lost';
   return (
-    `The slot moved from ${at.tag(append.node)} to ${at.tag(read.node)} although ${mishap} ` +
+    `The slot moved from ${at.tag(oldOwner)} to ${at.tag(read.node)} although ${mishap} ` +
     `along the way. Its new owner reads x = ${quoted(value)}.`
   );
 }

@@ -15,7 +15,7 @@ import {
   responseChip,
   unsuccessfulChip,
 } from '../../../../viewer/page/topics/requests.js';
-import { aboutField, chip, listRow, row } from '../../../../viewer/page/topics/rows.js';
+import { aboutEntry, aboutField, chip, listRow, row } from '../../../../viewer/page/topics/rows.js';
 import { present } from '../../../../viewer/page/util/lists.js';
 import { heldSlots, largeSlotChip, newestMap, newestMapRows } from './slots.js';
 import { task } from './task.js';
@@ -31,7 +31,7 @@ export const topic = {
     Request: ({ operation }) => operationWords(operation),
     Done: ({ result }) => versionedWords(result),
     NotOwner: ({ map }) => `not mine: see map ${map.epoch}`,
-    NewMap: ({ map }) => `learn of map ${map.epoch}`,
+    NewMap: ({ map }) => `receive map ${map.epoch}`,
     Offer: ({ slot }) => `want slot ${slot}?`,
     Pull: ({ slot }) => `send me slot ${slot}`,
     Transfer: ({ slot }) => `here is the data of slot ${slot}`,
@@ -80,10 +80,16 @@ function slotRows(at) {
 
 /** @param {HeldSlot[]} held */
 function holdingRows(held) {
-  if (held.length <= maxLargeSlots) return [listRow('', held.map(largeSlotChip), 'no slot')];
+  const isLarge = held.length <= maxLargeSlots;
+  /** @param {HeldSlot} each */
+  const chipOf = (each) => {
+    const shown = isLarge ? largeSlotChip(each) : chip(each.slot, each.serves ? 'good' : 'busy');
+    return aboutEntry(`${each.slot}.serves`, shown);
+  };
+  if (isLarge) return [listRow('', held.map(chipOf), 'no slot')];
 
-  const served = held.filter(({ serves }) => serves).map(({ slot }) => chip(slot, 'good'));
-  const frozen = held.filter(({ serves }) => !serves).map(({ slot }) => chip(slot, 'busy'));
+  const served = held.filter(({ serves }) => serves).map(chipOf);
+  const frozen = held.filter(({ serves }) => !serves).map(chipOf);
   return [
     listRow('serves slots', served, 'none'),
     frozen.length > 0 && row('frozen copies', ...frozen),

@@ -10,7 +10,7 @@ import {
   responseChip,
   unsuccessfulChip,
 } from '../../../../viewer/page/topics/requests.js';
-import { aboutField, chip, row } from '../../../../viewer/page/topics/rows.js';
+import { aboutEntry, aboutField, chip, row } from '../../../../viewer/page/topics/rows.js';
 import { present } from '../../../../viewer/page/util/lists.js';
 import { newestMapRows } from '../../3b-rebalancing/cards/slots.js';
 import { copiesIn, requestsOf, siblingWords, valueRows, valueWords } from './replicas.js';
@@ -80,7 +80,7 @@ function currentKey(at) {
  * @param {Moment} at
  */
 function copyRows(at) {
-  const slots = Object.keys(at.view.slots).map((slot) => chip(slot));
+  const slots = Object.keys(at.view.slots).map((slot) => aboutEntry(slot, chip(slot)));
   if (slots.length === 0) return [row('', chip('serves no slot: it only coordinates', 'vacant'))];
 
   const key = currentKey(at);
@@ -99,7 +99,13 @@ function keyRows(at, key) {
   const title = `${keyText(key)} =`;
   const values = copiesIn(at.view.slots).get(key);
   const isDeleted = values?.length === 0;
-  return isDeleted ? [row(title, chip('deleted', 'vacant'))] : valueRows(title, values ?? []);
+  const rows = isDeleted ? [row(title, chip('deleted', 'vacant'))] : valueRows(title, values ?? []);
+
+  const slot = Object.keys(at.view.slots).find((each) => key in at.view.slots[each]);
+  if (slot === undefined) return rows;
+  return present(rows).map(({ title, chips }) =>
+    row(title, ...chips.map((each) => aboutEntry(`${slot}.${key}`, each))),
+  );
 }
 
 /** @param {Moment} at */

@@ -67,21 +67,45 @@ export function electionRows(at) {
 }
 
 /**
- * Returns the votes that a candidate or leader has received. We know them only if the run includes
- * its election, and if the solution uses our messages.
+ * Returns the votes that a candidate or leader has counted, or else those that it has been granted.
  * @param {Moment} at
  */
 export function tallyRows(at) {
   return unlessFieldsDiffer(() => {
-    const { role, term } = at.view;
-    const hasAsked = at.own('send RequestVote').some(({ content }) => content.term === term);
-    const replies = at.own('deliver VoteReply');
-    const hasWonWithoutReplies = role === 'leader' && replies.length === 0;
-    if (role === 'follower' || !hasAsked || hasWonWithoutReplies) return null;
+    if (at.view.role === 'follower') return null;
 
-    const granted = replies.filter(({ content }) => content.granted && content.term === term);
-    const voters = unique([at.id, ...granted.map(({ peer }) => peer)]).map((id) => at.tag(id));
+    const voters = at.members ? countedVoters(at) : grantingVoters(at);
+    if (!voters) return null;
+
+    const tags = voters.map((id) => at.tag(id));
     const size = at.nodes.length;
-    return [row(`${voters.length} of ${size} votes`), row('', ...tally(voters, size))];
+    return [row(`${tags.length} of ${size} votes`), row('', ...tally(tags, size))];
   });
+}
+
+/**
+ * A solution may count wrongly, so we show its own set of voters, provided that we can find it.
+ * @param {Moment} at
+ */
+function countedVoters({ members, nodes }) {
+  const votes = members.votes_;
+  if (!Array.isArray(votes) || votes.length === 0 || votes.length > nodes.length) return null;
+
+  const voters = votes.map(Number);
+  return votes.every((id) => typeof id !== 'boolean' && nodes.includes(Number(id))) ? voters : null;
+}
+
+/**
+ * Without the server's variables, we go by the replies that it has handled. We know them only if the
+ * run includes its election, and if the solution uses our messages.
+ * @param {Moment} at
+ */
+function grantingVoters(at) {
+  const { role, term } = at.view;
+  const hasAsked = at.own('send RequestVote').some(({ content }) => content.term === term);
+  const replies = at.own('deliver VoteReply').filter(({ state }) => state !== undefined);
+  if (!hasAsked || (role === 'leader' && replies.length === 0)) return null;
+
+  const granted = replies.filter(({ content }) => content.granted && content.term === term);
+  return unique([at.id, ...granted.map(({ peer }) => peer)]);
 }

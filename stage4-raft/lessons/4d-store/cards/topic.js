@@ -17,7 +17,7 @@ import {
   responseChip,
   unsuccessfulChip,
 } from '../../../../viewer/page/topics/requests.js';
-import { aboutField, chip, row } from '../../../../viewer/page/topics/rows.js';
+import { aboutEntry, aboutField, chip, row } from '../../../../viewer/page/topics/rows.js';
 import { raft } from '../../4a-election/cards/raft.js';
 import { task } from './task.js';
 
@@ -137,7 +137,7 @@ function valueRow(at, key) {
   const end = value.length > maxValueLength ? `…${value.slice(-maxValueLength)}` : value;
 
   const shown = isSet ? chip(`"${end}"`, 'good') : chip('unset', 'vacant');
-  return aboutField('values', row(`${keyText(key)} =`, shown));
+  return aboutField('values', row(`${keyText(key)} =`, aboutEntry(key, shown)));
 }
 
 /** @param {Moment} at */

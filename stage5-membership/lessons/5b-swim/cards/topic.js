@@ -1,6 +1,13 @@
 // Part 5b: SWIM, whose members probe each other and gossip about who is alive.
 
-import { aboutField, chip, latest, moreChip, row } from '../../../../viewer/page/topics/rows.js';
+import {
+  aboutEntry,
+  aboutField,
+  chip,
+  latest,
+  moreChip,
+  row,
+} from '../../../../viewer/page/topics/rows.js';
 /** @import {Names} from '../../../../viewer/page/text/names.js' */
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 /** @import {Topic} from '../../../../viewer/page/topics/topic.js' */
@@ -20,6 +27,7 @@ export const topic = {
   words: {
     Ping: ({ probe, updates }, names) =>
       `are you there, ${names.tag(probe.target)}?${gossipWords(updates, names)}`,
+    Leave: () => 'leave the group',
     PingRequest: ({ probe }, names) => `ping ${names.tag(probe.target)} for me`,
     Ack: ({ probe, updates }, names) =>
       `${names.tag(probe.target)} is here${gossipWords(updates, names)}`,
@@ -75,7 +83,7 @@ function beliefRows(at) {
   const chips = shown.map((member) => {
     const [id, state] = member;
     const details = isNotable(member) ? ` ${state.status} #${state.incarnation}` : '';
-    return beliefChip(at.tag(id) + details, state);
+    return aboutEntry(id, beliefChip(at.tag(id) + details, state));
   });
 
   const more = moreChip(members.length - shown.length);

@@ -1,7 +1,7 @@
 // A tile for each task of a MapReduce job. The coordinator has no view, so the tiles show what the
 // workers have really done.
 
-import { chip, latest, moreChip, row } from '../../../../viewer/page/topics/rows.js';
+import { aboutEvent, chip, latest, moreChip, row } from '../../../../viewer/page/topics/rows.js';
 /** @import {Moment} from '../../../../viewer/page/topics/moment.js' */
 /** @import {Tone} from '../../../../viewer/page/topics/rows.js' */
 /** @import {Attempt, AttemptState} from './attempts.js' */
@@ -28,7 +28,7 @@ export function tileRow(at) {
   const candidates = tiles.filter((tile) => cited.includes(tile) || eventful.includes(tile));
 
   const shown = latest(candidates, maxTiles, (tile) => cited.includes(tile));
-  const chips = shown.map(({ text, tone }) => chip(text, `tile ${tone}`));
+  const chips = shown.map(({ text, tone, news }) => aboutEvent(news, chip(text, `tile ${tone}`)));
   return row('on the workers', ...chips, moreChip(tiles.length - shown.length, 'tile vacant'));
 }
 
@@ -95,7 +95,9 @@ function tileOf(task, attempts, { text, tone }) {
   ]);
 
   const isEventful = attempts.length > 1 || tone === 'bad' || tone === 'busy';
-  return { task, text: lines.join('\n'), tone, isEventful };
+  const changes = attempts.map(({ start, end }) => end ?? start);
+  const news = changes.toSorted((one, other) => one.index - other.index).at(-1);
+  return { task, text: lines.join('\n'), tone, isEventful, news };
 }
 
 /**

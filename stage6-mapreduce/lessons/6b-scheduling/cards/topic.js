@@ -7,7 +7,7 @@
 /** @import {Attempt} from './attempts.js' */
 import { countOf } from '../../../../viewer/page/text/format.js';
 import { responseChip } from '../../../../viewer/page/topics/requests.js';
-import { chip, listRow, row } from '../../../../viewer/page/topics/rows.js';
+import { aboutEvent, chip, listRow, row } from '../../../../viewer/page/topics/rows.js';
 import { unique } from '../../../../viewer/page/util/lists.js';
 import { attemptsOf, taskName, tasksOfJob } from './attempts.js';
 import { task } from './task.js';
@@ -85,7 +85,8 @@ function jobRow(at) {
       responseChip(at, end, `is reported done: ${end.content.records} records`),
     );
   }
-  return row('the job', chip(`is reported failed because of ${taskName(end.content)}`, 'bad'));
+  const failure = chip(`is reported failed because of ${taskName(end.content)}`, 'bad');
+  return row('the job', aboutEvent(end, failure));
 }
 
 /**
@@ -124,5 +125,9 @@ function taskChips(attempts, tone) {
   // A worker may have made several attempts at one task.
   const tasks = unique(attempts.map(({ task }) => task));
   if (tasks.length > maxTaskChips) return [chip(countOf(tasks.length, 'task'), tone)];
-  return tasks.map((task) => chip(task, tone));
+
+  return tasks.map((task) => {
+    const attempt = attempts.findLast((each) => each.task === task);
+    return aboutEvent(attempt?.end ?? attempt?.start, chip(task, tone));
+  });
 }

@@ -12,7 +12,13 @@ import {
   sortedByActivity,
   unsuccessfulChip,
 } from '../../../../viewer/page/topics/requests.js';
-import { aboutField, chip, moreChip, row } from '../../../../viewer/page/topics/rows.js';
+import {
+  aboutEntry,
+  aboutField,
+  chip,
+  moreChip,
+  row,
+} from '../../../../viewer/page/topics/rows.js';
 import { boxOfficeTour } from './tour_cards.js';
 
 const maxShownRequests = 3;
@@ -149,6 +155,8 @@ function replicaRows(at) {
   if (values.length === 0) return [row('', chip('empty', 'vacant'))];
 
   const shown = values.slice(-maxShownValues);
-  const chips = shown.map(([key, value]) => chip(`${key}\n${quoted(value)}`, 'good'));
+  const chips = shown.map(([key, value]) =>
+    aboutEntry(key, chip(`${key}\n${quoted(value)}`, 'good')),
+  );
   return [aboutField('values', row('', ...chips, moreChip(values.length - shown.length)))];
 }

@@ -133,13 +133,16 @@ export class Rows {
   }
 
   /**
-   * Puts each event below its causes, and below the earlier events in its column.
+   * Puts each event below its causes, and below the earlier events in its column. Linearizability
+   * depends on which operations overlap, so calls and results also keep their order across columns.
    * @param {Instant} instant
    * @param {Column[]} columns
    */
   #stack(instant, columns) {
     /** @type {Map<unknown, number>} the first free row of each track */
     const freeRows = new Map();
+    /** The first row that a call, and a result, may have. */
+    const firstRows = { call: 0, result: 0 };
 
     for (const event of instant.events) {
       // Cuts are drawn as bands in a margin, so they need no row of their own.
@@ -149,7 +152,12 @@ export class Rows {
       const causes = present([event.cause, this.#run.messageOf.get(event)?.send]);
       const recentCauses = causes.filter((cause) => cause !== event && cause.at === event.at);
       const rowsBelowCauses = recentCauses.map((cause) => this.#row(cause) + 1);
-      const row = Math.max(freeRows.get(track) ?? 0, ...rowsBelowCauses);
+      const { kind } = event;
+      const firstRow = kind === 'call' || kind === 'result' ? firstRows[kind] : 0;
+      const row = Math.max(freeRows.get(track) ?? 0, firstRow, ...rowsBelowCauses);
+
+      if (kind === 'call') firstRows.result = Math.max(firstRows.result, row + 1);
+      if (kind === 'result') firstRows.call = Math.max(firstRows.call, row + 1);
 
       const nextRow = row + this.#rowsNeeded(event);
       this.#rowOf.set(event, row);

@@ -9,6 +9,7 @@ const speedExponents = { min: -2, max: 4, value: 0 };
 export class ClockControls {
   #slider = element('input', { type: 'range', ...speedExponents, 'aria-label': 'Speed' });
   #readout = span('quiet reading');
+  #notice = element('b', { role: 'status' });
   #nowMs = 0;
   #runButton;
   #stepButton;
@@ -23,7 +24,14 @@ export class ClockControls {
     this.#slider.addEventListener('input', () => this.#showReadout());
 
     const buttons = [this.#runButton, this.#stepButton, this.#healButton];
-    this.box = element('div', { class: 'controls' }, ...buttons, this.#slider, this.#readout);
+    this.box = element(
+      'div',
+      { class: 'controls' },
+      ...buttons,
+      this.#slider,
+      this.#readout,
+      this.#notice,
+    );
   }
 
   /** How many times faster than normal the player wants the game to run. */
@@ -40,6 +48,12 @@ export class ClockControls {
 
     this.#nowMs = nowMs;
     this.#showReadout();
+    setText(this.#notice, '');
+  }
+
+  /** @param {string} text stays beside the controls until the game continues */
+  showNotice(text) {
+    setText(this.#notice, text);
   }
 
   #showReadout() {

@@ -9,6 +9,10 @@ import { element } from '../../util/dom.js';
 import { separated } from '../../util/lists.js';
 import { button } from '../../util/widgets.js';
 
+/** @typedef {{play: (name: string) => unknown, wait: (durationMs: number) => unknown}} Clock */
+
+const waits = { '100ms': 100, '1s': 1000, '10s': 10_000 };
+
 const adviceOnControls =
   ' If it is too fast, use Step. While the clock is stopped, you can also fire timers, and ' +
   'deliver messages in any order.';
@@ -17,10 +21,11 @@ const adviceOnControls =
  * Returns what the page says about a game whose clock is stopped.
  * @param {Snapshot} snapshot
  * @param {Display} display
- * @param {{taskList: HTMLElement, transport: Transport, play: (name: string) => unknown}} page
+ * @param {{taskList: HTMLElement, transport: Transport} & Clock} page
  * @returns {Commentary}
  */
-export function commentOn({ game: { table }, verdict }, { names }, { taskList, transport, play }) {
+export function commentOn({ game: { table }, verdict }, { names }, page) {
+  const { taskList, transport } = page;
   const isOver = verdict !== '';
   const ending = isOver ? element('p', { class: 'verdict bad' }, `✕ ${verdict}`) : null;
 
@@ -31,7 +36,7 @@ export function commentOn({ game: { table }, verdict }, { names }, { taskList, t
       element('p', {}, element('b', {}, 'Click a message to drop it.'), adviceOnControls),
       linksToOtherGames(table, transport),
     ],
-    tools: isOver ? [] : waitButtons(table, play),
+    tools: isOver ? [] : timeButtons(page),
     facts: [],
     outcome: [ending ?? pruningNotice(table)],
     isOver,
@@ -40,13 +45,17 @@ export function commentOn({ game: { table }, verdict }, { names }, { taskList, t
 }
 
 /**
- * Returns a button for each move that merely lets time pass.
- * @param {LiveTable} table
- * @param {(name: string) => unknown} play
+ * Returns the buttons that let time pass.
+ * @param {Clock} clock
  */
-function waitButtons({ other_moves: moves = [] }, play) {
-  const waits = moves.filter(({ name }) => name.startsWith('wait.'));
-  return waits.map(({ name, label }) => button(label, () => play(name)));
+function timeButtons({ play, wait }) {
+  const waitButtons = Object.entries(waits).map(([label, durationMs]) =>
+    button(`wait ${label}`, () => wait(durationMs)),
+  );
+
+  const delayButton = button('delay all by 100ms', () => play('wait.100'));
+  delayButton.title = 'Advance the clocks, but hold back every message and timer';
+  return [...waitButtons, delayButton];
 }
 
 /**

@@ -21,6 +21,7 @@ import { Traffic } from './traffic.js';
 /** A request lists all moves, and the server accepts a megabyte. */
 const maxMoves = 20_000;
 const tooLongNotice = `A game runs by itself for ${maxMoves} moves. Continue by hand, or start again.`;
+const waitingNotice = 'The clock is stopped. Press Run to continue.';
 
 /** How much of the game's time each request adds to the plan. */
 const planAheadMs = 10_000;
@@ -57,6 +58,8 @@ export async function startLiveGame(part, transport) {
   const moves = movesInAddress() ?? (opening.length > 0 ? opening : null);
   if (moves) {
     await page.go(moves);
+    const isWaiting = !page.showsHarm && page.match.turns.length === moves.length;
+    if (isWaiting) page.controls.showNotice(waitingNotice);
   } else if (!first.verdict && !prefersReducedMotion()) {
     await page.run([]);
   }
@@ -178,6 +181,26 @@ export class LivePage {
 
     const made = turns.slice(0, this.traffic.turnCountAt(time));
     await this.go(namesOf(made), time);
+  }
+
+  /**
+   * Lets the game play itself for this long, and shows it stopped at the end.
+   * @param {number} durationMs
+   */
+  async wait(durationMs) {
+    const deadline = Math.ceil(this.now + durationMs);
+    let names = this.#wantedMoves;
+    this.#halt();
+
+    // Each request makes a limited number of moves.
+    for (;;) {
+      const plan = await this.#request([...names, `run.${deadline}`]);
+      if (!plan) return;
+
+      names = namesOf(plan.turns);
+      const isDone = plan.end >= deadline || plan.verdict !== '' || names.length >= maxMoves;
+      if (isDone) return this.go(names, plan.end);
+    }
   }
 
   async startAgain() {
@@ -357,7 +380,12 @@ export class LivePage {
 
     this.#setRunning(false);
     const { transport } = this.session;
-    const page = { taskList: this.#tasks.box, transport, play: this.play.bind(this) };
+    const page = {
+      taskList: this.#tasks.box,
+      transport,
+      play: this.play.bind(this),
+      wait: this.wait.bind(this),
+    };
     this.view.show(this.match, commentOn(snapshot, this.view.display, page));
     this.#showTask();
   }

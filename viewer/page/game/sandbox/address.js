@@ -52,13 +52,19 @@ export function withColorScheme(href) {
  * @param {string} href
  */
 export function rememberAddress(href) {
-  tabStorage()?.setItem(location.pathname, href);
+  tabStorage()?.setItem(storageKey(), href);
 }
 
 /** Returns to the remembered address, unless the current one asks for a particular game. */
 export function restoreAddress() {
-  const href = tabStorage()?.getItem(location.pathname);
+  const href = tabStorage()?.getItem(storageKey());
   if (href && !location.search && !location.hash) history.replaceState(null, '', href);
+}
+
+/** Several pages can show one sandbox, and each has a game of its own. */
+function storageKey() {
+  const page = window.frameElement?.ownerDocument.location?.pathname ?? '';
+  return `${location.pathname} in ${page}`;
 }
 
 /** Returns null if the reader's browser forbids storage. */

@@ -80,7 +80,7 @@ export class Player {
 
   /** @param {number} durationMs */
   async wait(durationMs) {
-    await this.#run(durationMs, () => false);
+    await this.#page.wait(durationMs);
   }
 
   /**

@@ -58,6 +58,12 @@ export const games = {
       player.expectTask(0, impossible);
     },
 
+    async 'a member is paused too early'(player) {
+      await player.play('pause.3', 'input.1.Multicast', 'input.2.Multicast');
+      await player.wait(settleMs);
+      player.expectTask(0, 'lost to a pause');
+    },
+
     async 'only a duplicate is dropped early'(player) {
       await player.play('input.1.Multicast', 'duplicate.1.3.Envelope', 'lose.1.3.Envelope');
       await player.wait(settleMs);
@@ -85,7 +91,16 @@ export const games = {
 
       await player.waitFor(/^deliver .* TransferAck/);
       await player.play('crash.4');
-      player.expectTask(0, 'without a dropped message or a crash');
+      player.expectTask(1);
+    },
+
+    async 'only the second move is disturbed'(player) {
+      await player.input(21, 'Append');
+      await player.play('input.21.NewMap');
+      await player.waitFor(/^deliver .* TransferAck/);
+
+      await player.play('input.4.NewMap', 'input.4.NewMap', 'lose.4.9.Offer');
+      player.expectTask(2);
     },
   },
 
