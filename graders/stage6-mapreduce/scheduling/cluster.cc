@@ -125,7 +125,7 @@ void Cluster::execute(NodeId worker, const Execute& what) {
   grading::Random random(world_.seed() + attempt, "task");
   const std::int64_t factor = slowdown_.contains(worker) ? slowdown_.at(worker) : 1;
   const std::uint64_t percent = 80 + random.below(41);
-  const Duration time = load_.task_time * factor * percent / 100;
+  const Duration time = load_.task_time * percent / 100 * factor;
   world_.at(world_.now() + time / 10, [=, this] { fetch(worker, attempt); });
   world_.at(world_.now() + time, [=, this] { finish(worker, attempt); });
 }

@@ -13,14 +13,14 @@ using grading::log_uniform;
 using grading::one_in;
 using grading::one_of;
 
-Workload draw_job(Random& random) {
+Workload draw_job(Random& random, const std::vector<Duration>& timeouts) {
   const auto up_to = [&](std::uint64_t max) {
     return static_cast<std::uint32_t>(log_uniform(random, max));
   };
   Workload load{.workers = up_to(10)};
   load.maps = up_to(15) * up_to(2 * load.workers);
   load.reduces = up_to(8 * load.workers);
-  load.worker_timeout = one_of<Duration>(random, {1s, 20s});
+  load.worker_timeout = one_of(random, timeouts);
   load.task_time = load.worker_timeout * one_of<int>(random, {1, 4, 4});
   load.max_failures = up_to(7);
   if (load.maps % 4 == 0) load.map_records = many_records;
@@ -126,10 +126,13 @@ void run_failing_job(World& world, Cluster& cluster, const Workload& load, Rando
   cluster.expect_failed(task);
 }
 
-void run_drawn_job(World& world) {
+void run_drawn_job(World& world, const std::vector<Duration>& timeouts) {
   Random random(world.seed(), "job");
-  const Workload load = draw_job(random);
-  if (one_in(random, 3)) world.duplicate(grading::every_message, 1ms * log_uniform(random, 8'000));
+  const Workload load = draw_job(random, timeouts);
+
+  // A late copy from a crashed worker delays the job, and the time limits allow for only so much.
+  const Duration unit = std::min<Duration>(load.worker_timeout, 1s) / 1'000;
+  if (one_in(random, 3)) world.duplicate(grading::every_message, unit * log_uniform(random, 8'000));
   Cluster cluster(world, load);
   if (one_in(random, 2)) world.run_for(2 * load.worker_timeout);
 
@@ -199,6 +202,44 @@ void run_repeated_stragglers(World& world) {
   cluster.expect_done(faults);
 }
 
+/// Makes a map task fail, succeed and lose its output, possibly several times, until its failures
+/// add up to the limit. There is one worker at a time, so that no backup fails after a success.
+void run_failures_between_successes(World& world) {
+  Random random(world.seed(), "job");
+  const Workload load{.workers = 1,
+                      .maps = static_cast<std::uint32_t>(log_uniform(random, 3)),
+                      .reduces = 2,
+                      .task_time = 10s,
+                      .max_failures = static_cast<std::uint32_t>(1 + log_uniform(random, 6))};
+  const Task task{Phase::map, static_cast<std::uint32_t>(random.below(load.maps))};
+  Cluster cluster(world, load);
+  cluster.start_job();
+
+  constexpr Duration time_to_report = 4s;
+  for (std::uint64_t losses = log_uniform(random, 3); losses > 0; --losses) {
+    const std::uint32_t harmless_failures = load.max_failures - 1 - cluster.failures(task);
+    cluster.inject_failures(task, static_cast<std::uint32_t>(random.below(harmless_failures + 1)));
+    cluster.wait_for_maps();
+    world.run_for(time_to_report);
+
+    world.crash(cluster.workers().back());
+    cluster.add_worker();
+  }
+
+  cluster.inject_permanent_failure(task);
+  cluster.expect_failed(task);
+}
+
+/// Sometimes duplicates messages, except those of a worker that is going to crash. It could execute
+/// an old assignment again, which would look like a rerun.
+void duplicate_messages_of_others(World& world, NodeId victim, Random& random) {
+  if (one_in(random, 2)) return;
+  const auto is_of_others = [victim](const sim::Envelope& sent) {
+    return sent.from != victim && sent.to != victim;
+  };
+  world.duplicate(is_of_others, 1ms * (1 + random.below(8'000)));
+}
+
 /// Lets any worker lose its outputs, which the reduce tasks report either all at once or late.
 void run_job_with_reruns(World& world) {
   Random random(world.seed(), "job");
@@ -209,8 +250,10 @@ void run_job_with_reruns(World& world) {
     const Workload load{.workers = workers, .maps = rounds * workers, .reduces = workers};
     Cluster cluster(world, load);
     cluster.start_job();
-    report_a_loss_often(world, cluster, one_of(random, cluster.workers()),
-                        (rounds - 3) * load.task_time);
+
+    const NodeId victim = one_of(random, cluster.workers());
+    duplicate_messages_of_others(world, victim, random);
+    report_a_loss_often(world, cluster, victim, (rounds - 3) * load.task_time);
     return;
   }
 
@@ -223,8 +266,10 @@ void run_job_with_reruns(World& world) {
   const auto crash = one_of<Crash>(random, {Crash::permanent, Crash::with_restart});
   const std::size_t others = workers - 1;
   const std::size_t max_late = crash == Crash::with_restart ? others : others / 2;
-  report_a_loss_late(world, cluster, victim, crash,
-                     one_in(random, 2) ? max_late : 1 + random.below(max_late));
+  const std::size_t late_reports = one_in(random, 2) ? max_late : 1 + random.below(max_late);
+
+  duplicate_messages_of_others(world, victim, random);
+  report_a_loss_late(world, cluster, victim, crash, late_reports);
 }
 
 GRADED_TEST(Scheduling, RandomWorkloads, 1,
@@ -232,13 +277,15 @@ GRADED_TEST(Scheduling, RandomWorkloads, 1,
                 cite("6b.1", "6b.2", "6b.3", "6b.4", "6b.5", "6b.6", "6b.7", "6b.8", "6b.9",
                      "6b.10")) {
   grading::require_further_seeds(3);
-  simulate({.runs = 200}, run_drawn_job);
+  simulate({.runs = 130}, run_drawn_job, std::vector<Duration>{1s, 20s});
+  simulate({.runs = 20}, run_drawn_job, std::vector<Duration>{130ms, 10min});
 
   sim::WorldOptions slow = limited;
   slow.network = {.min_latency = 50ms, .max_latency = 100ms};
   simulate({.options = slow, .runs = 40}, run_long_job);
   simulate({.options = limited, .runs = 20}, run_repeated_stragglers);
   simulate({.options = limited, .runs = 8}, run_job_with_reruns);
+  simulate({.options = limited, .runs = 10}, run_failures_between_successes);
 }
 
 }  // namespace
