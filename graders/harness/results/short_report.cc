@@ -20,6 +20,15 @@ namespace {
 
 using Rows = std::vector<std::string>;
 
+/// Ends a row with "...", if possible after a whole word, since half a number would be misread.
+std::string cut_short(const std::string& row, std::size_t columns) {
+  constexpr std::string_view ellipsis = " ...";
+  std::size_t end = character_boundary(row, columns - ellipsis.size());
+  if (const std::size_t space = row.rfind(' ', end); end < row.size() && space != row.npos)
+    end = space > columns / 2 ? space : end;
+  return row.substr(0, end).append(ellipsis);
+}
+
 /// Wraps `text` with `label` in the first row's margin, truncating any line that exceeds `max_rows`
 /// with "...".
 Rows rows_of(const std::string& text, std::string label, std::size_t columns,
@@ -31,8 +40,7 @@ Rows rows_of(const std::string& text, std::string label, std::size_t columns,
     Rows rows = wrap_line(label + line, columns, indent);
     if (rows.size() > max_rows) {
       rows.resize(max_rows);
-      rows.back().resize(character_boundary(rows.back(), columns - 4));
-      rows.back() += " ...";
+      rows.back() = cut_short(rows.back(), columns);
     }
     all.insert(all.end(), rows.begin(), rows.end());
   }

@@ -35,6 +35,16 @@ TEST(ShortReport, AnEarlyFaultOutranksLaterTraffic) {
                       on_screen(outcome));
 }
 
+TEST(ShortReport, AnEventThatDoesNotFitIsCutBetweenWords) {
+  std::string numbers;
+  while (numbers.size() < 200) numbers += "123456 ";
+  Outcome outcome{.messages = {"wrong"}, .events = 99};
+  outcome.story.resize(50, {0, "1 s", numbers});
+
+  const std::string text = on_screen(outcome, {80, 24});
+  EXPECT_TRUE(text.contains(" 123456 ...\n")) << text;
+}
+
 TEST(ShortReport, StepsEndAtTheFailureThatItExplains) {
   const std::string text =
       on_screen({.messages = {"wrong"}, .steps = {"before", "after"}, .steps_after_failure = 1});

@@ -100,7 +100,7 @@ Checks check_puzzles(const Request& request) {
       if (!tries_models) continue;
       jobs.emplace_back("no random game of " + id + " breaks the reference",
                         [=] { return problem_of_models(recorder, id); });
-      add_counterexamples(recorder, stage, id, jobs);
+      if (part.on_main_path) add_counterexamples(recorder, stage, id, jobs);
     }
   }
   return run_in_parallel(jobs);

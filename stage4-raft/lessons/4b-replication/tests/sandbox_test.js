@@ -175,4 +175,11 @@ check('replaying all moves gives the same cards as the supplements', () => {
   assertEqual(textsOf('.card', scene.box), supplemented);
 });
 
+await page.go([]);
+await clickAndSettle('wait 1s', inner.document.body);
+for (let request = 0; request < 20 && page.now < 1000; request += 1) await settle();
+check('waiting lets the servers elect a leader', () => {
+  assert(leaders().length === 1 && !page.isRunning, `there are ${leaders().length} leaders`);
+});
+
 finishReport();
