@@ -7,6 +7,11 @@ if(CMAKE_GENERATOR STREQUAL Ninja AND CMAKE_CURRENT_SOURCE_DIR STREQUAL CMAKE_SO
 endif()
 project(octet VERSION ${version} LANGUAGES CXX)
 
+if(NOT PROJECT_IS_TOP_LEVEL)  # FetchContent gets the library, without the course
+  add_subdirectory(library)
+  return()
+endif()
+
 # Don't search near PATH, where Miniconda and pip install libraries that are incompatible with the system's.
 set(CMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH OFF)
 if(EXISTS ${PROJECT_SOURCE_DIR}/.conda)  # made from environment.yml
@@ -17,15 +22,6 @@ endif()
 list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
 include(files)
 include(toolchain)
-
-if(NOT PROJECT_IS_TOP_LEVEL)  # FetchContent gets the library, without the course
-  include(dependencies)
-  include(tests)
-  include(headers)
-  add_folders(runtime checker viewer graders library)
-  share_headers(${PROJECT_SOURCE_DIR})
-  return()
-endif()
 
 execute_process(COMMAND ${CMAKE_SOURCE_DIR}/cmake/guards/check-path ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE problem)
 if(problem)
@@ -44,21 +40,32 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 
 include(precompiled)
+include(libraries)
 include(packages)
 include(page)
 include(app)
 include(stage)
 
-include(dependencies)
+find_package(Threads REQUIRED)
+find_package(Asio REQUIRED)
+find_package(cereal REQUIRED)
+find_package(GTest REQUIRED)
+find_package(CLI11 REQUIRED)
+find_package(fmt REQUIRED)
+find_package(nlohmann_json REQUIRED)
+find_package(OpenSSL 3 REQUIRED)
 find_package(EXPAT REQUIRED)
 find_package(HttpParser)
 import_library(Hiredis::hiredis hiredis/read.h hiredis)
+import_library(Isal::isal isa-l/crc.h isal)
+import_library(Sodium::Sodium sodium.h sodium)
+import_library(Utf8proc::Utf8proc utf8proc.h utf8proc)
 include(grpc)
 
 enable_testing()
 include(tests)
 include(headers)
-add_folders(runtime checker viewer graders library)
+add_folders(runtime checker viewer testing graders library)
 # Stages are discovered automatically so that an instructor can release one by copying the folder.
 find_files(stages RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/CMakeLists.txt)
 foreach(stage ${stages})
@@ -69,7 +76,3 @@ describe_stages()
 add_subdirectory(bench)
 add_subdirectory(tools)
 share_headers(${CMAKE_SOURCE_DIR})
-
-if(TARGET Octet::node)  # it arrives with stage 2
-  include(install)
-endif()

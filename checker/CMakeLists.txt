@@ -61,6 +61,4 @@ if(TARGET history_test)
   optimize(history_test)  # brute-forces thousands of histories
 endif()
 
-if(PROJECT_IS_TOP_LEVEL)
-  add_folders(fuzz)
-endif()
+add_folders(fuzz)

@@ -2,8 +2,13 @@
 # Defines the target Asio::Asio; its non-template code is compiled once, in
 # runtime/support/asio.cc, instead of in every file that includes it.
 find_path(ASIO_INCLUDE_DIR asio.hpp)
+if(ASIO_INCLUDE_DIR)
+  file(STRINGS ${ASIO_INCLUDE_DIR}/asio/version.hpp Asio_VERSION REGEX "define ASIO_VERSION ")
+  string(REGEX MATCH "[0-9]+[.][0-9]+[.][0-9]+" Asio_VERSION "${Asio_VERSION}")
+endif()
+
 include(FindPackageHandleStandardArgs)
-find_package_handle_standard_args(Asio REQUIRED_VARS ASIO_INCLUDE_DIR)
+find_package_handle_standard_args(Asio REQUIRED_VARS ASIO_INCLUDE_DIR VERSION_VAR Asio_VERSION)
 if(Asio_FOUND AND NOT TARGET Asio::Asio)
   add_library(Asio::Asio INTERFACE IMPORTED)
   target_include_directories(Asio::Asio SYSTEM INTERFACE ${ASIO_INCLUDE_DIR})

@@ -6,7 +6,8 @@
 #   graderN.FOLDER.helpers  if OPTIMIZED or if the folder uses the simulator, the folder's non-test files
 #   graderN.main            main(), with the list of all tests
 #
-# Folders with their own CMakeLists.txt are skipped. Dependencies are declared in uses.cmake with tests_use().
+# Folders with their own CMakeLists.txt are skipped. Dependencies are declared in uses.cmake with tests_use(). That file can
+# also list `optimized_folders`, whose tests do their work themselves instead of in helpers.
 function(add_grader n)
   cmake_parse_arguments(GRADER "" "FOLDER;STAGE;OPTIMIZED" "LIBRARIES" ${ARGN})
   include(${GRADER_FOLDER}/uses.cmake OPTIONAL)
@@ -42,7 +43,7 @@ function(add_grader n)
 
       list(FILTER packages INCLUDE REGEX "^octet_")
       target_link_libraries(${library} PRIVATE ${GRADER_LIBRARIES} ${packages} octet_strict)
-      if(library MATCHES "[.]helpers$")
+      if(library MATCHES "[.]helpers$" OR folder IN_LIST optimized_folders)
         optimize(${library})
       endif()
     endif()
@@ -65,6 +66,9 @@ function(grader_libraries variable n folder)
   list(TRANSFORM names REPLACE ".+" grader${n}.\\0.helpers OUTPUT_VARIABLE helpers)
   list(TRANSFORM names PREPEND grader${n}. OUTPUT_VARIABLE tests)
   list(FILTER names INCLUDE REGEX "^grader")  # those of another stage
+  if(n GREATER 1)
+    list(APPEND helpers octet_strings)
+  endif()
   existing(libraries ${helpers} ${names} ${tests})
   set(${variable} ${libraries} grader${n}.main PARENT_SCOPE)
 endfunction()

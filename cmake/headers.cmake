@@ -122,6 +122,8 @@ function(add_solution_headers suffix)
 endfunction()
 
 add_solution_headers("" $<$<BOOL:${OCTET_DEBUG}>:-O0>)
+add_header(sockets_optimized LIBRARIES Asio::Asio
+           OPTIONS ${checked} ${untouched_buffers} ${optimized} -fno-finite-loops ${whole_errors} $<$<BOOL:${OCTET_DEBUG}>:-O0>)
 foreach(sanitizer IN LISTS sanitizers ITEMS debug)
   add_solution_headers(_${sanitizer} ${${sanitizer}_flags})
 endforeach()

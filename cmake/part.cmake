@@ -26,11 +26,12 @@
 # RUNS 4d      its tests also run the solution of this part of an earlier stage, as that stage builds it
 # EXTENDS 4b   code in the files of these parts can earn its points, so it is begun as soon as they are
 # NO_QUIZ      its runs contain code that the student did not write, or forged effects, so ./lab quiz skips it
+# OPTIMIZED    its tests simulate enough to be worth optimizing its solutions, as those of a stage with NODES always are
 # HAS_FOLDERS  its folder holds folders, whose files include each other by names like "election/raft.h"
 #
 # LEFT_OUT and HIDDEN_WEIGHT come from read_withheld(). Only a course's releases by Octet 5.3 or older have them here.
 function(add_part id folder title)
-  set(flags MAIN_PATH HEADLINE RECOMMENDED CHALLENGE HAS_FOLDERS LEFT_OUT NO_QUIZ)
+  set(flags MAIN_PATH HEADLINE RECOMMENDED CHALLENGE HAS_FOLDERS LEFT_OUT NO_QUIZ OPTIMIZED)
   set(numbers POINTS HIDDEN_WEIGHT HOURS)
   set(lists SUITES SAFETY COST NEEDS USES RUNS EXTENDS)
   cmake_parse_arguments(PART "${flags}" "${numbers}" "${lists}" HIDDEN_WEIGHT 0 ${ARGN})

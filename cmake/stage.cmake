@@ -14,6 +14,7 @@
 #
 #   stageN, stage4-raft     the student's programs for all parts, and their runner
 #   4a                      her program for one part
+#   headersN                the precompiled headers that its solutions use
 #   stageN_SOLUTION         the solution as a library (solution.cmake)
 #   grade_N_SOLUTION.4a     a GoogleTest program with the tests of one part and the folders of the solution that it uses
 #   grade_N_SOLUTION.my     a student's own tests, with the whole solution
@@ -54,6 +55,15 @@ function(add_stage)
     set(world octet_worlds ${STAGE_LIBRARIES})
     set(harness octet_trials)
   endif()
+
+  add_custom_target(headers${n})
+  add_dependencies(headers${n} header_${header})
+  foreach(id IN LISTS parts)
+    read_part(${id} OPTIMIZED)
+    if(part_optimized)
+      add_dependencies(headers${n} header_sockets_optimized)
+    endif()
+  endforeach()
 
   describe_stage(json ${ARGN})
   add_grader(${n} FOLDER ${grader_folder} STAGE "${json}"

@@ -12,10 +12,6 @@
 #
 # A program with GoogleTest's main(). Each MACRO is the path of a program that the tests start.
 function(add_unit_tests name)
-  if(NOT PROJECT_IS_TOP_LEVEL)
-    return()  # another project has fetched the library
-  endif()
-
   cmake_parse_arguments(TEST "" "" "LIBRARIES;LABELS;PROGRAMS" ${ARGN})
   list(GET TEST_UNPARSED_ARGUMENTS 0 first)
   get_filename_component(first ${first} ABSOLUTE)

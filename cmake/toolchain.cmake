@@ -12,7 +12,7 @@ endif()
 
 # CMake examines the toolchain only once, so tools/repair-build starts afresh if one of these files changes, appears or
 # disappears. We record them at the same time.
-if(PROJECT_IS_TOP_LEVEL AND NOT EXISTS ${PROJECT_BINARY_DIR}/CMakeFiles/toolchain.files)
+if(NOT EXISTS ${PROJECT_BINARY_DIR}/CMakeFiles/toolchain.files)
   block()
     set(files ${CMAKE_TOOLCHAIN_FILE} ${CMAKE_CXX_COMPILER} ${OCTET_GCC} ${libgcc}
               /opt/octet/bin/g++ ${PROJECT_SOURCE_DIR}/.conda/bin/g++)

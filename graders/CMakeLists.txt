@@ -1,4 +1,1 @@
-add_folders(harness)
-if(PROJECT_IS_TOP_LEVEL)
-  add_folders(catalog attacks)
-endif()
+add_folders(harness catalog attacks)

@@ -5,13 +5,13 @@ compile_alone(octet_asio)
 
 # Lets solutions use names from newer versions of Asio.
 add_library(octet_backports INTERFACE)
-target_include_directories(octet_backports INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/backports>)
+target_include_directories(octet_backports INTERFACE ${CMAKE_CURRENT_SOURCE_DIR}/backports)
 
 add_library(octet_runtime STATIC
-  check.cc codec/id_text.cc codec/json.cc codec/names.cc random.cc resp/words.cc support/print_buffer.cc
+  check.cc codec/id_text.cc codec/json.cc codec/names.cc random.cc resp/words.cc setup_error.cc support/print_buffer.cc
   support/undefined_behavior.cc terminal/screen.cc text/description.cc text/untrusted_text.cc text/utf8.cc violation.cc)
-target_include_directories(octet_runtime PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
-target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
+target_include_directories(octet_runtime PUBLIC ${PROJECT_SOURCE_DIR})
+target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict)
 optimize(octet_runtime)  # hot: traces format every state as text
 
 add_library(octet_text_table STATIC terminal/text_table.cc)
@@ -19,12 +19,12 @@ target_link_libraries(octet_text_table PUBLIC fmt::fmt octet_runtime PRIVATE oct
 
 # Writes whole files atomically and durably.
 add_library(octet_files STATIC storage/replace_file.cc)
-target_include_directories(octet_files PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+target_include_directories(octet_files PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(octet_files PRIVATE octet_strict)
 
 # Child processes.
 add_library(octet_process STATIC process/child_process.cc)
-target_include_directories(octet_process PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+target_include_directories(octet_process PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(octet_process PRIVATE octet_strict)
 compile_alone(octet_process)  # the jail links it statically
 add_library(octet_fleet STATIC process/fleet.cc process/ports.cc)
@@ -35,8 +35,8 @@ add_subdirectory(crash)
 # Serializes plain structs as bytes.
 add_library(octet_codec STATIC
   codec/bytes.cc codec/layout.cc codec/layout_of.cc codec/member_names.cc codec/members.cc codec/schema.cc
-  type_erasure/invalid_record.cc)
-target_link_libraries(octet_codec PUBLIC octet_runtime cereal::cereal PRIVATE octet_strict fmt::fmt)
+  type_erasure/invalid_record.cc type_erasure/mismatch.cc type_erasure/type_list.cc)
+target_link_libraries(octet_codec PUBLIC octet_runtime cereal::cereal PRIVATE octet_strict)
 optimize(octet_codec)
 
 # Addresses, name resolution and connecting.
@@ -45,10 +45,6 @@ target_link_libraries(octet_net PUBLIC octet_runtime PRIVATE octet_strict)
 
 if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/worlds.cmake)  # released with the first stage that uses nodes
   include(worlds.cmake)
-endif()
-
-if(NOT PROJECT_IS_TOP_LEVEL)  # the rest is for the course
-  return()
 endif()
 
 # Sanitized builds. Linking these as objects makes them take precedence over the libraries above.

@@ -13,12 +13,12 @@ namespace described {
 
 /// The type that describe() passes to fmt for an argument of type T.
 template <class T>
-using Plain = std::conditional_t<std::same_as<T, NodeId> || std::same_as<T, Description>,
+using Plain = std::conditional_t<std::derived_from<T, NodeId> || std::same_as<T, Description>,
                                  std::string, const T&>;
 
 template <class T>
 Plain<T> plain(const T& argument) {
-  if constexpr (std::same_as<T, NodeId>) {
+  if constexpr (std::derived_from<T, NodeId>) {
     return mention(argument);
   } else {
     return argument;  // NOLINT(bugprone-return-const-ref-from-parameter): it outlives the call
@@ -27,7 +27,7 @@ Plain<T> plain(const T& argument) {
 
 template <class T>
 void collect(const T& argument, Mentions& into) {
-  if constexpr (std::same_as<T, NodeId>) into.add({.nodes = {argument}});
+  if constexpr (std::derived_from<T, NodeId>) into.add({.nodes = {argument}});
   if constexpr (std::same_as<T, Description>) into.add(argument.mentions);
 }
 

@@ -63,7 +63,9 @@ Citation cite(const char* rule, const auto*... related) {
 /// running node, so a check should begin with the one that it has been waiting for.
 struct Violation {
   Violation() = default;
-  Violation(const char* message) : text(message) {}
+  Violation(const char* message) {
+    if (*message != '\0') text = message;  // most checks return ""
+  }
   Violation(std::string message) : text(std::move(message)) {}
   Violation(Description message) : text(std::move(message)) {}
   Violation(const Citation& citation);

@@ -11,6 +11,7 @@ set(world_sources
   model_checker/counterexample.cc
   model_checker/explore.cc
   model_checker/handler.cc
+  model_checker/mistakes.cc
   model_checker/snapshot.cc
   model_checker/state.cc
   model_checker/trace_of.cc
@@ -21,6 +22,7 @@ set(world_sources
   sim/recorder.cc
   sim/stop_here.cc
   sim/world.cc
+  sim/world_checks.cc
   sim/world_effects.cc
   sim/world_faults.cc
   sim/world_handlers.cc

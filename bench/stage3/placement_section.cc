@@ -11,8 +11,8 @@
 #include "bench/stage3/placement_contestants.h"
 #include "bench/stage3/placement_memory.h"
 #include "bench/stage3/sections.h"
-#include "graders/harness/random.h"
 #include "runtime/terminal/text_table.h"
+#include "testing/random.h"
 
 namespace octet::bench {
 namespace {

@@ -34,7 +34,8 @@ store::Config config_of(const Quorums& quorums) {
 class Trials {
  public:
   Trials(const Quorums& quorums, std::uint64_t seed)
-      : config_(config_of(quorums)), world_(seed, {.network = long_tail_network}) {
+      : config_(config_of(quorums)),
+        world_(seed, {.network = long_tail_network, .allows = sim::Leniency::everything()}) {
     for (const NodeId node : config_.initial_map.owners) {
       world_.add(node, [config = config_] { return store::make_store_node(config); });
       world_.listen<store::Output>(node, [this](const store::Output& end) { reply_ = end; });

@@ -11,8 +11,9 @@ Costs count_costs(consensus::Algorithm algorithm, int clients) {
   using namespace consensus;
   constexpr int commands = 5'000;
 
-  sim::World world(1,
-                   {.network = {.min_latency = 100us, .max_latency = 100us}, .disk_latency = 1ms});
+  sim::World world(1, {.network = {.min_latency = 100us, .max_latency = 100us},
+                       .disk_latency = 1ms,
+                       .allows = sim::Leniency::everything()});
   demo::add_servers(world, algorithm);
   const NodeId leader = demo::find_leader(world);
 

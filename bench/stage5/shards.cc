@@ -75,7 +75,10 @@ class ShardedStore {
 
   ShardedStore(const shards::Config& config, const sim::NetworkOptions& network, Duration flush)
       : config_(config),
-        world_(1, {.network = network, .disk_latency = flush, .keep_outputs = false}) {
+        world_(1, {.network = network,
+                   .disk_latency = flush,
+                   .keep_outputs = false,
+                   .allows = sim::Leniency::everything()}) {
     for (const NodeId id : config_.controllers) {
       world_.add(id, [this] { return shards::make_controller(config_); });
     }

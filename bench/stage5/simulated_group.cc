@@ -23,7 +23,7 @@ constexpr NodeId seed = 1;
 }  // namespace
 
 SimulatedGroup::SimulatedGroup(std::uint32_t size)
-    : size_(size), world_(1, {.keep_outputs = false}) {
+    : size_(size), world_(1, {.keep_outputs = false, .allows = sim::Leniency::everything()}) {
   world_.drop([this](const sim::Envelope& message) {
     ++messages_;
     const bool is_lost =

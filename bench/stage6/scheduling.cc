@@ -65,7 +65,7 @@ class SimulatedCluster {
 
   std::uint32_t workers_;
   bool has_stragglers_;
-  sim::World world_{1};
+  sim::World world_{1, {.allows = sim::Leniency::everything()}};
   std::uint32_t attempts_ = 0;
   bool is_done_ = false;
 };

@@ -19,7 +19,8 @@ using namespace std::chrono_literals;
 constexpr int decisions = 100;
 
 /// Messages are so fast that no timer fires between two decisions.
-const sim::WorldOptions fast = {.network = {.min_latency = 10us, .max_latency = 10us}};
+const sim::WorldOptions fast = {.network = {.min_latency = 10us, .max_latency = 10us},
+                                .allows = sim::Leniency::everything()};
 
 /// Returns the messages per request for one client making sequential payments.
 double messages_of_pbft(std::uint32_t size) {

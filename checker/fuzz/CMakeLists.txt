@@ -30,5 +30,5 @@ set(readers
   runtime/violation.cc)
 list(TRANSFORM readers PREPEND ../../ OUTPUT_VARIABLE inputs)
 
-add_fuzzers(CODECS history IN ../linearizability SOURCES ${readers} LIBRARIES fmt utf8proc
+add_fuzzers(CODECS history IN ../linearizability SOURCES ${readers} LIBRARIES fmt
             DEPENDS ${inputs} ../../runtime/support/fuzz.h ../../runtime/text/json_limits.h)

@@ -49,16 +49,45 @@ std::size_t max_open(const Operations& operations) {
   return static_cast<std::size_t>(max);
 }
 
+/// Smaller sets are faster, so we use the smallest that has a slot for each pending operation.
+template <class M>
+Linearizability search_with_slots(const Operations& operations, const M& model,
+                                  std::uint64_t budget) {
+  const std::size_t open = max_open(operations);
+  if (open <= SlotSet<1>::capacity) return search<SlotSet<1>>(operations, model, budget);
+  if (open <= SlotSet<8>::capacity) return search<SlotSet<8>>(operations, model, budget);
+  return search<SlotSet<64>>(operations, model, budget);
+}
+
+/// The SequentialModel of a CustomModel, about which we know nothing that would allow a shortcut.
+struct OpaqueModel {
+  using State = std::string;
+
+  State initial_state() const { return model.initial_state; }
+  static std::size_t hash(const State& state) { return std::hash<State>()(state); }
+  bool enables_others(std::size_t) const { return true; }
+  bool changes_nothing(const State&, std::size_t) const { return false; }
+  std::optional<State> after(const State& state, std::size_t operation, std::size_t) const {
+    return model.apply(state, operation);
+  }
+  State canonicalize(State state, std::size_t) const { return state; }
+  bool overwrites(std::size_t) const { return false; }
+  bool may_be_overwritten(std::size_t) const { return false; }
+
+  const CustomModel& model;
+};
+
 }  // namespace
+
+Linearizability check_linearizability(const Operations& operations, const CustomModel& model,
+                                      std::uint64_t budget) {
+  return search_with_slots(operations, OpaqueModel{model}, budget);
+}
 
 Linearizability check_linearizability(const Operations& operations, std::uint64_t budget) {
   if (operations.empty()) return {};
   const auto check = [&](const auto& model) {
-    // Smaller sets are faster, so we use the smallest that has a slot for each pending operation.
-    const std::size_t open = max_open(operations);
-    if (open <= SlotSet<1>::capacity) return search<SlotSet<1>>(operations, model, budget);
-    if (open <= SlotSet<8>::capacity) return search<SlotSet<8>>(operations, model, budget);
-    return search<SlotSet<64>>(operations, model, budget);
+    return search_with_slots(operations, model, budget);
   };
 
   switch (model_of(operations.front().kind)) {

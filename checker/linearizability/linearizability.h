@@ -2,6 +2,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "checker/linearizability/operation.h"
@@ -35,6 +38,19 @@ constexpr std::uint64_t default_budget = 10'000'000;
 /// The verdict is `undecided` if the search (just_in_time.h) exceeds `budget` states or more than
 /// 4096 operations are pending at the same time.
 Linearizability check_linearizability(const Operations& operations,
+                                      std::uint64_t budget = default_budget);
+
+/// A sequential specification of the caller's own, whose states are strings.
+struct CustomModel {
+  std::string initial_state;
+  /// Returns the state after the operation with this index, or nullopt if the operation would have
+  /// returned something else.
+  std::function<std::optional<std::string>(const std::string& state, std::size_t operation)> apply;
+};
+
+/// Checks against `model` instead of one of ours. Every operation must have the kind `cas`. Those
+/// with the same argument and result count as interchangeable.
+Linearizability check_linearizability(const Operations& operations, const CustomModel& model,
                                       std::uint64_t budget = default_budget);
 
 }  // namespace octet::checker

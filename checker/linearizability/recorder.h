@@ -11,8 +11,10 @@ namespace octet::checker {
 
 /// One client request to a key-value store.
 struct Invocation {
+  using Kind = Operation::Kind;
+
   std::string key;
-  Operation::Kind kind = Operation::Kind::get;
+  Kind kind = Kind::get;
   std::string argument = {};
   std::string expected = {};
 };

@@ -1,6 +1,5 @@
 add_library(octet_grading STATIC
   coverage.cc
-  expectation.cc
   further_seeds.cc
   graded_test.cc
   registry.cc
@@ -13,6 +12,7 @@ add_library(octet_grading STATIC
   results/causes.cc
   results/exit_reason.cc
   results/full_report.cc
+  results/listing.cc
   results/outcome.cc
   results/results.cc
   results/results_file.cc
@@ -40,6 +40,7 @@ add_library(octet_grading STATIC
   sandbox/machine/machine.cc
   sandbox/machine/silent_port.cc
   sandbox/memory/allocation_watch.cc
+  sandbox/memory/block_cache.cc
   sandbox/memory/memory_watch.cc
   sandbox/memory/poison.cc
   sandbox/memory/solution_memory.cc
@@ -59,26 +60,21 @@ set_source_files_properties(kernel/tcp_table.cc PROPERTIES SKIP_UNITY_BUILD_INCL
 add_library(octet_own_new STATIC sandbox/memory/operator_new.cc)
 target_link_libraries(octet_own_new PRIVATE octet_runtime octet_strict)
 target_link_libraries(octet_grading
-  PUBLIC octet_runtime GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:$<TARGET_NAME:octet_own_new>>
+  PUBLIC octet_failure GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
   PRIVATE octet_strict octet_call_stack fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
 compile_alone(octet_own_new)
 set_target_properties(octet_own_new PROPERTIES UNITY_BUILD OFF)  # stack traces filter it out by file name
 target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a sanitizer finds callers by frame pointers
-# Every allocation calls into this file, which unoptimized would take 5 to 9% of a simulated test.
-set_source_files_properties(sandbox/memory/allocation_watch.cc PROPERTIES COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON)
 set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 15)
 
-add_folders(nemesis net world)
-if(NOT PROJECT_IS_TOP_LEVEL)  # the rest is for the course
-  return()
-endif()
+add_library(octet_strings OBJECT strings.cc)
+optimize(octet_strings)
 
-# A program outside the course defines these paths itself (library/test_main.cc).
 add_library(octet_locations STATIC sandbox/locations.cc)
 target_include_directories(octet_locations PRIVATE ${PROJECT_SOURCE_DIR})
 target_compile_definitions(octet_locations PRIVATE
   OCTET_SOURCE_DIR="${PROJECT_SOURCE_DIR}" OCTET_EXPLAINER="${PROJECT_BINARY_DIR}/viewer/explain/explain_run")
 compile_alone(octet_locations)
-target_link_libraries(octet_grading PRIVATE $<BUILD_LOCAL_INTERFACE:octet_locations>)
+target_link_libraries(octet_grading PRIVATE octet_locations)
 
-add_folders(processes sealed source stubs tests net/tests processes/tests world/tests)
+add_folders(nemesis net world processes sealed source stubs tests net/tests processes/tests world/tests)

@@ -3,9 +3,9 @@
 #include <initializer_list>
 #include <string_view>
 
-/// Coverage marks identify rare situations that a test is meant to exercise. They never affect a
-/// grade, since a correct solution can avoid any such situation, but ./lab test fails if the
-/// reference misses one.
+/// Coverage marks identify rare situations that a test is meant to exercise, as World::sometimes()
+/// does. They never affect a grade, since a correct solution can avoid any such situation, but
+/// ./lab test fails if the reference misses one.
 namespace octet::grading {
 
 /// Declares the marks that the running test should reach.

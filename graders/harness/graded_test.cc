@@ -10,12 +10,11 @@
 #include "graders/harness/sandbox/test_process.h"
 #include "runtime/check.h"
 #include "runtime/random.h"
-#include "runtime/text/untrusted_text.h"
+#include "runtime/setup_error.h"
+#include "testing/googletest/redirect.h"
 
 namespace octet::grading {
 namespace {
-
-LogRedirect::Listener log_listener;
 
 /// Returns the rules that the running test is about.
 const std::vector<std::string>& claimed_rules() {
@@ -38,6 +37,8 @@ Violation of_kind(FailureKind kind, Violation violation) {
 /// Describes the exception that has ended the test's body.
 Violation current_failure() try { throw; } catch (const Failed& failed) {
   return failed.violation;
+} catch (const SetupError& error) {
+  return of_kind(FailureKind::crash, error.violation());
 } catch (const NotWritten& unwritten) {
   return of_kind(FailureKind::crash, unwritten.what());
 } catch (const std::bad_alloc&) {
@@ -60,36 +61,14 @@ std::uint64_t seed() {
   return seed;
 }
 
-void log_step(std::string line) {
-  if (log_listener) {
-    log_listener(line);
-    return;
-  }
-
+void add_step_to_report(const std::string& line) {
   if (report() == nullptr) return;
   report()->steps.add().set(line);
   if (report()->failures.count > 0) ++report()->steps_after_failure;
 }
 
-LogRedirect::LogRedirect(Listener listener)
-    : before_(std::exchange(log_listener, std::move(listener))) {}
-
-LogRedirect::~LogRedirect() {
-  log_listener = std::move(before_);
-}
-
 bool is_claimed(std::string_view rule) {
   return std::ranges::contains(claimed_rules(), rule);
-}
-
-void fail(Violation violation, std::source_location site) {
-  if (violation.location.empty())
-    violation.location = std::string(site.file_name()) + ":" + std::to_string(site.line());
-
-  // A zero byte would cut off what().
-  Description& text = violation.text;
-  if (text.find('\0') != text.npos) text = {printable(text), text.mentions};
-  throw Failed(std::move(violation));
 }
 
 void fail_as(FailureKind kind, Violation violation, std::source_location site) {
@@ -115,14 +94,16 @@ void run_body(void (*body)(), const char* file, int line) {
     return;
   }
 
+  const LogRedirect steps(add_step_to_report);
+  report_overlooked_failure = add_failure;
   try {
     body();
     check_marks();
   } catch (...) {
     note_cause_of_current_exception();
     const Violation violation = current_failure();
-    record(violation);
-    ADD_FAILURE_AT(file, line) << violation.text;
+    attribute_next_failure_to(violation);
+    ADD_FAILURE_AT(file, line) << std::string(violation.text);
   }
 }
 

@@ -5,14 +5,14 @@
 #include <cstdint>
 #include <functional>
 #include <source_location>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "graders/harness/claim.h"
-#include "graders/harness/expectation.h"
 #include "runtime/violation.h"
+#include "testing/failure.h"
+#include "testing/googletest/expectation.h"
 
 /// A graded test is a GoogleTest test with a weight and a claim:
 ///
@@ -39,37 +39,12 @@ std::vector<GradedTest>& graded_tests();
 /// Returns the seed from which the running test derives all randomness.
 std::uint64_t seed();
 
-/// Appends a step to the log that is printed if the test fails. Describe one participant's action
-/// in the present tense, as in log_step("client 1 sends 3 of 9 bytes").
-void log_step(std::string line);
-
-/// Scope guard that redirects log_step() to a listener (not thread-safe).
-class LogRedirect {
- public:
-  using Listener = std::function<void(const std::string&)>;
-  explicit LogRedirect(Listener listener);
-  ~LogRedirect();
-  LogRedirect(const LogRedirect&) = delete;
-  LogRedirect& operator=(const LogRedirect&) = delete;
-
- private:
-  Listener before_;
-};
+/// Where log_step() writes, unless a LogRedirect says otherwise.
+void add_step_to_report(const std::string& line);
 
 /// Whether the running test's claim cites this rule. A fixture that many tests share should check a
 /// harmless rule only if so, because otherwise one small fault would fail all of those tests.
 bool is_claimed(std::string_view rule);
-
-/// Exception thrown by fail() to abort the running test.
-struct Failed : std::runtime_error {
-  explicit Failed(Violation found) : std::runtime_error(found.text), violation(std::move(found)) {}
-
-  Violation violation;
-};
-
-/// Fails the test. The call site tells this check from others, however its text is worded.
-[[noreturn]] void fail(Violation violation,
-                       std::source_location site = std::source_location::current());
 
 /// Like fail(), for a helper that knows the kind of a failure but no rule, as when one of the
 /// solution's processes dies.

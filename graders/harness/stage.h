@@ -35,13 +35,9 @@ struct Stage {
   std::vector<Part> parts;
   bool is_graded = true;  // false for a student's own tests (my_test.h), which are only counted
   bool has_nodes = false;
-  std::string standalone_command = {};  // runs the tests of a program outside the course (library/)
 
   /// Returns what a user types to run these tests.
-  std::string command() const {
-    return standalone_command.empty() ? "./lab grade " + std::to_string(number)
-                                      : standalone_command;
-  }
+  std::string command() const { return "./lab grade " + std::to_string(number); }
 };
 
 /// Parses the JSON written by cmake/describe.cmake, throwing if it is malformed.

@@ -21,7 +21,7 @@ void simulate_each(const sim::WorldOptions& options, const std::vector<Case>& ca
   simulate_one(cases.front());
 
   for (const Case& one : cases) {
-    sim::World world(seed(), options);
+    sim::World world(seed(), lenient(options));
     guarded([&](sim::World& raw) { play(raw, one); })(world);
     if (!world.failure().empty()) simulate_one(one);
   }

@@ -10,11 +10,11 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/cut.h"
-#include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
 #include "stage3-partitioning/api/slots.h"
+#include "testing/filters.h"
+#include "testing/node_lists.h"
 
 /// Helpers shared by the scenarios of parts 3b to 3g.
 namespace octet::partitioning::grader {

@@ -63,12 +63,12 @@ Violation Figure3Checker::check_node(NodeId id) {
   const std::size_t common_prefix =
       known.first == now.first ? common_length(known.log, now.log) : std::size_t{0};
 
-  Violation violation = check_term(id, known, now);
-  if (violation.empty()) violation = check_truncation(id, known, now, common_prefix);
-  if (violation.empty()) violation = check_commit_index(id, known, now);
-  if (violation.empty()) violation = check_leader(id, now);
-  if (violation.empty()) violation = check_first_index(id, now);
-  if (!violation.empty()) return violation;
+  if (Violation wrong = check_term(id, known, now); !wrong.empty()) return wrong;
+  if (Violation wrong = check_truncation(id, known, now, common_prefix); !wrong.empty())
+    return wrong;
+  if (Violation wrong = check_commit_index(id, known, now); !wrong.empty()) return wrong;
+  if (Violation wrong = check_leader(id, now); !wrong.empty()) return wrong;
+  if (Violation wrong = check_first_index(id, now); !wrong.empty()) return wrong;
 
   const bool has_restarted = known.is_new;
   update(known, now, common_prefix);
@@ -80,7 +80,7 @@ Violation Figure3Checker::check_node(NodeId id) {
                        !agreement_.is_on_majority(committed.back());
   if (is_lost) return lost_on_disk(id, committed.back());
 
-  violation = check_log_matching(id, now, common_prefix);
+  Violation violation = check_log_matching(id, now, common_prefix);
   if (violation.empty() || !has_restarted) return violation;
   return name(id) + " restarted with an impossible log" + cite("4c.2", "4c.3") + ": " + violation;
 }

@@ -73,7 +73,7 @@ Violation InvariantChecker::check_after_event() {
   for (auto& [id, server] : servers_) {
     if (world_.is_up(id) && world_.is_durable(id)) server.durable = server.exposed;
   }
-  return violation_;
+  return violation_.empty() ? Violation() : violation_;
 }
 
 InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
@@ -101,13 +101,14 @@ InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
   step.committed = std::min(std::max(view.commit_index + 1, view.first) - view.first,
                             std::uint64_t{view.log.size()});
 
-  std::set<NodeId> receivers;
   for (const AnyEffect& effect : step.effects) {
     if (effect.kind != AnyEffect::Kind::send) continue;
+    const auto has_same_receiver = [&](const AnyEffect& other) {
+      return other.kind == effect.kind && other.to == effect.to;
+    };
     ++step.sends;
-    receivers.insert(effect.to);
+    step.receivers += &*std::ranges::find_if(step.effects, has_same_receiver) == &effect;
   }
-  step.receivers = receivers.size();
 
   const State& before = server.state;
   step.campaigns =
@@ -303,7 +304,11 @@ void InvariantChecker::note_state(const Change& step) {
 
   if (step.after.vote && step.after.vote != step.id) shows_votes_ = true;
   if (step.after.vote) voters_[{step.after.term, *step.after.vote}].insert(step.id);
-  if (step.after.role == Role::leader) leaders_[step.after.term] = {step.id, server.log};
+  if (step.after.role == Role::leader) {
+    auto& [id, log] = leaders_[step.after.term];
+    id = step.id;
+    log = server.log;
+  }
 
   if (step.cause == Step::Cause::timer) server.timers.erase(Bytes(step.bytes));
   for (const AnyEffect& effect : step.effects) {

@@ -7,7 +7,7 @@
 
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/world/model_check.h"
-#include "graders/harness/world/report/unreached_goal.h"
+#include "graders/harness/world/unreached_goal.h"
 #include "graders/stage4-raft/cluster.h"
 #include "runtime/describe.h"
 

@@ -87,7 +87,7 @@ void InvariantChecker::check_crash_points(const Change& step, HardState before) 
     if (!is_write(effect)) continue;
     if (std::exchange(has_written, true))
       check_recovery(step, before, "between two writes of this step");
-    server.disk.issue(effect);
+    server.disk.issue(AnyEffect(effect));
     server.disk.complete_write();
   }
 

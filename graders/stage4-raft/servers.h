@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/node_lists.h"
-#include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage4-raft/text.h"
+#include "testing/filters.h"
+#include "testing/node_lists.h"
 
 /// Network settings, configurations and traffic measurements shared by this stage's scenarios.
 namespace octet::raft::grader {

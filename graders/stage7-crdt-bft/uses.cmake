@@ -3,3 +3,5 @@ tests_use(sets counters)
 tests_use(pbft byzantine)
 tests_use(hotstuff byzantine)
 tests_use(tendermint byzantine)
+
+set(optimized_folders counters sets)

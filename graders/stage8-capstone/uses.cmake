@@ -3,3 +3,5 @@ tests_use(proxy octet_http)
 tests_use(sessions octet_http)
 tests_use(observing proxy)
 tests_use(box-office octet_trials octet_plot)
+
+set(optimized_folders overload)

@@ -1,12 +1,20 @@
-# These files belong to other projects. Declaring them here gives them to editors and clang-tidy.
-add_library(festival_sources OBJECT EXCLUDE_FROM_ALL
-  ../festival/main.cc ../festival/office.cc ../festival/office_test.cc histories.cc)
-target_link_libraries(festival_sources PRIVATE Octet::checkers Octet::tcp Octet::testing octet_strict)
-set_target_properties(festival_sources PROPERTIES UNITY_BUILD OFF)
+# These files belong to other projects, or to the archives. Declaring them here gives them to editors and clang-tidy.
+find_files(sources ${PROJECT_SOURCE_DIR}/testing/*/*.cc ${CMAKE_CURRENT_SOURCE_DIR}/../festival/*.cc)
+list(FILTER sources EXCLUDE REGEX "/testing/nemesis/[^/]*$")
+add_library(library_sources OBJECT EXCLUDE_FROM_ALL ${sources} histories.cc)
+target_include_directories(library_sources PRIVATE ../include)
+target_link_libraries(library_sources PRIVATE octet_history octet_tcp octet_strict fmt::fmt GTest::gtest)
+set_target_properties(library_sources PROPERTIES UNITY_BUILD OFF)
+
+# Uses the library as another project would, which leaves no room for our precompiled headers.
+add_executable(library_test EXCLUDE_FROM_ALL search_test.cc system_test.cc trial_test.cc)
+target_link_libraries(library_test PRIVATE Octet::testing octet_strict)
+compile_alone(library_test)
+register_test(library.units COMMAND library_test --gtest_brief=1 BUILDS library_test LABELS library PROPERTIES COST 120)
 
 set(script ${CMAKE_CURRENT_SOURCE_DIR}/festival)
 set(inputs library/* cmake/* CMakeLists.txt viewer/page/* docs/learn/library.md)
 register_test(library.installed COMMAND ${script} installed ${PROJECT_BINARY_DIR} BUILDS octet_library READS ${inputs}
               LABELS library runtime PROPERTIES COST 90 RESOURCE_LOCK ports TIMEOUT 900)
 register_test(library.fetched COMMAND ${script} fetched READS octet_library ${inputs}
-              LABELS library runtime PROPERTIES COST 400 RESOURCE_LOCK ports TIMEOUT 3600)
+              LABELS library runtime PROPERTIES COST 200 RESOURCE_LOCK ports TIMEOUT 3600)

@@ -51,12 +51,18 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
   std::size_t left() const { return remaining_.size(); }
 
  private:
+  /// See Writer::write_fixed().
+  template <std::size_t size>
+  void read_fixed(void* data);
+
   template <class T>
   void decode_value(T& value) {
     if constexpr (std::is_same_v<T, bool>) {
       value = read_bool();
+    } else if constexpr (Number<T> && std::has_single_bit(sizeof value)) {
+      read_fixed<sizeof value>(&value);
     } else if constexpr (Number<T>) {
-      read(&value, sizeof(value));
+      read(&value, sizeof value);
     } else if constexpr (SerializesItself<T, Reader>) {
       value.serialize(*this);
     } else if constexpr (EncodedByFields<T>) {
@@ -184,15 +190,20 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
 template <class Archive>
 concept OurArchive = std::same_as<Archive, Writer> || std::same_as<Archive, Reader>;
 
+template <class T>
+void append_encoded(const T& value, Bytes& out) {
+  check_encodable<T>();
+
+  Writer writer(out);
+  writer(value);
+}
+
 }  // namespace codec
 
 template <class T>
 Bytes encode(const T& value) {
-  codec::check_encodable<T>();
-
   Bytes bytes;
-  codec::Writer writer(bytes);
-  writer(value);
+  codec::append_encoded(value, bytes);
   return bytes;
 }
 

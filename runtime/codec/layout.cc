@@ -1,10 +1,8 @@
 #include "runtime/codec/layout.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <cstdint>
+#include <format>
 
 namespace octet::codec {
 namespace {
@@ -13,11 +11,11 @@ namespace {
 std::optional<std::string> changed_fact(const Layout& old, const Layout& current) {
   for (const auto& [path, before] : old.facts) {
     const auto found = current.facts.find(path);
-    if (found == current.facts.end()) return fmt::format("{} was {} and is now gone", path, before);
+    if (found == current.facts.end()) return std::format("{} was {} and is now gone", path, before);
 
     const std::string& now = found->second;
     if (now == before || now.empty() || before.empty()) continue;
-    return fmt::format("{} was {} and is now {}", path, before, now);
+    return std::format("{} was {} and is now {}", path, before, now);
   }
   return std::nullopt;
 }
@@ -43,8 +41,10 @@ std::optional<std::string> find_change(const Layout& old, const Layouts& current
 
 void embed(Layouts& into, const Layouts& inner) {
   for (Layout layout : inner) {
-    const std::vector<std::uint8_t> indexes(layout.tag.begin(), layout.tag.end());
-    layout.facts[layout.name + "'s place"] = fmt::format("alternative {}", fmt::join(indexes, "."));
+    std::string indexes;
+    for (const char index : layout.tag)
+      indexes += (indexes.empty() ? "" : ".") + std::to_string(static_cast<std::uint8_t>(index));
+    layout.facts[layout.name + "'s place"] = "alternative " + indexes;
     layout.tag.clear();
     into.push_back(std::move(layout));
   }

@@ -1,10 +1,8 @@
 #include "runtime/codec/layout_of.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <climits>
+#include <format>
 
 namespace octet::codec {
 
@@ -16,27 +14,27 @@ Layouts LayoutBuilder::build(Describe variant) {
 
 void LayoutBuilder::add_number(std::string_view kind, std::size_t bytes) {
   const bool has_one_size = kind == "bool" || kind == "char";
-  add_opaque(has_one_size ? std::string(kind) : fmt::format("{}{}", kind, bytes * CHAR_BIT));
+  add_opaque(has_one_size ? std::string(kind) : std::format("{}{}", kind, bytes * CHAR_BIT));
 }
 
 void LayoutBuilder::add_enum(std::string_view name, std::size_t bytes, const Names& enumerators) {
-  state(name, fmt::format("enum {} of {} bits", name, bytes * CHAR_BIT));
+  state(name, std::format("enum {} of {} bits", name, bytes * CHAR_BIT));
   for (std::size_t value = 0; value < enumerators.size(); ++value) {
     if (enumerators[value].empty()) continue;
-    layouts_.back().facts[fmt::format("{} = {}", path_, value)] = enumerators[value];
+    layouts_.back().facts[std::format("{} = {}", path_, value)] = enumerators[value];
   }
 }
 
 void LayoutBuilder::add_time(std::string_view name, std::intmax_t numerator,
                              std::intmax_t denominator, Describe count) {
-  state(name, fmt::format("{} in units of {}/{} s", name, numerator, denominator));
+  state(name, std::format("{} in units of {}/{} s", name, numerator, denominator));
   visit(".count()", count);
 }
 
 void LayoutBuilder::add_struct(std::string_view name, const Names& fields, Parts parts) {
-  state(name, fmt::format("{} {{{}}}", name, fmt::join(fields, ", ")));
+  state(name, std::format("{} {{{:n:}}}", name, fields));
   auto field = fields.begin();
-  for (const Describe part : parts) visit(fmt::format(".{}", *field++), part);
+  for (const Describe part : parts) visit(std::format(".{}", *field++), part);
 }
 
 void LayoutBuilder::add_variant(Parts alternatives) {
@@ -46,7 +44,7 @@ void LayoutBuilder::add_variant(Parts alternatives) {
   std::uint8_t index = 0;
   for (const Describe alternative : alternatives) {
     if (is_inside_alternative) {
-      visit(fmt::format("<{}>", index), alternative);
+      visit(std::format("<{}>", index), alternative);
     } else {
       tag_ += encode(index);
       visit("", alternative);
@@ -57,22 +55,22 @@ void LayoutBuilder::add_variant(Parts alternatives) {
 }
 
 void LayoutBuilder::add_tuple(Parts elements) {
-  state("tuple", fmt::format("tuple of {}", elements.size()));
+  state("tuple", std::format("tuple of {}", elements.size()));
   int index = 0;
-  for (const Describe element : elements) visit(fmt::format(".{}", index++), element);
+  for (const Describe element : elements) visit(std::format(".{}", index++), element);
 }
 
 void LayoutBuilder::add_container(std::string_view name, std::size_t size, Describe element) {
-  state(name, size == 0 ? std::string(name) : fmt::format("{} of {}", name, size));
+  state(name, size == 0 ? std::string(name) : std::format("{} of {}", name, size));
   visit("[]", element);
 }
 
 void LayoutBuilder::add_class(std::string_view name, const Names& members,
                               const std::vector<Describe>& parts) {
-  state(name, fmt::format("{}, with {} serialized members", name, parts.size()));
+  state(name, std::format("{}, with {} serialized members", name, parts.size()));
   for (std::size_t index = 0; index < parts.size(); ++index) {
-    layouts_.back().facts[fmt::format("{}.{}'s name", path_, index)] = members[index];
-    visit(fmt::format(".{}", index), parts[index]);
+    layouts_.back().facts[std::format("{}.{}'s name", path_, index)] = members[index];
+    visit(std::format(".{}", index), parts[index]);
   }
 }
 
@@ -93,7 +91,7 @@ void LayoutBuilder::visit(const std::string& step, Describe part) {
   const std::string outer_path = std::exchange(path_, path_ + step);
 
   if (const auto outer = std::ranges::find(open_, part); outer != open_.end()) {
-    state("", fmt::format("the type {} levels up", open_.end() - outer));
+    state("", std::format("the type {} levels up", open_.end() - outer));
   } else {
     open_.push_back(part);
     part(*this);

@@ -22,21 +22,31 @@ std::string_view MemberNames::find(const void* object, const void* member, bool 
   return found == names_.end() ? std::string_view() : found->text;
 }
 
+std::string_view MemberNames::find_difference(const MemberNames& other) const {
+  const auto found =
+      std::ranges::mismatch(names_, other.names_, {}, &Name::value, &Name::value).in1;
+  return found == names_.end() ? std::string_view() : found->text;
+}
+
 void MemberNames::operator()(const char*, const char* indent, const char*, const char* name) {
   append(std::string_view(indent).size(), name).is_struct = true;
 }
 
-void MemberNames::add(std::string_view indent, std::string_view name, const void* member) {
+void MemberNames::add(std::size_t indent, std::string_view name, const void* member,
+                      const void* value, std::size_t value_size) {
   const std::ptrdiff_t offset = offset_of(member, object_);
 
   // The structs that have just been announced around this member begin at the same place.
-  std::size_t inner = indent.size();
+  std::size_t inner = indent;
   for (Name& outer : names_ | std::views::reverse) {
     if (!outer.is_struct || outer.indent >= inner) break;
     outer.offset = offset;
     inner = outer.indent;
   }
-  append(indent.size(), name).offset = offset;
+
+  Name& added = append(indent, name);
+  added.offset = offset;
+  added.value.assign(static_cast<const char*>(value), value_size);
 }
 
 MemberNames::Name& MemberNames::append(std::size_t indent, std::string_view name) {

@@ -1,6 +1,6 @@
 #include "runtime/codec/members.h"
 
-#include <fmt/format.h>
+#include <format>
 
 #include "runtime/random.h"
 #include "runtime/text/utf8.h"
@@ -9,7 +9,7 @@ namespace octet::codec::detail {
 namespace {
 
 std::string size_and_hash(std::string_view bytes) {
-  return fmt::format("({} bytes, #{:08x})", bytes.size(), hash_of(bytes) & 0xffff'ffff);
+  return std::format("({} bytes, #{:08x})", bytes.size(), hash_of(bytes) & 0xffff'ffff);
 }
 
 }  // namespace
@@ -23,7 +23,7 @@ void write_short_text(std::string& out, std::string_view text) {
   }
 
   const std::string_view begin = text.substr(0, character_boundary(text, kept));
-  write_json_string(out, fmt::format("{}... {}", begin, size_and_hash(text)));
+  write_json_string(out, std::format("{}... {}", begin, size_and_hash(text)));
 }
 
 void write_opaque(std::string& out, std::string_view bytes) {

@@ -71,10 +71,17 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
   void write_size(std::size_t size);
 
  private:
+  /// Like write(), but without a call to memcpy(). bytes.cc defines it for powers of two.
+  template <std::size_t size>
+  void write_fixed(const void* data);
+  void grow(std::size_t more);
+
   template <class T>
   void encode_value(const T& value) {
-    if constexpr (Number<T>) {
-      write(&value, sizeof(value));
+    if constexpr (Number<T> && std::has_single_bit(sizeof value)) {
+      write_fixed<sizeof value>(&value);
+    } else if constexpr (Number<T>) {
+      write(&value, sizeof value);
     } else if constexpr (SerializesItself<T, Writer>) {
       check_members<T, MemberCheck<T>>();
       const_cast<T&>(value).serialize(*this);  // serialize() is non-const but only reads here

@@ -1,6 +1,6 @@
 # Captures call stacks and resolves them to source lines, both for the graders and for the reporter.
 add_library(octet_call_stack STATIC throw_hook.cc call_stack.cc symbolizer.cc)
-target_include_directories(octet_call_stack PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
+target_include_directories(octet_call_stack PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(octet_call_stack PRIVATE octet_strict ${CMAKE_DL_LIBS})
 target_compile_options(octet_call_stack PRIVATE -g0)  # keeps its own frames out of every stack trace
 compile_alone(octet_call_stack)

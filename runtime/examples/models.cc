@@ -28,7 +28,7 @@ model_checker::Model primary_backup_model(bool acknowledges_early, std::uint32_t
   });
 
   return model.invariant("what is counted is stored", [](const model_checker::Snapshot& at) {
-    const auto* primary = at.view<Replica::View>(primary_node);
+    const auto primary = at.view<Replica::View>(primary_node);
     const std::size_t stored = at.records<Protocol::Record>(backup_node).size();
     if (primary == nullptr || primary->copied <= stored) return std::string();
     return "the primary counts " + std::to_string(primary->copied) + ", the backup's disk has " +

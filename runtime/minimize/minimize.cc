@@ -34,6 +34,20 @@ void change_magnitude(Fault& fault, const std::function<std::int64_t(std::int64_
   }
 }
 
+/// A nemesis may need a fault that cuts no link, because that changes its later choices. There is
+/// no point in telling anyone about it.
+Plan with_effect(Plan plan) {
+  std::erase_if(plan, [](const Fault& fault) {
+    if (const auto* const links = std::get_if<sim::faults::FaultyLinks>(&fault.what))
+      return links->from.empty() || links->to.empty();
+
+    const auto* const partition = std::get_if<sim::faults::Partition>(&fault.what);
+    if (partition == nullptr) return false;
+    return partition->group.empty() || (partition->others && partition->others->empty());
+  });
+  return plan;
+}
+
 class Minimizer {
  public:
   Minimizer(const Experiment& experiment, std::size_t max_runs)
@@ -185,7 +199,7 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
   sim::WorldOptions options = experiment.options;
   options.trace = true;
   options.traces_members = true;
-  options.max_events = std::min(options.max_events, max_events);
+  options.max_events = std::min(options.max_events.value_or(max_events), max_events);
   options.stop_at = stop_at;
 
   sim::World world(experiment.seed, options);
@@ -193,7 +207,7 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
   experiment.play(world);
 
   trace::Trace trace = trace_of(world);
-  for (const Fault& fault : plan) trace.plan.push_back(to_string(fault));
+  for (const Fault& fault : with_effect(plan)) trace.plan.push_back(to_string(fault));
   return trace;
 }
 
@@ -209,17 +223,19 @@ std::string Minimized::report() const {
 
   std::string text = failure.text + "\n" + count_of(faults_before, "fault") + " happened; ";
   if (!is_repeatable) return text + "with the same faults it does not fail again";
-  if (plan.empty()) return text + "it fails without any of them";
 
-  const std::string count = std::to_string(plan.size());
-  text += plan.size() == 1 ? "this one is enough" : "these " + count + " are enough";
-  if (plan.size() > 1 && is_minimal) text += ", and all are needed";
+  const Plan shown = with_effect(plan);
+  if (shown.empty()) return text + "it fails without any of them";
+
+  const std::string count = std::to_string(shown.size());
+  text += shown.size() == 1 ? "this one is enough" : "these " + count + " are enough";
+  if (shown.size() > 1 && is_minimal) text += ", and all are needed";
   text += ':';
 
   constexpr std::size_t max_shown = 8;
-  const std::size_t first = plan.size() > max_shown + 1 ? plan.size() - max_shown : 0;
+  const std::size_t first = shown.size() > max_shown + 1 ? shown.size() - max_shown : 0;
   if (first > 0) text += "\n  - " + count_of(first, "fault") + " that only the trace lists";
-  for (std::size_t i = first; i < plan.size(); ++i) text += "\n  - " + to_string(plan[i]);
+  for (std::size_t i = first; i < shown.size(); ++i) text += "\n  - " + to_string(shown[i]);
   return text;
 }
 

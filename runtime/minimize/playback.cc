@@ -39,8 +39,6 @@ class Playback final : public Director {
   }
 
  private:
-  using Pending = World::Pending;
-
   struct EndOfScript {};
   struct Message : Pending {
     Duration sent_at;
@@ -253,8 +251,8 @@ trace::Trace traced_playback(const Experiment& experiment, const Schedule& sched
   const Playback::MessageIds lost = Playback(rehearsal, experiment, schedule).undelivered();
 
   const auto play = [&](World& world) { const Playback run(world, experiment, schedule, lost); };
-  trace::Trace trace =
-      traced({experiment.seed, options, play}, Plan(), options.max_events, stop_at);
+  trace::Trace trace = traced({experiment.seed, options, play}, Plan(),
+                              options.max_events.value_or(UINT64_MAX), stop_at);
   trace.world = "playback";
   return trace;
 }

@@ -4,7 +4,6 @@
 #include <string_view>
 #include <utility>
 
-#include "runtime/check.h"
 #include "runtime/model_checker/handler.h"
 #include "runtime/support/builtin_properties.h"
 
@@ -26,12 +25,38 @@ bool are_equal(const AnyNode& one, const AnyNode& other) {
   return call(one, "operator==", [&] { return one.equals(other); });
 }
 
-void check_equal(const AnyNode& known, const AnyNode& node) {
+/// Returns the name of a member in which two nodes differ, or "" if we find none.
+std::string differing_member(const AnyNode& one, const AnyNode& other) {
+  return std::string(one.all_members().find_difference(other.all_members()));
+}
+
+void check_equal(const AnyNode& known, const AnyNode& node, const sim::Leniency& allows) {
   if (are_equal(node, known)) return;
-  throw Breakdown("serialize() of " + std::string(node.class_name()) +
-                      " forgets a field: two states of the node differ by == and have the same "
+
+  const std::string member = allows.unlisted_members ? "" : differing_member(known, node);
+  throw Breakdown("serialize() of " + std::string(node.class_name()) + " forgets " +
+                      (member.empty() ? "a field" : member) +
+                      ": two states of the node differ by == and have the same "
                       "state(), so the model checker would merge them",
                   serialize_property);
+}
+
+/// An operator== that isn't defaulted can omit the same member as serialize().
+void check_same_members(const AnyNode& known, const AnyNode& node) {
+  const auto view_of = [](const AnyNode& each) {
+    return call(each, "view()", [&] { return each.view_json(); });
+  };
+  const std::string member = differing_member(known, node);
+  if (member.empty() && view_of(known) == view_of(node)) return;
+
+  const std::string omitted =
+      member.empty() ? "a member that turns the view " + view_of(known) + " into " + view_of(node)
+                     : member;
+  throw Breakdown(
+      "serialize() and operator== of " + std::string(node.class_name()) + " both omit " + omitted +
+          ", so the model checker would merge different states. If it can't affect the node's "
+          "behavior, set .allows = {.unlisted_members = true}",
+      serialize_property);
 }
 
 void check_copy(const AnyNode& node, const Bytes& state) {
@@ -48,7 +73,8 @@ Id NodeStates::id_of(Id index, std::unique_ptr<AnyNode> node) {
   // The key includes the index because state() can omit per-node configuration.
   const Id id = states_.id_of(encode(index) + state);
   if (id < known_.size()) {
-    check_equal(*known_[id].node, *node);
+    check_equal(*known_[id].node, *node, allows_);
+    if (!allows_.unlisted_members) check_same_members(*known_[id].node, *node);
     return id;
   }
 
@@ -66,11 +92,21 @@ const std::any& NodeStates::view(Id id) {
 }
 
 Catalog::Catalog(const Model& checked) : model(checked), inputs(checked.nodes.size()) {
-  OCTET_CHECK(!model.nodes.empty(), "a model needs at least one node");
-  OCTET_CHECK(model.make != nullptr, "Model::make must be set");
+  if (model.nodes.empty()) throw SetupError("the model has no nodes");
+  if (model.make == nullptr) throw SetupError("the model needs .make, which makes its nodes");
+
+  for (Id index = 0; index < model.nodes.size(); ++index) {
+    const NodeId id = model.nodes[index];
+    if (index_of(id) != index)
+      throw SetupError("the model lists node " + std::to_string(id.value) + " twice");
+  }
+
   for (const GivenInput& given : model.inputs) {
     const Id index = index_of(given.node);
-    OCTET_CHECK(index != none, "every input must be addressed to a node of the model");
+    if (index == none) {
+      throw SetupError("the model has an input for node " + std::to_string(given.node.value) +
+                       ", which isn't among its nodes");
+    }
     inputs[index].push_back(bytes.id_of(given.input));
   }
 }

@@ -26,10 +26,20 @@ struct Record {
   Id bytes = 0;
 };
 
+/// A call or a result of one of Model::clients, along with everything before it.
+struct History {
+  Id before = none;
+  Id client = 0;  // index in Model::nodes
+  Id bytes = 0;
+  bool is_result = false;
+};
+
 /// Stores one node object per distinct state(). Because many search states share each object,
 /// handlers must run on copies. Exceptions from the node's class are converted to Breakdown.
 class NodeStates {
  public:
+  explicit NodeStates(const sim::Leniency& allows) : allows_(allows) {}
+
   /// `index` refers to Model::nodes. Throws Breakdown if the node compares unequal to a copy of
   /// itself or to a known node with the same state().
   Id id_of(Id index, std::unique_ptr<AnyNode> node);
@@ -45,6 +55,7 @@ class NodeStates {
     std::any view = {};
   };
 
+  sim::Leniency allows_;
   Interner states_;
   std::deque<Known> known_;
 };
@@ -65,7 +76,9 @@ struct Catalog {
   IdTable<Message> messages;
   IdTable<Event> events;
   IdTable<Host> hosts;
-  NodeStates nodes;
+  IdTable<History> histories;
+  NodeStates nodes{model.allows};
+  std::vector<std::unique_ptr<AnyNode>> prototypes;  // unstarted, by node index, made on demand
 
   /// Per-host cache of the values that Snapshot has decoded.
   struct Decoded {

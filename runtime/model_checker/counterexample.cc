@@ -6,6 +6,7 @@
 
 #include "runtime/model_checker/explore.h"
 #include "runtime/model_checker/handler.h"
+#include "runtime/setup_error.h"
 #include "runtime/text/count_of.h"
 
 namespace octet::model_checker {
@@ -112,9 +113,18 @@ std::string to_sentence(const Event& event, const Host& host, const Catalog& cat
   return text + line("crashes before it " + to_sentence(run.effects[performed], node.get()));
 }
 
-bool Result::reached(std::string_view goal) const {
-  return std::ranges::any_of(goals,
-                             [&](const Goal& each) { return each.name == goal && each.reached; });
+bool Result::exhausted() const {
+  if (doubts) doubts->cut_off = {};
+  return end == End::exhausted;
+}
+
+bool Result::reached(std::string_view goal, std::source_location site) const {
+  const auto found = std::ranges::find(goals, goal, &Goal::name);
+  if (found == goals.end())
+    throw SetupError("the model has no goal \"" + std::string(goal) + "\"", site);
+
+  if (doubts) doubts->unreached_goals.erase(found->name);
+  return found->reached;
 }
 
 std::string Result::report() const {

@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
-#include "runtime/check.h"
 #include "runtime/model_checker/counterexample.h"
 #include "runtime/model_checker/transitions.h"
+#include "runtime/setup_error.h"
 #include "runtime/support/builtin_properties.h"
 
 namespace octet::model_checker {
@@ -19,7 +19,7 @@ using End = Result::End;
 using Path = std::vector<Id>;
 
 std::uint8_t budget(std::uint32_t maximum) {
-  OCTET_CHECK(maximum <= 255, "a fault budget must not exceed 255");
+  if (maximum > 255) throw SetupError("a model allows at most 255 faults of each kind");
   return static_cast<std::uint8_t>(maximum);
 }
 
@@ -44,11 +44,13 @@ class BreadthFirst {
         transitions_(catalog_, bounds.max_choices),
         start_(model.prefix.empty() ? model.nodes.size() : 0),
         unreached_(model.goals.size()) {
-    OCTET_CHECK(start_ > 0 || model.prefix.size() >= model.nodes.size(),
-                "a prefix must begin with every node's start event");
-    OCTET_CHECK(bounds.max_states < std::numeric_limits<Id>::max(), "max_states must fit in an Id");
-    OCTET_CHECK(bounds.max_depth < std::numeric_limits<Id>::max(), "max_depth must fit in an Id");
-    OCTET_CHECK(bounds.max_choices > 0, "max_choices must be positive");
+    if (start_ == 0 && model.prefix.size() < model.nodes.size())
+      throw SetupError("a prefix must begin with every node's start event");
+    if (std::max<std::uint64_t>(bounds.max_states, bounds.max_depth) >=
+        std::numeric_limits<Id>::max())
+      throw SetupError("max_states and max_depth must be less than 2^32 - 1");
+    if (bounds.max_choices == 0) throw SetupError("max_choices must be positive");
+
     for (const auto& goal : model.goals) result_.goals.push_back({.name = goal.name});
   }
 

@@ -2,6 +2,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <memory>
+#include <source_location>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,6 +41,14 @@ struct Bounds {
   std::size_t max_depth = 1'000;         // transitions after startup
   std::size_t max_choices = 1'000;       // choose() sequences per handler call
   bool until_goals = false;              // stop as soon as every goal has been met
+  bool may_be_cut_off = false;           // a test can pass although a limit has ended the search
+};
+
+/// Reasons why a search without a violation may still prove nothing. A test resolves one by asking
+/// about it.
+struct Doubts {
+  Violation cut_off;
+  std::map<std::string, Violation, std::less<>> unreached_goals;
 };
 
 /// Outcome and statistics of a search.
@@ -58,11 +69,13 @@ struct Result {
   };
 
   bool ok() const { return violation.empty(); }
-  bool exhausted() const { return end == End::exhausted; }
+  bool exhausted() const;
   /// Whether the search was exhaustive apart from the bound on choices, in which case we treat any
   /// unreached goal as unreachable.
   bool is_complete() const { return exhausted() || end == End::max_choices; }
-  bool reached(std::string_view goal) const;
+  /// Throws SetupError if the model has no such goal.
+  bool reached(std::string_view goal,
+               std::source_location site = std::source_location::current()) const;
 
   /// Formats the violation, the events leading to it (with effects and views), and the summary.
   std::string report() const;
@@ -80,6 +93,7 @@ struct Result {
   std::uint64_t pruned = 0;       // states that met a prune condition
   std::size_t depth = 0;          // greatest depth reached, in transitions after startup
   std::vector<std::uint64_t> states_by_depth = {};
+  std::shared_ptr<Doubts> doubts = {};  // see testing/search.h
 };
 
 /// Searches breadth first, which guarantees that any counterexample is as short as possible.

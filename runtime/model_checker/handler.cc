@@ -92,6 +92,8 @@ void send(const AnyEffect& effect, const Host& host, std::vector<Id>& sent, Cata
 
 void emit(const AnyEffect& effect, Host& host, Catalog& catalog) {
   host.outputs.push_back(catalog.bytes.id_of(effect.bytes));
+  host.has_open_call = false;
+
   const Model& model = catalog.model;
   const auto application = model.applications.find(model.nodes[host.index]);
   if (application == model.applications.end()) return;
@@ -181,6 +183,7 @@ Host begin_event(Host host, const Event& event, Catalog& catalog) {
     host.take_answer(catalog.bytes.id_of(event.bytes));
   } else if (event.kind == Kind::input) {
     ++host.inputs_given;
+    host.has_open_call = catalog.model.clients.contains(event.node);
   }
   if (is_start(event)) host.status = Host::Status::up;
   return host;

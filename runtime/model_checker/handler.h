@@ -11,6 +11,7 @@
 
 #include "runtime/check.h"
 #include "runtime/model_checker/catalog.h"
+#include "runtime/setup_error.h"
 
 /// Runs handlers and other student or test code on behalf of the model checker.
 namespace octet::model_checker {
@@ -31,6 +32,8 @@ decltype(auto) guarded(Call call, Name name) {
     return call();
   } catch (const Breakdown&) {
     throw;  // already converted by a nested guarded()
+  } catch (const SetupError&) {
+    throw;  // the test is at fault
   } catch (const NotWritten&) {
     throw;  // unimplemented code is not a violation
   } catch (const std::exception& error) {

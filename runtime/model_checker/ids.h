@@ -60,7 +60,7 @@ constexpr std::uint64_t mixed(std::uint64_t value) {
 /// adding or removing an element takes constant time.
 struct Fingerprint {
   /// Equal ids of different kinds have different fingerprints.
-  enum class Kind : std::uint8_t { host = 1, message, budgets };
+  enum class Kind : std::uint8_t { host = 1, message, budgets, history };
 
   constexpr Fingerprint() = default;
   constexpr Fingerprint(Kind kind, Id id) {

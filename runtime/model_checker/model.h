@@ -7,12 +7,15 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <source_location>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "runtime/model_checker/snapshot.h"
+#include "runtime/sim/leniency.h"
 #include "runtime/sim/progress.h"
+#include "runtime/trace/event.h"
 #include "runtime/type_erasure/any_node.h"
 #include "runtime/violation.h"
 
@@ -65,10 +68,12 @@ struct Model {
   struct Check {
     std::string name;
     std::function<Violation(const Snapshot&)> broken;  // {} when it holds
+    std::source_location site = {};
   };
   struct Condition {
     std::string name;
     std::function<bool(const Snapshot&)> is_met;
+    std::source_location site = {};
   };
 
   std::vector<NodeId> nodes = {};
@@ -80,12 +85,20 @@ struct Model {
   using Application = std::function<std::vector<Bytes>(const Bytes& output)>;
   std::map<NodeId, Application> applications = {};
 
+  /// Nodes whose inputs are calls, which their outputs complete with the outcome that the function
+  /// returns. Such a node gets its next input only after an output or a crash. The order of all
+  /// calls and results becomes part of the state (Snapshot::history()).
+  std::map<NodeId, std::function<trace::Outcome(const Bytes& output)>> clients = {};
+
   /// Maximum number of faults of each kind per run, summed over all nodes (at most 255).
   /// Duplication delivers a message while leaving it in flight. Loss removes a message, which
   /// differs from delaying it forever only for checks that inspect messages().
   std::uint32_t max_crashes = 0;
   std::uint32_t max_losses = 0;
   std::uint32_t max_duplicates = 0;
+
+  /// Nodes that never crash.
+  std::vector<NodeId> reliable = {};
 
   /// Maximum number of identical messages in flight on a link, beyond which copies are dropped.
   /// Without this limit, a protocol that retransmits has infinitely many states.
@@ -100,20 +113,23 @@ struct Model {
   std::vector<Event> prefix = {};
 
   sim::Progress* progress = nullptr;  // updated while a handler runs, if not null
+  sim::Leniency allows = {};
 
   std::vector<Check> invariants = {};
   std::vector<Condition> goals = {};
   std::vector<Condition> prunes = {};
 
   /// Adds a property that must hold in every state. `broken` returns a violation, or {}.
-  Model& invariant(std::string name, std::function<Violation(const Snapshot&)> broken) {
-    invariants.push_back({std::move(name), std::move(broken)});
+  Model& invariant(std::string name, std::function<Violation(const Snapshot&)> broken,
+                   std::source_location site = std::source_location::current()) {
+    invariants.push_back({std::move(name), std::move(broken), site});
     return *this;
   }
 
   /// Adds a condition that some state should satisfy; see Result::reached().
-  Model& goal(std::string name, std::function<bool(const Snapshot&)> is_met) {
-    goals.push_back({std::move(name), std::move(is_met)});
+  Model& goal(std::string name, std::function<bool(const Snapshot&)> is_met,
+              std::source_location site = std::source_location::current()) {
+    goals.push_back({std::move(name), std::move(is_met), site});
     return *this;
   }
 

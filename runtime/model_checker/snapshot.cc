@@ -1,29 +1,40 @@
 #include "runtime/model_checker/snapshot.h"
 
-#include "runtime/check.h"
+#include <algorithm>
+
 #include "runtime/model_checker/catalog.h"
 #include "runtime/model_checker/state.h"
+#include "runtime/setup_error.h"
+#include "runtime/type_erasure/mismatch.h"
 
 namespace octet::model_checker {
 namespace {
 
-Id host_id(const Catalog& catalog, const State& state, NodeId node) {
+Id host_id(const Catalog& catalog, const State& state, NodeArgument node) {
   const Id index = catalog.index_of(node);
-  OCTET_CHECK(index != none, "the requested node must be part of the model");
+  if (index == none)
+    throw SetupError("there is no node " + std::to_string(node.id.value) + " in this model",
+                     node.site);
   return state.host(index);
 }
 
-const Host& host_of(const Catalog& catalog, const State& state, NodeId node) {
+const Host& host_of(const Catalog& catalog, const State& state, NodeArgument node) {
   return catalog.hosts[host_id(catalog, state, node)];
 }
 
 }  // namespace
 
+void throw_node_is_down(NodeArgument node) {
+  throw SetupError(
+      "node " + std::to_string(node.id.value) + " is down and has no view, so ask is_up() first",
+      node.site);
+}
+
 std::span<const NodeId> Snapshot::nodes() const {
   return catalog_.model.nodes;
 }
 
-bool Snapshot::is_up(NodeId node) const {
+bool Snapshot::is_up(NodeArgument node) const {
   return host_of(catalog_, state_, node).is_up();
 }
 
@@ -38,11 +49,32 @@ std::vector<InFlight> Snapshot::messages() const {
   return all;
 }
 
-const std::any& Snapshot::any_view(NodeId node) const {
-  return catalog_.nodes.view(host_of(catalog_, state_, node).node);
+std::vector<ClientEvent> Snapshot::history() const {
+  std::vector<ClientEvent> all;
+  for (Id id = state_.history(); id != none; id = catalog_.histories[id].before) {
+    const History& last = catalog_.histories[id];
+    all.push_back({nodes()[last.client], last.is_result, catalog_.bytes[last.bytes]});
+  }
+  std::ranges::reverse(all);
+  return all;
 }
 
-std::vector<std::string_view> Snapshot::encoded(NodeId node, Field field) const {
+std::uint32_t Snapshot::history_key() const {
+  return state_.history();
+}
+
+const void* Snapshot::find_view(NodeArgument node, const std::type_info& type,
+                                const void* (*cast)(const std::any&)) const {
+  const Host& host = host_of(catalog_, state_, node);
+  if (!host.is_up()) return nullptr;
+
+  if (const void* const view = cast(catalog_.nodes.view(host.node))) return view;
+  throw SetupError(node_text(node, catalog_.nodes[host.node]) +
+                       " has a view of another type than this " + name_of(type),
+                   node.site);
+}
+
+std::vector<std::string_view> Snapshot::encoded(NodeArgument node, Field field) const {
   const Host& host = host_of(catalog_, state_, node);
   std::vector<std::string_view> all;
   if (field == Field::records) {
@@ -53,7 +85,7 @@ std::vector<std::string_view> Snapshot::encoded(NodeId node, Field field) const 
   return all;
 }
 
-std::any& Snapshot::cache(NodeId node, Field field) const {
+std::any& Snapshot::cache(NodeArgument node, Field field) const {
   const Id host = host_id(catalog_, state_, node);
   if (host >= catalog_.decoded.size()) catalog_.decoded.resize(host + 1);
   Catalog::Decoded& decoded = catalog_.decoded[host];

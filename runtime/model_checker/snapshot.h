@@ -1,12 +1,14 @@
 #pragma once
 
 #include <any>
+#include <cstdint>
 #include <span>
 #include <string_view>
 #include <vector>
 
 #include "runtime/codec/bytes.h"
 #include "runtime/node.h"
+#include "runtime/sim/node_argument.h"
 
 namespace octet::model_checker {
 
@@ -20,6 +22,33 @@ struct InFlight {
   std::string_view bytes;
 };
 
+/// A call or a result of one of Model::clients.
+struct ClientEvent {
+  NodeId client;
+  bool is_result = false;
+  std::string_view bytes;
+};
+
+[[noreturn]] void throw_node_is_down(NodeArgument node);
+
+/// Points to a node's view, unless the node is down. Following it then throws SetupError.
+template <class View>
+class ViewPointer {
+ public:
+  ViewPointer(const View* view, NodeArgument node) : view_(view), node_(node) {}
+
+  operator const View*() const { return view_; }
+  const View& operator*() const { return *operator->(); }
+  const View* operator->() const {
+    if (view_ == nullptr) throw_node_is_down(node_);
+    return view_;
+  }
+
+ private:
+  const View* view_;
+  NodeArgument node_;
+};
+
 /// Read-only access to a state for invariants, goals and prune conditions. Returned references
 /// remain valid throughout the search. Checks are cheap because views and decoded lists are cached.
 class Snapshot {
@@ -27,37 +56,47 @@ class Snapshot {
   Snapshot(Catalog& catalog, const State& state) : catalog_(catalog), state_(state) {}
 
   std::span<const NodeId> nodes() const;
-  bool is_up(NodeId node) const;
+  bool is_up(NodeArgument node) const;
 
   /// Returns the node's view(), or null while the node is down.
   template <class View>
-  const View* view(NodeId node) const {
-    return is_up(node) ? &std::any_cast<const View&>(any_view(node)) : nullptr;
+  ViewPointer<View> view(NodeArgument node) const {
+    return {static_cast<const View*>(find_view(node, typeid(View), &cast<View>)), node};
   }
 
   /// Everything that the node has emitted, in order, including before its crashes.
   template <class Output>
-  const std::vector<Output>& outputs(NodeId node) const {
+  const std::vector<Output>& outputs(NodeArgument node) const {
     return decoded<Output>(node, Field::outputs);
   }
 
   /// The records on the node's disk, in order.
   template <class Record>
-  const std::vector<Record>& records(NodeId node) const {
+  const std::vector<Record>& records(NodeArgument node) const {
     return decoded<Record>(node, Field::records);
   }
 
   std::vector<InFlight> messages() const;
 
+  /// The calls and results so far, in order. States with the same history have the same key.
+  std::vector<ClientEvent> history() const;
+  std::uint32_t history_key() const;
+
  private:
   enum class Field { outputs, records };
 
-  const std::any& any_view(NodeId node) const;
-  std::vector<std::string_view> encoded(NodeId node, Field field) const;
-  std::any& cache(NodeId node, Field field) const;
+  template <class View>
+  static const void* cast(const std::any& view) {
+    return std::any_cast<View>(&view);
+  }
+
+  const void* find_view(NodeArgument node, const std::type_info& type,
+                        const void* (*cast)(const std::any&)) const;
+  std::vector<std::string_view> encoded(NodeArgument node, Field field) const;
+  std::any& cache(NodeArgument node, Field field) const;
 
   template <class T>
-  const std::vector<T>& decoded(NodeId node, Field field) const {
+  const std::vector<T>& decoded(NodeArgument node, Field field) const {
     std::any& cache = this->cache(node, field);
     if (!cache.has_value()) {
       std::vector<T> values;

@@ -27,10 +27,11 @@ struct Host {
 
   Id index = 0;  // index in Model::nodes
   Status status = Status::unstarted;
-  Id node = none;           // id in NodeStates; `none` unless the host is up
-  Id inputs_given = 0;      // number of this node's scripted inputs consumed so far
-  std::uint32_t clock = 0;  // what now() returns, in milliseconds
-  std::vector<Id> timers;   // sorted and unique
+  Id node = none;              // id in NodeStates; `none` unless the host is up
+  Id inputs_given = 0;         // number of this node's scripted inputs consumed so far
+  bool has_open_call = false;  // see Model::clients
+  std::uint32_t clock = 0;     // what now() returns, in milliseconds
+  std::vector<Id> timers;      // sorted and unique
   std::vector<Id> records;
   std::vector<Id> outputs;
   std::vector<Id> answers;  // pending application responses, sorted
@@ -54,10 +55,12 @@ class State {
   std::span<const Id> hosts() const { return hosts_; }
   std::span<const Id> messages() const { return messages_; }  // sorted
   const Budgets& budgets() const { return budgets_; }
+  Id history() const { return history_; }  // in Catalog::histories, or `none` while it is empty
   const Fingerprint& fingerprint() const { return fingerprint_; }
 
   void set_host(Id index, Id host);
   void set_budgets(Budgets budgets);
+  void set_history(Id history);
 
   /// Has no effect if `max_copies` of the message are already in flight.
   void add_message(Id message, std::size_t max_copies);
@@ -67,10 +70,11 @@ class State {
   std::vector<Id> hosts_;
   std::vector<Id> messages_;
   Budgets budgets_;
+  Id history_ = none;
   Fingerprint fingerprint_;
 };
 
-/// Set of visited states. Each costs 24 bytes for the fingerprint and parent link, plus 8 to 16
+/// Set of visited states. Each costs 24 bytes for the fingerprint and parent link, plus 16 to 32
 /// bytes in the hash table, whose load factor we keep low because every probe is a cache miss.
 class Visited {
  public:
@@ -93,9 +97,15 @@ class Visited {
   std::size_t slot_of(const Fingerprint& fingerprint) const;
   void grow();
 
+  /// With a part of the fingerprint at hand, we rarely have to fetch a state that doesn't match.
+  struct Slot {
+    Id number = none;
+    std::uint32_t tag = 0;
+  };
+
   std::deque<Known> known_;
   /// Open-addressing hash table of state numbers, whose size is a power of two.
-  std::vector<Id> slots_ = std::vector<Id>(1024, none);
+  std::vector<Slot> slots_ = std::vector<Slot>(1024);
 };
 
 /// FIFO queue of states waiting to be expanded, packed into words to save memory.

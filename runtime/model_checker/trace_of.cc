@@ -68,6 +68,8 @@ class Replay {
   /// identical messages, so we assume that the oldest arrives first.
   std::map<Id, std::deque<std::uint64_t>> in_flight_;
   std::uint64_t last_message_ = 0;
+  std::map<NodeId, std::uint64_t> open_calls_;  // by client
+  std::uint64_t last_call_ = 0;
 
   Duration now_{};
   trace::Events entries_;
@@ -121,6 +123,15 @@ void Replay::begin(const Event& event) {
   }
   if (event.kind == Event::Kind::restart) write({.kind = Kind::restart, .node = event.node});
 
+  if (event.kind == Event::Kind::input && catalog_.model.clients.contains(event.node)) {
+    entry.cause = write({.kind = Kind::call,
+                         .node = event.node,
+                         .peer = event.node,
+                         .id = open_calls_[event.node] = ++last_call_,
+                         .name = entry.name,
+                         .json = entry.json});
+  }
+
   last_ = write(std::move(entry));
   if (event.kind == Event::Kind::crash || event.kind == Event::Kind::lose) faults_.push_back(last_);
 }
@@ -160,7 +171,16 @@ void Replay::perform(const AnyEffect& effect, NodeId id, std::uint64_t handler) 
     return;
   }
 
-  write(entry);
+  const std::uint64_t number = write(entry);
+  if (entry.kind == Kind::emit && open_calls_.contains(id)) {
+    write({.kind = Kind::result,
+           .node = id,
+           .id = open_calls_.extract(id).mapped(),
+           .cause = number,
+           .name = std::string(trace::name_of(catalog_.model.clients.at(id)(effect.bytes))),
+           .json = entry.json});
+  }
+
   if (entry.kind != Kind::persist) return;
   entry.kind = Kind::durable;
   entry.cause = 0;  // caused by the disk rather than the handler
@@ -231,6 +251,7 @@ trace::Trace trace_of(const Model& model, const Result& result) {
   Replay run(model);
   for (const Event& event : result.trace) run.take(event);
   trace::Trace trace{.world = "search", .nodes = model.nodes};
+  for (const auto& [client, outcome_of] : model.clients) trace.clients.emplace_back(client.value);
   trace.set_violation(result.violation);
   for (const std::uint64_t fault : run.faults()) {
     trace.plan.push_back(trace::with_actor(run.entries()[fault - 1]));

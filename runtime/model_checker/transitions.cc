@@ -1,7 +1,9 @@
 #include "runtime/model_checker/transitions.h"
-#include "runtime/support/builtin_properties.h"
 
 #include <algorithm>
+
+#include "runtime/model_checker/mistakes.h"
+#include "runtime/support/builtin_properties.h"
 
 namespace octet::model_checker {
 namespace {
@@ -15,6 +17,10 @@ bool only_rearms_timer(const Run& run, const Event& event) {
   return run.failure.empty() && std::ranges::all_of(run.effects, [&](const AnyEffect& effect) {
            return effect.kind == AnyEffect::Kind::set_timer && effect.bytes == event.bytes;
          });
+}
+
+bool may_crash(const Model& model, NodeId node) {
+  return model.max_crashes > 0 && !std::ranges::contains(model.reliable, node);
 }
 
 }  // namespace
@@ -77,11 +83,27 @@ void Transitions::take(const Transition& transition, const State& before, State&
     const HostChange& change = changes_[transition.change];
     if (change.crashes) --left.crashes;
     after.set_host(transition.index, change.host);
+    if (catalog_.model.clients.contains(catalog_.model.nodes[transition.index])) {
+      extend_history(catalog_.hosts[before.host(transition.index)], catalog_.hosts[change.host],
+                     after);
+    }
     for (const Id message : std::span(sent_).subspan(change.sent.first, change.sent.count)) {
       after.add_message(message, catalog_.model.max_copies);
     }
   }
   after.set_budgets(left);
+}
+
+void Transitions::extend_history(const Host& before, const Host& after, State& state) const {
+  const auto append = [&](Id bytes, bool is_result) {
+    state.set_history(
+        catalog_.histories.id_of(History{state.history(), after.index, bytes, is_result}));
+  };
+
+  if (after.inputs_given > before.inputs_given)
+    append(catalog_.inputs[after.index][before.inputs_given], /*is_result=*/false);
+  for (const Id output : std::span(after.outputs).subspan(before.outputs.size()))
+    append(output, /*is_result=*/true);
 }
 
 Event Transitions::event(const Transition& transition) const {
@@ -135,7 +157,7 @@ void Transitions::add_local(const Host& host) {
   }
 
   const std::vector<Id>& inputs = catalog_.inputs[host.index];
-  if (host.inputs_given < inputs.size()) {
+  if (host.inputs_given < inputs.size() && !host.has_open_call) {
     const Id next = inputs[host.inputs_given];
     add_runs(host, {.kind = Kind::input, .node = node, .bytes = bytes(next)});
   }
@@ -146,7 +168,7 @@ void Transitions::add_local(const Host& host) {
     add_runs(host, {.kind = Kind::input, .node = node, .bytes = bytes(answer), .is_answer = true});
   }
 
-  if (catalog_.model.max_crashes == 0) return;
+  if (!may_crash(catalog_.model, node)) return;
   Host crashed = host;
   crashed.crash();
   add({.kind = Kind::crash, .node = node}, catalog_.hosts.id_of(std::move(crashed)), {});
@@ -173,6 +195,11 @@ void Transitions::add_runs(const Host& before, Event event) {
   for (std::size_t runs = 0; runs < max_choices_; ++runs) {
     Run run = run_handler(catalog_, before, event, choices);
     event.choices = choices.taken();
+    if (auto mistake = find_mistake(catalog_, before, event, run)) {
+      add_failure(event, std::move(*mistake));
+      return;
+    }
+
     add_whole_run(before, event, run);
     add_crashes_in_run(before, event, run);
     if (!choices.next()) return;
@@ -205,7 +232,7 @@ void Transitions::add_whole_run(const Host& before, const Event& event, Run& run
 /// remain in flight forever and timers are lost anyway. The exception is an input, which is
 /// consumed and won't be given a second time.
 void Transitions::add_crashes_in_run(const Host& before, Event event, const Run& run) {
-  if (catalog_.model.max_crashes == 0 || event.kind == Kind::start) return;
+  if (!may_crash(catalog_.model, event.node) || event.kind == Kind::start) return;
   if (!run.failure.empty()) return;
 
   Host host = begin_event(before, event, catalog_);

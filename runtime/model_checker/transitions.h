@@ -114,6 +114,8 @@ class Transitions {
     return transition.change != none && changes_[transition.change].crashes;
   }
 
+  void extend_history(const Host& before, const Host& after, State& state) const;
+
   void list_local(const State& state, Id index, std::vector<Transition>& all);
   void list_message(const State& state, Id message, std::vector<Transition>& all);
   void append(Range changes, Transition transition, const State& state,

@@ -15,7 +15,7 @@ namespace octet::sim {
 class Disk {
  public:
   /// Starts a write, which must be a persist or compact effect.
-  void issue(AnyEffect write) {
+  void issue(AnyEffect&& write) {
     in_flight_.push_back(std::move(write));
     ++issued_;
   }

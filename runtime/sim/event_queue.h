@@ -13,10 +13,10 @@ namespace octet::sim {
 template <class Event>
 class EventQueue {
  public:
-  void add(Duration at, Event event) { add(at, ++added_ | low_priority_bit, std::move(event)); }
+  void add(Duration at, Event&& event) { add(at, ++added_ | low_priority_bit, std::move(event)); }
 
   /// Adds an event that precedes all non-urgent events scheduled for the same time.
-  void add_urgent(Duration at, Event event) { add(at, ++added_, std::move(event)); }
+  void add_urgent(Duration at, Event&& event) { add(at, ++added_, std::move(event)); }
 
   bool empty() const { return heap_.empty(); }
   Duration next() const { return heap_.front().at; }
@@ -38,7 +38,7 @@ class EventQueue {
 
   static constexpr std::uint64_t low_priority_bit = std::uint64_t{1} << 63;
 
-  void add(Duration at, std::uint64_t order, Event event) {
+  void add(Duration at, std::uint64_t order, Event&& event) {
     std::uint32_t slot = 0;
     if (free_.empty()) {
       slot = static_cast<std::uint32_t>(events_.size());

@@ -1,11 +1,14 @@
 #pragma once
 
+#include <array>
+#include <bitset>
 #include <deque>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "runtime/random.h"
@@ -39,15 +42,43 @@ class Host final : public Environment {
 
   bool is_up() const { return node != nullptr; }
 
+  /// Makes a new incarnation of the node, which has yet to be started.
+  void make_node() {
+    node = make();
+    ++incarnation;
+    for (const List list : {List::message, List::timer, List::input, List::output})
+      types_[std::to_underlying(list)] = node->types(list);
+  }
+
+  /// Like AnyNode::types(), even while the node is down.
+  TypeList types(List list) const { return types_[std::to_underlying(list)]; }
+
+  /// Whether any incarnation has handled this alternative of its messages or timers.
+  bool has_handled(List list, std::size_t index) const {
+    return handled_types_[std::to_underlying(list)][index];
+  }
+  void note_handled(List list, std::string_view bytes) {
+    if (!bytes.empty())
+      handled_types_[std::to_underlying(list)].set(static_cast<std::uint8_t>(bytes[0]));
+  }
+
   /// Sets or replaces a timer, and returns a generation number for take_timer().
-  std::uint64_t set_timer(const Bytes& timer) { return timers[timer] = ++last_timer_; }
+  std::uint64_t set_timer(const Bytes& timer) {
+    auto place = timers.lower_bound(timer);
+    if (place != timers.end() && place->first == timer) return place->second = ++last_timer_;
+    if (spare_timer_.empty()) return timers.emplace_hint(place, timer, ++last_timer_)->second;
+
+    spare_timer_.key() = timer;
+    spare_timer_.mapped() = ++last_timer_;
+    return timers.insert(place, std::move(spare_timer_))->second;
+  }
 
   /// Removes the timer if `number` is the current generation. Returns false if the timer has been
   /// replaced, has been canceled or has already fired.
   bool take_timer(const Bytes& timer, std::uint64_t number) {
     const auto set = timers.find(timer);
     if (set == timers.end() || set->second != number) return false;
-    timers.erase(set);
+    spare_timer_ = timers.extract(set);
     return true;
   }
 
@@ -83,12 +114,17 @@ class Host final : public Environment {
   bool crashes_before_write = false;                         // see faults::CrashBeforeWrite
   std::vector<Bytes> outputs;                                // outputs of all incarnations
   std::vector<std::function<void(const Bytes&)>> listeners;  // called with each output
+  /// See World::treat_as_client().
+  std::function<void(const Bytes& input, std::uint64_t operation)> on_call;
 
  private:
   NodeId address_;
   NodeId id_;
   Draws choices_;
   std::uint64_t last_timer_ = 0;
+  std::map<Bytes, std::uint64_t>::node_type spare_timer_;  // saves an allocation per timer
+  std::array<TypeList, 4> types_;                          // by List
+  std::array<std::bitset<256>, 2> handled_types_;          // by List
   const Duration& world_now_;
 };
 

@@ -10,10 +10,12 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/codec/bytes.h"
 #include "runtime/node.h"
 #include "runtime/random.h"
 #include "runtime/sim/fault.h"
 #include "runtime/sim/occurrences.h"
+#include "runtime/type_erasure/type_list.h"
 
 namespace octet::sim {
 
@@ -31,6 +33,18 @@ struct Envelope {
   NodeId from;
   NodeId to;
   std::string_view bytes;
+  TypeList types = {};  // of the sender's messages, if known
+
+  /// Returns the content if it is a `Message`, which is an alternative of Protocol::Message.
+  template <class Message>
+  std::optional<Message> as() const {
+    if (types.empty() || *types[static_cast<std::uint8_t>(bytes.front())] != typeid(Message))
+      return std::nullopt;
+
+    Message message;
+    decode(bytes.substr(1), message);
+    return message;
+  }
 
   /// Heuristic that distinguishes most message types without decoding, based on the first byte and
   /// the approximate size.

@@ -87,8 +87,8 @@ void World::replay(const faults::Replay& fault) {
   for (const Sent& old : fault.messages) {
     trace_.duplicate({old.from, fault.node, old.bytes}, old.id);
     queue_.add(now_, {.what = Pending::What::message,
-                      .host = &host(fault.node),
                       .from = old.from,
+                      .host = &host(fault.node),
                       .id = old.id,
                       .bytes = old.bytes});
   }

@@ -20,6 +20,7 @@
 #include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/tcp/view_port.h"
+#include "runtime/tls/certificates.h"
 #include "runtime/tls/transport.h"
 
 namespace octet::tcp {
@@ -54,9 +55,9 @@ std::vector<NodeId> members(const Arguments& arguments) {
 
 void require_loopback(const net::Address& address) {
   if (is_loopback(address)) return;
-  throw std::invalid_argument(
-      to_string(address) +
-      " is not a loopback address, so add --certificates; ./lab certificates makes them");
+  throw std::invalid_argument(to_string(address) +
+                              " is not a loopback address, so add --certificates; " +
+                              tls::certificates_command + " makes them");
 }
 
 RunnerOptions runner_options(const Arguments& arguments, const Program& program) {
@@ -213,7 +214,7 @@ int run_process(int argc, char** argv, const Program& program) {
   net::add_address(app, "--listen", arguments.listen,
                    "Address to listen on for peers; default: this node's advertised port");
   app.add_option("--certificates", arguments.certificates,
-                 "Folder created by ./lab certificates; enables mutual TLS");
+                 "Folder created by " + tls::certificates_command + "; enables mutual TLS");
   app.add_option("--control", arguments.control, "Local control port")->required();
   net::add_address(app, "--view-port", arguments.view, "Port on which anyone can read the view");
   app.add_option("--data", arguments.data, "Folder for this node's records")->required();

@@ -113,7 +113,7 @@ inline model_checker::Model toys(Toy::Script script, int inputs = 1) {
 inline std::set<int> everything_received(model_checker::Model model, NodeId by) {
   std::set<int> all;
   model.invariant("", [&all, by](const model_checker::Snapshot& at) {
-    if (const auto* view = at.view<Toy::View>(by)) all.insert(view->received);
+    if (const auto view = at.view<Toy::View>(by)) all.insert(view->received);
     return std::string();
   });
   model_checker::explore(model);

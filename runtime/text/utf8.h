@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-/// UTF-8 (RFC 3629) helpers based on the utf8proc library.
+/// UTF-8 (RFC 3629) helpers.
 namespace octet {
 
 /// A code point and its encoded length.

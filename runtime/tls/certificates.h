@@ -25,6 +25,13 @@ inline std::filesystem::path node_file(const std::filesystem::path& folder, std:
   return folder / (std::to_string(id) + ".pem");
 }
 
+/// What a user types to call make_certificates().
+#ifdef OCTET_LIBRARY
+inline const std::string certificates_command = "octet_certificates";
+#else
+inline const std::string certificates_command = "./lab certificates";
+#endif
+
 /// Creates any missing certificates, valid for two years, without modifying existing files. Throws
 /// std::runtime_error on failure.
 void make_certificates(const std::filesystem::path& folder, const std::vector<std::uint32_t>& ids);

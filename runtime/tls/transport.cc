@@ -82,7 +82,8 @@ int verify_own(SSL_CTX* context) {
 
 void load_files(asio::ssl::context& context, const std::filesystem::path& folder,
                 std::uint32_t id) {
-  const std::string make_new = "run ./lab certificates once, and copy its folder to each machine";
+  const std::string make_new =
+      "run " + certificates_command + " once, and copy its folder to each machine";
   const auto fail = [&](const std::string& problem) {
     throw std::runtime_error(problem + "; " + make_new);
   };

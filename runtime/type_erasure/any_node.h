@@ -9,7 +9,9 @@
 
 #include "runtime/codec/bytes.h"
 #include "runtime/codec/layout.h"
+#include "runtime/codec/member_names.h"
 #include "runtime/node.h"
+#include "runtime/type_erasure/type_list.h"
 
 namespace octet {
 
@@ -63,8 +65,15 @@ class AnyNode {
   /// verdict may depend on the result.
   virtual std::string members_json() const { return {}; }
 
+  /// Describes all data members, including those that serialize() omits, as far as the compiler
+  /// tells us about them.
+  virtual codec::MemberNames all_members() const { return {}; }
+
   /// Decodes bytes for display, throwing DecodeError if they are invalid.
   virtual Shown show(List list, std::string_view bytes) const = 0;
+
+  /// Returns the alternatives of one list, or nothing if they are unknown, as those of records are.
+  virtual TypeList types(List) const { return {}; }
 
   /// Returns the schema of each message type (codec/schema.h). Optional for test-only nodes.
   virtual std::vector<std::string> message_types() const { return {}; }

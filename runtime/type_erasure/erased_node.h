@@ -98,6 +98,23 @@ class ErasedNode : public AnyNode {
   std::any view() const override { return node_.view(); }
   std::string view_json() const override { return codec::to_json(node_.view()); }
   std::string members_json() const override { return codec::members_json(node_); }
+  codec::MemberNames all_members() const override { return codec::MemberNames(node_); }
+
+  TypeList types(List list) const override {
+    switch (list) {
+      case List::message:
+        return alternatives_of<typename Protocol::Message>;
+      case List::timer:
+        return alternatives_of<typename Protocol::Timer>;
+      case List::input:
+        return alternatives_of<typename Protocol::Input>;
+      case List::output:
+        return alternatives_of<typename Protocol::Output>;
+      case List::record:
+        break;
+    }
+    return {};
+  }
 
   Shown show(List list, std::string_view bytes) const override {
     switch (list) {
@@ -173,34 +190,40 @@ class ErasedNode : public AnyNode {
   }
 
   void take_effects(Context<Protocol>& ctx, std::vector<AnyEffect>& effects) {
-    const auto take = [&](const auto& effect) { effects.push_back(encoded(effect)); };
+    const auto take = [&](const auto& effect) { encode_effect(effect, effects.emplace_back()); };
     for (const auto& effect : ctx.effects()) codec::visit_one(effect, take);
     if (ctx.effects().size() <= max_buffered_effects) effect_buffer_ = std::move(ctx.effects());
   }
 
-  static AnyEffect encoded(const typename NodeEffects::Send& send) {
-    return {.kind = AnyEffect::Kind::send, .to = send.to, .bytes = encode(send.message)};
+  static void encode_effect(const typename NodeEffects::Send& send, AnyEffect& into) {
+    into.kind = AnyEffect::Kind::send;
+    into.to = send.to;
+    codec::append_encoded(send.message, into.bytes);
   }
-  static AnyEffect encoded(const typename NodeEffects::SetTimer& set) {
-    return {.kind = AnyEffect::Kind::set_timer,
-            .min = set.min,
-            .max = set.max,
-            .bytes = encode(set.timer)};
+  static void encode_effect(const typename NodeEffects::SetTimer& set, AnyEffect& into) {
+    into.kind = AnyEffect::Kind::set_timer;
+    into.min = set.min;
+    into.max = set.max;
+    codec::append_encoded(set.timer, into.bytes);
   }
-  static AnyEffect encoded(const typename NodeEffects::CancelTimer& cancel) {
-    return {.kind = AnyEffect::Kind::cancel_timer, .bytes = encode(cancel.timer)};
+  static void encode_effect(const typename NodeEffects::CancelTimer& cancel, AnyEffect& into) {
+    into.kind = AnyEffect::Kind::cancel_timer;
+    codec::append_encoded(cancel.timer, into.bytes);
   }
-  static AnyEffect encoded(const typename NodeEffects::Persist& persist) {
-    return {
-        .kind = AnyEffect::Kind::persist, .bytes = encode(persist.record), .owner = persist.owner};
+  static void encode_effect(const typename NodeEffects::Persist& persist, AnyEffect& into) {
+    into.kind = AnyEffect::Kind::persist;
+    into.owner = persist.owner;
+    codec::append_encoded(persist.record, into.bytes);
   }
-  static AnyEffect encoded(const typename NodeEffects::Compact& compact) {
-    AnyEffect effect{.kind = AnyEffect::Kind::compact, .owner = compact.owner};
-    for (const auto& record : compact.records) effect.records.push_back(encode(record));
-    return effect;
+  static void encode_effect(const typename NodeEffects::Compact& compact, AnyEffect& into) {
+    into.kind = AnyEffect::Kind::compact;
+    into.owner = compact.owner;
+    for (const auto& record : compact.records)
+      codec::append_encoded(record, into.records.emplace_back());
   }
-  static AnyEffect encoded(const typename NodeEffects::Emit& emit) {
-    return {.kind = AnyEffect::Kind::emit, .bytes = encode(emit.output)};
+  static void encode_effect(const typename NodeEffects::Emit& emit, AnyEffect& into) {
+    into.kind = AnyEffect::Kind::emit;
+    codec::append_encoded(emit.output, into.bytes);
   }
 
   /// Larger effect buffers are freed rather than reused, to limit memory with thousands of nodes.

@@ -1,3 +1,3 @@
-add_library(octet_nemesis STATIC active_faults.cc drawn_workload.cc nemesis.cc observer.cc swarm.cc)
-target_link_libraries(octet_nemesis PUBLIC octet_worlds PRIVATE octet_strict)
-optimize(octet_nemesis)  # it looks at every event
+add_library(octet_workloads STATIC drawn_workload.cc swarm.cc)
+target_link_libraries(octet_workloads PUBLIC octet_testing PRIVATE octet_strict)
+optimize(octet_workloads)

@@ -4,9 +4,9 @@
 #include <array>
 #include <bit>
 
-#include "graders/harness/nemesis/active_faults.h"
 #include "graders/harness/nemesis/swarm.h"
-#include "graders/harness/node_lists.h"
+#include "testing/nemesis/active_faults.h"
+#include "testing/node_lists.h"
 
 namespace octet::grading {
 namespace {

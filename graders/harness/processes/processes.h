@@ -13,8 +13,8 @@
 
 #include "graders/harness/net/server_process.h"
 #include "graders/harness/processes/node_process.h"
-#include "graders/harness/random.h"
 #include "runtime/temporary_folder.h"
+#include "testing/random.h"
 
 namespace octet::grading {
 

@@ -4,8 +4,8 @@
 
 #include "graders/harness/calls.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/processes/processes.h"
+#include "testing/node_lists.h"
 
 namespace octet::grading {
 

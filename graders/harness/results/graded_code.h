@@ -19,8 +19,7 @@ struct GradedCode {
   bool on_reference = false;  // uses our solutions to earlier stages
   std::string sanitizer = {};
   bool is_sealed = false;
-  bool is_begun = false;                // the student has edited the starter of this stage
-  std::string standalone_command = {};  // see Stage
+  bool is_begun = false;  // the student has edited the starter of this stage
 
   const char* name() const { return kind_names.at(static_cast<std::size_t>(kind)); }
 
@@ -31,8 +30,8 @@ struct GradedCode {
   bool is_in_tree() const { return source.empty(); }
   bool can_be_replayed() const { return is_in_tree() || kind == Kind::program; }
   bool can_add_sanitizer() const {
-    return is_in_tree() && standalone_command.empty() && kind != Kind::submission &&
-           !on_reference && !is_sealed && sanitizer.empty();
+    return is_in_tree() && kind != Kind::submission && !on_reference && !is_sealed &&
+           sanitizer.empty();
   }
 
   /// Return the options for ./lab play, replay and grade, each with a leading space.

@@ -257,6 +257,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
     for (const StackFrame& frame : trace) outcome.trace.push_back(printable(to_string(frame)));
     if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(trace);
   }
+  outcome.has_hung_handler = result.hit_handler_limit;
   outcome.missing_code = printable(report.missing_code.get());
   outcome.exhausted = printable(report.exhausted.get());
   if (result.hit_output_limit || result.hit_memory_limit) {
@@ -269,6 +270,7 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
   outcome.steps_left_out = report.steps.left_out();
   outcome.steps_after_failure = report.steps_after_failure;
 
+  outcome.remarks = printable(report.remarks.get());
   outcome.setup = printable(report.setup.get());
   outcome.printed = printed_by(report, result);
 
@@ -311,7 +313,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, step
                                    hung_function, seconds, cpu_seconds, work, violation, exhausted,
                                    audit, no_result, suspects_memory, can_be_played, story,
                                    can_shrink, later_violations, missing_code, setup,
-                                   may_be_disturbed, further_seeds)
+                                   may_be_disturbed, further_seeds, remarks, has_hung_handler)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

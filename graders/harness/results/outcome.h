@@ -33,6 +33,7 @@ struct Outcome {
   std::uint64_t events = 0;                   // length of that run, or 0
   std::uint64_t fingerprint = 0;              // equal with every seed if the test is not randomized
   std::string hung_function = {};             // function that never returned, if any
+  bool has_hung_handler = false;              // it has used up the time for one handler
   bool can_be_played = false;                 // the failure came from the model checker
   bool can_shrink = false;                    // the failure allows its schedule to be shrunk
   bool suspects_memory = false;               // the address sanitizer may explain the failure
@@ -47,6 +48,7 @@ struct Outcome {
   sim::Work work = {};                // totals over the simulated runs
   std::vector<StoryLine> story = {};  // the explanation of a simulated run
   std::string setup = {};             // the number of simulated nodes, and their unusual settings
+  std::string remarks = {};           // lines about what a passing test has left untested
 
   /// Returns the first violation that is a crash or violates safety, or null if there is none.
   const Violation* harm() const;

@@ -194,8 +194,6 @@ std::string rerun_command(const Results& results, const TestResult& result) {
 
 std::string replay_command(int stage, const GradedCode& solution,
                            const TestInvocation& invocation) {
-  if (const std::string& command = solution.standalone_command; !command.empty())
-    return fmt::format("{} --test {} --seed {}", command, invocation.test, invocation.seed);
   if (!solution.can_be_replayed()) {
     return fmt::format("./lab grade {} --test {} --seed {}{}", stage, invocation.test,
                        invocation.seed, solution.grade_options());
@@ -211,9 +209,7 @@ std::vector<std::pair<std::string, std::string>> commands_for(const Results& res
   std::vector<std::pair<std::string, std::string>> commands;
 
   const std::string& file = result.outcome.trace_file;
-  if (!file.empty() && !code.standalone_command.empty()) {
-    commands.emplace_back("open", std::filesystem::path(file).replace_extension(".html"));
-  } else if (!file.empty()) {
+  if (!file.empty()) {
     commands.emplace_back("look", "./lab view " + file);
     if (code.can_be_replayed()) {
       commands.emplace_back("replay", replay_command(results.stage->number, code,

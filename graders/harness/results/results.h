@@ -23,6 +23,7 @@ struct TestResult {
   std::uint64_t seeds_left = 0;  // nonzero while grading or after an interruption
   Outcome outcome;               // outcome of the run with `seed`
   PartState state = PartState::compiled;
+  bool is_postponed = false;  // unfinished, because other tests of its part have hung
   bool is_withdrawn = false;  // passed, but forfeited because the part failed the audit
 
   bool passed() const { return outcome.passed; }

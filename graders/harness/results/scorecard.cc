@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "graders/harness/results/causes.h"
 #include "graders/harness/results/full_report.h"
+#include "graders/harness/results/listing.h"
 #include "graders/harness/results/short_report.h"
 
 namespace octet::grading {
@@ -31,7 +33,6 @@ std::string title_of(const GradedCode& solution) {
 
 std::string heading(const Results& results) {
   const Stage& stage = *results.stage;
-  if (!stage.standalone_command.empty()) return stage.name;
   return fmt::format("Stage {}: {}, {}", stage.number, stage.name, title_of(results.solution));
 }
 
@@ -259,6 +260,10 @@ std::string later_steps(const Results& results, const Palette& palette) {
 std::string unfinished_tests(const Results& results) {
   const std::size_t count = results.unfinished();
   if (count == 0) return {};
+  if (std::cmp_equal(std::ranges::count_if(results.tests, &TestResult::is_postponed), count))
+    return fmt::format("\n{} run until the endless loop is gone.\n",
+                       count_of(count, "test won't", "tests won't"));
+
   // Tests start in this order, so the first unfinished one has run longest.
   const auto slow = std::ranges::find_if(results.tests, &TestResult::seeds_left);
   return fmt::format(
@@ -393,23 +398,11 @@ std::string scorecard(const Results& results, const ScorecardStyle& style) {
     text += challenges_hint(results, palette);
     text += unfinished_tests(results);
     text += more_seeds(results);
+    text += list_remarks(results);
   }
 
   text += total(results, style.step_name, palette);
   return style.screen ? wrap_text(text, style.screen->columns) : text;
-}
-
-std::string listing(const std::vector<RegisteredTest>& tests) {
-  std::size_t width = 0;
-  for (const RegisteredTest& registered : tests) width = std::max(width, registered.name().size());
-
-  std::string text;
-  for (const RegisteredTest& registered : tests) {
-    text += fmt::format("{:3} {:3}  {:{}}  {}{}\n", registered.part->id, registered.test.weight,
-                        registered.name(), width, registered.is_safety_test() ? "[safety] " : "",
-                        registered.test.claim.text);
-  }
-  return text;
 }
 
 }  // namespace octet::grading

@@ -22,7 +22,4 @@ const TestResult* first_failure(const Results& results);
 /// total.
 std::string scorecard(const Results& results, const ScorecardStyle& style);
 
-/// Lists every graded test with part, weight and claim.
-std::string listing(const std::vector<RegisteredTest>& tests);
-
 }  // namespace octet::grading

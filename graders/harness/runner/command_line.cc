@@ -227,7 +227,6 @@ CommandLine read_command_line(const Stage& stage, int argc, char** argv) {
   options.run_one.keep_passing = options.keep_passing;
   options.stage = stage.number;
   options.runner = argv[0];
-  options.solution.standalone_command = stage.standalone_command;
 
   if (!options.run_one.worker.empty()) {
     scale_for_sealing(options.limits);

@@ -17,6 +17,7 @@
 #include "graders/harness/net/network_namespace.h"
 #include "graders/harness/net/sealing.h"
 #include "graders/harness/registry.h"
+#include "graders/harness/results/listing.h"
 #include "graders/harness/results/results_file.h"
 #include "graders/harness/results/scorecard.h"
 #include "graders/harness/runner/command_line.h"

@@ -77,7 +77,22 @@ class Runner {
   }
 
  private:
-  bool is_done() const { return std::ranges::none_of(results_, &TestResult::seeds_left); }
+  bool is_done() const {
+    return std::ranges::all_of(results_, [](const TestResult& result) {
+      return result.seeds_left == 0 || result.is_postponed;
+    });
+  }
+
+  /// An endless loop costs seconds in each test that reaches it. Whoever wants just the first
+  /// failure isn't kept waiting for a complete score.
+  bool can_postpone(const RegisteredTest& test) const {
+    constexpr int enough_hangs = 2;
+    const auto has_hung = [&](const TestResult& other) {
+      return other.registered.part == test.part && other.outcome.has_hung_handler;
+    };
+    return !options_.explains_later_steps &&
+           std::ranges::count_if(results_, has_hung) >= enough_hangs;
+  }
 
   bool has_room() const { return pool_.running() < options_.jobs; }
 
@@ -105,6 +120,9 @@ class Runner {
     const std::size_t test = next_test_;
     if (is_known_to_fail(results_[test])) {
       end_seeds(test, options_.seeds - next_seed_);
+      next_seed_ = options_.seeds;
+    } else if (next_seed_ == 0 && can_postpone(results_[test].registered)) {
+      results_[test].is_postponed = true;
       next_seed_ = options_.seeds;
     } else {
       const std::uint64_t seed = options_.seed + next_seed_;

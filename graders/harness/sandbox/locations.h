@@ -1,7 +1,7 @@
 #pragma once
 
 /// The paths that depend on where a tree is. They are defined apart from the harness, so that its
-/// compiled code can serve any tree (cmake/precompiled) and any other project (library/).
+/// compiled code can serve any tree (cmake/precompiled).
 namespace octet::grading {
 
 /// Stack traces show only the frames in this folder, with paths relative to it.

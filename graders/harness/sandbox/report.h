@@ -113,8 +113,9 @@ struct Report {
   HeadTailBuffer<Line, first_steps, 200> steps;
   std::atomic<std::size_t> steps_after_failure;
   Line setup;                              // see world/setup.h
+  Line remarks;                            // about a test that passes (world/guard.h)
   Message details;                         // for the next entry of `failures`
-  std::atomic<bool> can_shrink;            // see world/report/shrunk_run.h
+  std::atomic<bool> can_shrink;            // see testing/counterexample.h
   HeadTailBuffer<Failure, 8, 8> failures;  // everything that GoogleTest has counted as a failure
   HeadTailBuffer<StoredViolation, 8, 8> violations;  // those failures that our checks have found
   Line missing_code;                        // location of the YOUR_CODE_HERE that ended the test

@@ -51,6 +51,10 @@ void stop_worker();
 /// Sets up the report and current_invocation(), after which test bodies can run in this process.
 void become_test_process(const TestInvocation& invocation);
 
+/// Records this violation for the failure that this thread is about to report to GoogleTest,
+/// instead of one made from its message.
+void attribute_next_failure_to(Violation violation);
+
 /// Entry point of the audit's replay, or null if the audit isn't linked in.
 inline void (*replay_recording)(int descriptor) = nullptr;
 

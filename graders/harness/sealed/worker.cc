@@ -17,6 +17,7 @@
 #include "graders/harness/sandbox/diagnostics/prints.h"
 #include "graders/harness/sandbox/diagnostics/uncaught.h"
 #include "graders/harness/sandbox/memory/allocation_watch.h"
+#include "graders/harness/sandbox/memory/block_cache.h"
 #include "graders/harness/sandbox/replay_clock.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
@@ -242,6 +243,8 @@ class Worker final : public Judge {
   }
 
   EventReply handle(WorkerNode& entry, const Event& event) {
+    if (event.kind == Event::Kind::start) grading::block_cache.enable();
+
     RemoteEnvironment world(judge_, event);
     auto copy = event.is_for_copy ? copy_of(entry) : nullptr;
     WorkerNode& changed = copy ? *copy : entry;

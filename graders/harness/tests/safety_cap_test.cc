@@ -2,6 +2,7 @@
 
 #include <bitset>
 
+#include "graders/harness/results/listing.h"
 #include "graders/harness/results/scorecard.h"
 #include "runtime/support/builtin_properties.h"
 

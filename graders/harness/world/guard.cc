@@ -1,32 +1,36 @@
 #include "graders/harness/world/guard.h"
 
-#include <stdexcept>
-#include <string>
+#include <string_view>
 #include <utility>
 
-#include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/report.h"
+#include "graders/harness/text.h"
 #include "graders/harness/world/setup.h"
+#include "testing/googletest/redirect.h"
 
 namespace octet::grading {
 
-std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play) {
+Scenario with_expectations(Scenario play) {
   return [play = std::move(play)](sim::World& world) {
     begin_setup();
-    const LogRedirect notes([&world](const std::string& line) { world.note(line); });
-    const ExpectationRedirect expectations(
-        [&world](const Violation& violation) { world.fail(expectation_property, violation); });
-
-    try {
-      world.always("nothing has failed", [&] { return world.violation(); });
-      play(world);
-    } catch (const Failed& failed) {
-      world.fail(scenario_property, failed.violation);
-    } catch (const std::out_of_range&) {
-      // Ignore this exception if the run has already failed, since the test might then look up a
-      // node or output that doesn't exist.
-      if (world.failure().empty()) throw;
-    }
+    const ExpectationRedirect expectations([&world](Violation violation) {
+      violation.text = {plain_message(violation.text), violation.text.mentions};
+      world.fail(expectation_property, std::move(violation));
+    });
+    play(world);
   };
+}
+
+bool is_students_test() {
+  const testing::TestInfo* const test = testing::UnitTest::GetInstance()->current_test_info();
+  return test != nullptr && std::string_view(test->test_suite_name()) == "My";
+}
+
+void remark(const std::string& sentence) {
+  if (report() == nullptr || sentence.empty() || !is_students_test()) return;
+
+  const std::string before(report()->remarks.get());
+  if (!before.contains(sentence)) report()->remarks.set(before + sentence + "\n");
 }
 
 }  // namespace octet::grading

@@ -1,19 +1,32 @@
 #pragma once
 
-#include <functional>
+#include <string>
+#include <utility>
 
-#include "runtime/sim/world.h"
+#include "testing/scenario.h"
 
+/// Adapts scenarios and their worlds to the harness.
 namespace octet::grading {
 
-/// The properties of violations that come from a scenario itself. Their locations tell them apart.
-inline constexpr const char* expectation_property = "the scenario's expectations hold";
-inline constexpr const char* scenario_property = "the scenario runs to its end";
+/// Makes a scenario's failed expectations end just the current run.
+Scenario with_expectations(Scenario play);
 
-/// Wraps a scenario so that a failure ends only the current run, which lets us rerun the scenario
-/// for shrinking. A failed expectation or a call to fail() becomes a failure of the world, which
-/// stops within one more event. We recognize the same failure in another run by its location and
-/// its rule. log_step() adds a note to the trace.
-std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play);
+// simulate() applies the next two by itself. They are for a graded test that makes its own worlds.
+
+inline Scenario guarded(Scenario play) {
+  return contained(with_expectations(std::move(play)));
+}
+
+inline sim::WorldOptions lenient(sim::WorldOptions options) {
+  options.allows = sim::Leniency::everything();
+  return options;
+}
+
+/// Whether the running test is a student's own. A graded test allows everything, because it judges
+/// a solution by the lesson's rules alone, and has the audit for nondeterminism.
+bool is_students_test();
+
+/// Adds a line to what a student sees about a test of her own that has passed.
+void remark(const std::string& sentence);
 
 }  // namespace octet::grading

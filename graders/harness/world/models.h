@@ -23,7 +23,7 @@ struct NamedModel {
       : part(std::move(of_part)),
         name(std::move(its_name)),
         story(std::move(its_story)),
-        make(std::move(maker)) {
+        maker_(std::move(maker)) {
     all().push_back(this);
   }
 
@@ -36,7 +36,15 @@ struct NamedModel {
   std::string part;   // part id, such as "4a"
   std::string name;   // one word, unique within the part
   std::string story;  // who takes part, and what is worth trying
-  Make make;
+
+  model_checker::Model make() const {
+    model_checker::Model model = maker_();
+    model.allows = sim::Leniency::everything();
+    return model;
+  }
+
+ private:
+  Make maker_;
 };
 
 }  // namespace octet::grading

@@ -20,6 +20,7 @@ class NodeWrapper : public AnyNode {
   std::string view_json() const override { return node_->view_json(); }
   std::string members_json() const override { return node_->members_json(); }
   Shown show(List list, std::string_view bytes) const override { return node_->show(list, bytes); }
+  TypeList types(List list) const override { return node_->types(list); }
   std::vector<std::string> message_types() const override { return node_->message_types(); }
   std::string_view class_name() const override { return node_->class_name(); }
 

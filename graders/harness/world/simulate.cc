@@ -1,50 +1,44 @@
 #include "graders/harness/world/simulate.h"
 
 #include <algorithm>
-#include <memory>
-#include <optional>
+#include <string>
 #include <utility>
 
 #include "graders/harness/further_seeds.h"
-#include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/memory/block_cache.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/world/guard.h"
-#include "graders/harness/world/report/report_run.h"
-#include "graders/harness/world/report/shrunk_run.h"
-#include "runtime/minimize/minimize.h"
+#include "graders/harness/world/report_run.h"
+#include "graders/harness/world/saved_schedule.h"
 #include "runtime/random.h"
 #include "runtime/sim/work.h"
-#include "runtime/support/builtin_properties.h"
+#include "testing/googletest/redirect.h"
 
 namespace octet::grading {
 namespace {
 
-/// How many events we spend on runs that fail harmlessly, which can be far longer than those that
-/// pass. This amounts to a second or two.
-constexpr std::uint64_t max_failed_events = 300'000;
-
-std::uint64_t seed_of(std::uint64_t run) {
-  // Read the seed directly, because calling seed() would mark the test as randomized.
-  const std::uint64_t first = current_invocation().seed;
-  return run == 0 ? first : mix(mix(first) ^ run);
+/// Whether the violation is a crash or breaks a safety rule.
+bool is_harmful(const Violation& violation) {
+  return does_harm(current_invocation().rules.kind_of(violation));
 }
 
-void note_fingerprint(std::uint64_t of_first_run) {
-  if (report() != nullptr) report()->fingerprint = mix(report()->fingerprint ^ of_first_run);
+void report_run_totals(std::uint64_t run, const sim::World& world) {
+  if (report() == nullptr) return;
+  report()->work += sim::work_so_far();
+
+  const bool is_crash_replay = current_invocation().fatal_handler != 0;
+  if (run == 0 && !is_crash_replay)
+    report()->fingerprint = mix(report()->fingerprint ^ world.fingerprint());
 }
 
-std::uint64_t handlers_so_far() {
-  return report() != nullptr ? report()->progress.handlers : 0;
-}
+/// A graded test that sets options of its own decides whether it needs a limit on events.
+sim::WorldOptions for_running_test(sim::WorldOptions options) {
+  if (is_students_test()) return options;
 
-/// A finished run, with everything that a report needs in case it has failed.
-struct Run {
-  Experiment experiment;
-  std::unique_ptr<sim::World> world;
-  std::uint64_t earlier_handlers = 0;  // handler calls in this process before the run began
-  bool does_harm = false;              // it shows a crash or a violation of a safety rule
-};
+  options.max_events = options.max_events.value_or(UINT64_MAX);
+  return lenient(options);
+}
 
 struct LookAhead;
 LookAhead* look_ahead = nullptr;
@@ -63,23 +57,6 @@ struct LookAhead {
   std::uint64_t failed_events = 0;
   bool has_found_harm = false;
 };
-
-Run run_once(const Experiment& experiment) {
-  Run run{.experiment = experiment,
-          .world = std::make_unique<sim::World>(experiment.seed, experiment.options),
-          .earlier_handlers = handlers_so_far()};
-
-  experiment.play(*run.world);
-  const Violation& violation = run.world->violation();
-  run.does_harm = !violation.empty() && does_harm(current_invocation().rules.kind_of(violation));
-  return run;
-}
-
-/// What a failed run takes from `max_failed_events`. A livelock takes all of it, since the next run
-/// would most likely go up to its limit on events, too.
-std::uint64_t cost_of(const sim::World& failed) {
-  return failed.violation().property == rest_property ? max_failed_events : failed.events();
-}
 
 /// After a harmless failure, we go on to look for a harmful one. Otherwise, a missed deadline could
 /// hide a safety violation, and fixing the former would lower the score.
@@ -117,85 +94,65 @@ std::uint64_t report_harm_in_later_scenarios() {
 
 /// Ends the test by calling `report_run` for this failed run, unless we find a worse one. Returns
 /// only if we are looking ahead and the run is harmless.
-void end_scenario(const Run& failed, std::uint64_t failed_events,
-                  void (*report_run)(const Run& failed)) {
+void end_scenario(const FinishedRun& failed, std::uint64_t failed_events,
+                  void (*report_run)(const FinishedRun& failed)) {
+  const bool has_harm = is_harmful(failed.violation());
   if (look_ahead != nullptr) {
     look_ahead->failed_events += failed_events;
-    look_ahead->has_found_harm = failed.does_harm;
-    if (!failed.does_harm) return;
+    look_ahead->has_found_harm = has_harm;
+    if (!has_harm) return;
   }
-  if (!failed.does_harm && looks_for_harm()) {
+  if (!has_harm && looks_for_harm()) {
     // Later scenarios get a budget of their own, unless this one has ended in a livelock.
-    const bool is_livelock = failed.world->violation().property == rest_property;
-    const std::uint64_t later = is_livelock ? 0 : report_harm_in_later_scenarios();
+    const std::uint64_t later = failed.is_livelock() ? 0 : report_harm_in_later_scenarios();
     if (failed_events + later >= max_failed_events) give_up_search_for_harm();
   }
 
-  const LogRedirect to_report(nullptr);
+  const LogRedirect to_report(add_step_to_report);
   report_run(failed);
 }
 
-void report_smallest_run(const Run& run) {
-  // A livelock runs up to the limit on events, and its last few rounds show what repeats.
-  constexpr std::uint64_t livelock_events = 2'000;
-  if (run.world->violation().property == rest_property)
-    report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, livelock_events);
-
-  if (run.world->events() > shrink_event_budget || current_invocation().fatal_handler != 0)
-    report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, max_trace_events);
-  report_failure(run.experiment, *run.world);
-}
-
-void report_final_events(const Run& run) {
+void report_final_events(const FinishedRun& run) {
   constexpr std::uint64_t traced_events = 60;
   report_without_shrinking(run.experiment, *run.world, run.earlier_handlers, traced_events);
 }
 
 }  // namespace
 
-void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) {
-  const auto experiment_of = [&](std::uint64_t run) {
-    Experiment experiment{.seed = seed_of(run), .options = trial.options, .play = guarded(play)};
-    if (report() != nullptr) experiment.options.progress = &report()->progress;
-    experiment.options.keep_fingerprint = run == 0;
-    return experiment;
-  };
-
+void simulate(const Trial& trial, const Scenario& play, std::source_location site) {
   if (!begin_scenario()) return;
+  cache_small_blocks();
+
+  const Trial adapted{for_running_test(trial.options), trial.runs};
+  const Scenario scenario = with_expectations(play);
+  // We read the seed directly, because calling seed() would mark the test as randomized.
+  const TrialControl control{.seed = current_invocation().seed,
+                             .progress = report() != nullptr ? &report()->progress : nullptr,
+                             .is_conclusive = looks_for_harm() ? is_harmful : nullptr,
+                             .after_run = report_run_totals};
+
   if (const std::string& file = current_invocation().schedule; !file.empty()) {
-    check_schedule(experiment_of(0), file);
+    check_schedule(experiment_of(adapted, scenario, control, 0), file);
     return;
   }
 
-  std::optional<Run> worst;  // the first harmful run, or else the first that has failed
-  std::uint64_t failed_events = 0;
+  const TrialResult result = run_trial(adapted, scenario, control);
+  if (result.failed) end_scenario(*result.failed, result.failed_events, report_failure);
+  if (look_ahead != nullptr) return;
 
-  for (std::uint64_t i = 0; i < trial.runs && failed_events < max_failed_events; ++i) {
-    sim::work_so_far() = {.runs = 1};
-    Run run = run_once(experiment_of(i));
-    if (report() != nullptr) report()->work += sim::work_so_far();
-
-    const bool is_crash_replay = current_invocation().fatal_handler != 0;
-    if (i == 0 && !is_crash_replay) note_fingerprint(run.world->fingerprint());
-    if (run.world->failure().empty()) continue;
-
-    failed_events += cost_of(*run.world);
-    if (!worst || run.does_harm) worst = std::move(run);
-    if (worst->does_harm || !looks_for_harm()) break;
-  }
-
-  if (worst) end_scenario(*worst, failed_events, report_smallest_run);
-  if (look_ahead == nullptr) keep_passing(experiment_of(0));
+  if (!result.mistake.empty()) fail(result.mistake, site);
+  remark(describe_unhandled(result));
+  keep_passing(experiment_of(adapted, scenario, control, 0));
 }
 
-void simulate_untraced(const sim::WorldOptions& options,
-                       const std::function<void(sim::World&)>& play) {
+void simulate_untraced(const sim::WorldOptions& options, const Scenario& play) {
   if (!begin_scenario()) return;
-  Experiment experiment{.seed = seed(), .options = options, .play = guarded(play)};
+  Experiment experiment{
+      .seed = seed(), .options = for_running_test(options), .play = guarded(play)};
   if (report() != nullptr) experiment.options.progress = &report()->progress;
 
-  const Run run = run_once(experiment);
-  if (!run.world->failure().empty()) end_scenario(run, cost_of(*run.world), report_final_events);
+  const FinishedRun run = run_once(experiment);
+  if (run.world->has_failed()) end_scenario(run, run.cost(), report_final_events);
 }
 
 }  // namespace octet::grading

@@ -1,19 +1,12 @@
 #pragma once
 
-#include <cstdint>
-#include <functional>
+#include <source_location>
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/audit.h"
-#include "runtime/sim/world.h"
+#include "testing/trial.h"
 
 namespace octet::grading {
-
-/// Configures the simulated world and how many times a scenario runs.
-struct Trial {
-  sim::WorldOptions options = {.max_events = 1'000'000};
-  std::uint64_t runs = 1;  // each run has its own seed
-};
 
 /// Runs a scenario in the simulator, and fails the test if any run fails:
 ///
@@ -26,22 +19,22 @@ struct Trial {
 ///     }
 ///
 /// A run fails if a property does not hold, a handler throws, an expectation fails, or fail() is
-/// called. We then shrink the run by removing faults (minimize.h), report the smallest failure and
-/// write a trace. Because shrinking calls `play` many times, `play` must not modify outside state.
-/// Within a scenario, log_step() adds a note to the trace.
+/// called. We then shrink the run by removing faults (testing/counterexample.h), report the
+/// smallest failure and write a trace. Because shrinking calls `play` many times, `play` must not
+/// modify outside state. Within a scenario, log_step() adds a note to the trace.
 ///
 /// Graders make a solution's nodes with audited<> (audit.h).
-void simulate(const Trial& trial, const std::function<void(sim::World&)>& play);
+void simulate(const Trial& trial, const Scenario& play,
+              std::source_location site = std::source_location::current());
 
 /// Overload that passes additional arguments to the scenario.
-template <class Scenario, class First, class... Others>
-void simulate(const Trial& trial, Scenario scenario, First first, Others... others) {
+template <class Play, class First, class... Others>
+void simulate(const Trial& trial, Play scenario, First first, Others... others) {
   simulate(trial, [=](sim::World& world) { scenario(world, first, others...); });
 }
 
 /// Runs a scenario once with the test's seed, for nodes whose state is too large to trace after
 /// every event. On failure, we rerun the scenario and trace just the final events.
-void simulate_untraced(const sim::WorldOptions& options,
-                       const std::function<void(sim::World&)>& play);
+void simulate_untraced(const sim::WorldOptions& options, const Scenario& play);
 
 }  // namespace octet::grading

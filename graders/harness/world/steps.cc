@@ -8,7 +8,7 @@ bool run_in_steps(sim::World& world, const std::function<bool()>& condition, Dur
                   Duration step) {
   const Duration begin = world.now();
   while (!condition()) {
-    if (!world.failure().empty()) return false;
+    if (world.has_failed()) return false;
     if (world.now() >= begin + within) {
       world.note_timeout();
       return false;

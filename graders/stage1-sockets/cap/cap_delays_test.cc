@@ -1,8 +1,8 @@
 #include <string>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
+#include "testing/random.h"
 
 /// Tests that an earlier request, whose messages were delayed, duplicated or lost, cannot corrupt a
 /// later one.

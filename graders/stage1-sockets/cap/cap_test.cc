@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
+#include "testing/random.h"
 
 namespace octet::sockets::grader {
 namespace {

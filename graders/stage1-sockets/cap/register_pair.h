@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/harness/random.h"
 #include "stage1-sockets/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::sockets {
 

@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
+#include "testing/random.h"
 
 namespace octet::sockets::grader {
 namespace {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "stage1-sockets/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::sockets::grader {
 namespace {

@@ -3,8 +3,8 @@
 #include <set>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
+#include "testing/random.h"
 
 namespace octet::sockets::grader {
 namespace {

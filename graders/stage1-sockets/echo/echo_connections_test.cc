@@ -3,10 +3,10 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/wire.h"
-#include "graders/harness/random.h"
 #include "graders/stage1-sockets/echo/connections.h"
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
+#include "testing/random.h"
 
 /// Tests of how the echo server handles connections that close, stall or compete. See echo_test.cc
 /// for the replies themselves.

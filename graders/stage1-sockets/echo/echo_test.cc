@@ -8,9 +8,9 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/wire.h"
-#include "graders/harness/random.h"
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
+#include "testing/random.h"
 
 namespace octet::sockets::grader {
 namespace {

@@ -5,10 +5,10 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/net/bytes.h"
-#include "graders/harness/random.h"
 #include "graders/harness/sandbox/memory/allocation_watch.h"
 #include "graders/stage1-sockets/frames.h"
 #include "stage1-sockets/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::sockets::grader {
 namespace {

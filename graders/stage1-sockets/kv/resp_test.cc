@@ -1,8 +1,8 @@
 #include <limits>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage1-sockets/kv/decoder_fixture.h"
+#include "testing/random.h"
 
 /// Tests of how the decoder finds values in a stream (1b.1, 1b.2, 1b.3).
 namespace octet::grading {

@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
+#include "testing/filters.h"
 
 namespace octet::causal::grader {
 namespace {
@@ -273,7 +273,8 @@ GRADED_TEST(Causal, DuplicatesAreDiscarded, 1,
             "each broadcast is delivered once, and duplicates take no memory" + cite("2e.2")) {
   const sim::WorldOptions options = {.network = {.max_latency = 100ms}, .max_events = 100'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
-    sim::World without(world.seed(), {.network = {.max_latency = 100ms}});
+    sim::World without(world.seed(),
+                       {.network = {.max_latency = 100ms}, .allows = sim::Leniency::everything()});
     const std::size_t once = measure_state_bytes(without, /*duplicate_all=*/false);
     const std::size_t twice = measure_state_bytes(world, /*duplicate_all=*/true);
 

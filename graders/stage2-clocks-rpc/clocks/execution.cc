@@ -7,7 +7,7 @@
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
+#include "testing/random.h"
 
 namespace octet::clocks::grader {
 namespace {

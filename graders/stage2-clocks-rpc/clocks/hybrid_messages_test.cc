@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "graders/stage2-clocks-rpc/clocks/hybrid_process.h"
+#include "testing/random.h"
 
 /// Tests of hybrid logical clocks that exchange messages.
 namespace octet::clocks::grader {

@@ -10,10 +10,10 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "graders/stage2-clocks-rpc/sizes.h"
 #include "stage2-clocks-rpc/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::clocks::grader {
 namespace {

@@ -1,12 +1,12 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/world/audit.h"
-#include "graders/harness/world/filters.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/elections/election_cluster.h"
 #include "stage2-clocks-rpc/api/solution.h"
+#include "testing/filters.h"
+#include "testing/random.h"
 
 /// Tests that the highest live process takes over when leaders crash, pause and restart.
 namespace octet::election::grader {

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/harness/random.h"
 #include "stage2-clocks-rpc/api/fields.h"
+#include "testing/random.h"
 
 /// Sample fields with handwritten encodings in the format of api/fields.h.
 namespace octet::grading {

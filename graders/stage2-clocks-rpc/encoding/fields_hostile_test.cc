@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/sandbox/memory/allocation_watch.h"
 #include "graders/stage2-clocks-rpc/encoding/field_codec.h"
 #include "runtime/codec/json.h"
 #include "runtime/text/count_of.h"
 #include "stage2-clocks-rpc/api/orders.h"
+#include "testing/random.h"
 
 /// Tests of the reader with malicious or corrupted input.
 namespace octet::grading {

@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/encoding/field_codec.h"
 #include "graders/stage2-clocks-rpc/sizes.h"
 #include "runtime/codec/json.h"
 #include "stage2-clocks-rpc/api/orders.h"
+#include "testing/random.h"
 
 namespace octet::grading {
 namespace {

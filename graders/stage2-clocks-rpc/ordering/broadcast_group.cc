@@ -7,12 +7,12 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/nemesis/drawn_workload.h"
 #include "graders/harness/world/about.h"
-#include "graders/harness/world/filters.h"
 #include "graders/harness/world/quoting.h"
 #include "graders/harness/world/witnesses.h"
 #include "graders/stage2-clocks-rpc/sizes.h"
 #include "runtime/describe.h"
 #include "runtime/text/count_of.h"
+#include "testing/filters.h"
 
 namespace octet::grading {
 

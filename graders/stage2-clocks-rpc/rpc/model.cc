@@ -169,7 +169,7 @@ model_checker::Model calls_without_crashes() {
 model_checker::Model calls_with_crashes() {
   model_checker::Model model = two_calls(/*crashes=*/1);
   model.invariants.front().broken = [](const model_checker::Snapshot& at) {
-    const auto* incarnation = at.view<std::uint64_t>(server);
+    const auto incarnation = at.view<std::uint64_t>(server);
     return incarnation != nullptr && *incarnation == 1 ? find_violation(at) : Violation();
   };
   return model;

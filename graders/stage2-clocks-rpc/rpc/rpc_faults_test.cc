@@ -7,12 +7,12 @@
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/model_check.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/model.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "runtime/random.h"
+#include "testing/node_lists.h"
 
 /// Tests that combine all faults, using both random simulation and model checking.
 namespace octet::rpc::grader {

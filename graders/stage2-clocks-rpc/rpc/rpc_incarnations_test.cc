@@ -5,10 +5,10 @@
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "graders/stage2-clocks-rpc/sizes.h"
+#include "testing/random.h"
 
 /// Tests with clients that crash and restart (2c.7).
 namespace octet::rpc::grader {

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "graders/harness/calls.h"
-#include "graders/harness/world/filters.h"
 #include "runtime/sim/world.h"
 #include "runtime/violation.h"
 #include "stage2-clocks-rpc/api/rpc.h"
+#include "testing/filters.h"
 
 namespace octet::rpc::grader {
 

@@ -9,11 +9,11 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/large_count.h"
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "runtime/describe.h"
+#include "testing/node_lists.h"
 
 /// Random runs that also draw the number and contents of the calls, and check every limit.
 namespace octet::rpc::grader {

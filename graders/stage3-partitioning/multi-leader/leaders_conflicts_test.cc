@@ -1,3 +1,4 @@
+#include "graders/harness/world/guard.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// Tests conflict resolution among writes to the same key (3d.3).
@@ -39,7 +40,7 @@ GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 3,
     simulate(once, [&](World& world) {
       std::vector<View> agreed;
       for (std::size_t late = 1; late < topology.leaders.size(); ++late) {
-        World other(world.seed(), limited);
+        World other(world.seed(), grading::lenient(limited));
         agreed.push_back(converged_view(other, topology, late));
       }
       agreed.push_back(converged_view(world, topology, /*late=*/0));

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "graders/harness/random.h"
+#include "testing/random.h"
 
 namespace octet::multi_leader::grader {
 namespace {

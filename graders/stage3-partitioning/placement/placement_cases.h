@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/harness/random.h"
 #include "stage3-partitioning/api/solution.h"
+#include "testing/random.h"
 
 /// Generates keys and members for the placement tests.
 namespace octet::grading::placing {

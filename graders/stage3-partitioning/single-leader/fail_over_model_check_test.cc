@@ -26,6 +26,7 @@ bool somebody_leads_in(const Snapshot& at, std::uint64_t epoch) {
 NodeId start_with_a_leader(model_checker::Model& model) {
   std::optional<NodeId> leader;
   model_checker::Model election = model;
+  election.allows = sim::Leniency::everything();
   election.goal("somebody leads in epoch 1", [&](const Snapshot& at) {
     for (const NodeId id : at.nodes()) {
       if (leads_in(at, id, /*epoch=*/1)) leader = id;

@@ -7,7 +7,7 @@
 
 int main() {
   try {
-    octet::sim::World world(1);
+    octet::sim::World world(1, {.allows = octet::sim::Leniency::everything()});
     world.add(1, [] { return octet::raft::make_server({.servers = {1, 2, 3}}); });
     world.run_for({});
   } catch (const octet::NotWritten&) {  // NOLINT(bugprone-empty-catch): the scorecard reports it

@@ -1,6 +1,6 @@
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/cross-shard/list_append.h"
+#include "testing/node_lists.h"
 
 /// Tests that run transactions during crashes, shard moves and message delays.
 namespace octet::shards::grader {

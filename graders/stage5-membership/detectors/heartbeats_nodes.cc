@@ -4,9 +4,9 @@
 #include <fmt/ranges.h>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/describe.h"
+#include "testing/node_lists.h"
 
 namespace octet::membership::grader {
 namespace {

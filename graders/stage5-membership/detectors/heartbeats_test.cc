@@ -6,10 +6,10 @@
 #include "graders/harness/graded_test.h"
 #include "graders/harness/large_count.h"
 #include "graders/harness/nemesis/nemesis.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage5-membership/detectors/heartbeats_nodes.h"
 #include "runtime/describe.h"
+#include "testing/node_lists.h"
 
 namespace octet::membership::grader {
 namespace {

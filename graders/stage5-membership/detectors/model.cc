@@ -20,7 +20,7 @@ Violation check_suspicions(const model_checker::Snapshot& at) {
              cite("5a.3");
     }
 
-    const auto* const view = at.view<HeartbeatView>(id);
+    const auto view = at.view<HeartbeatView>(id);
     if (view == nullptr || view->suspected == reported) continue;
     return describe("node {} shows suspicions in view() that differ from those it has reported",
                     id) +

@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "runtime/codec/json.h"
 #include "stage5-membership/api/solution.h"
+#include "testing/random.h"
 
 /// Tests for the phi accrual detector (Hayashibara et al. 2004), which don't depend on the
 /// distribution that a solution assumes.

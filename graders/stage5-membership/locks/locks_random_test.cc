@@ -5,8 +5,8 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/large_count.h"
-#include "graders/harness/random.h"
 #include "graders/stage5-membership/locks/locks_service.h"
+#include "testing/random.h"
 
 namespace octet::locks::grader {
 namespace {

@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/shards/scenarios.h"
+#include "testing/node_lists.h"
 
 /// Tests that move shards during crashes and network faults.
 namespace octet::shards::grader {

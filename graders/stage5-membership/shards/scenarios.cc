@@ -4,7 +4,7 @@
 #include <memory>
 #include <utility>
 
-#include "graders/harness/node_lists.h"
+#include "testing/node_lists.h"
 
 namespace octet::shards::grader {
 namespace {

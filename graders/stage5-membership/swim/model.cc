@@ -12,7 +12,7 @@ namespace {
 using model_checker::Snapshot;
 
 std::optional<MemberState> belief(const Snapshot& at, NodeId id, NodeId about) {
-  const auto* const view = at.view<SwimView>(id);
+  const auto view = at.view<SwimView>(id);
   if (view == nullptr || !view->members.contains(about)) return std::nullopt;
   return view->members.at(about);
 }

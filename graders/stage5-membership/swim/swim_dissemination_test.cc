@@ -1,9 +1,9 @@
 #include <fmt/format.h>
 
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/about.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 #include "runtime/describe.h"
+#include "testing/node_lists.h"
 
 /// Tests for refutation and the precedence of updates.
 namespace octet::membership::grader {

@@ -6,12 +6,12 @@
 #include <string>
 #include <utility>
 
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
+#include "testing/node_lists.h"
 
 /// Tests for indirect probes and the probing schedule.
 namespace octet::membership::grader {

@@ -1,7 +1,7 @@
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/large_count.h"
-#include "graders/harness/node_lists.h"
 #include "graders/stage5-membership/swim/swim_group.h"
+#include "testing/node_lists.h"
 
 /// Tests for rejoining after restarts and network partitions.
 namespace octet::membership::grader {

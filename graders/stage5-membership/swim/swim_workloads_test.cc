@@ -3,11 +3,11 @@
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/large_count.h"
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/cut.h"
-#include "graders/harness/world/filters.h"
 #include "graders/stage5-membership/swim/timing_checker.h"
 #include "runtime/describe.h"
+#include "testing/filters.h"
+#include "testing/node_lists.h"
 
 /// Random sequences of joins, departures and network faults. Because members never pause, we can
 /// check the rules about timing and load, which don't hold under the nemesis.

@@ -7,12 +7,12 @@
 #include <tuple>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/text.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
 #include "runtime/text/untrusted_text.h"
+#include "testing/node_lists.h"
 
 namespace octet::transactions::grader {
 namespace {

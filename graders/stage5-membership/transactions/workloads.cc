@@ -4,11 +4,11 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "graders/harness/node_lists.h"
-#include "graders/harness/world/filters.h"
 #include "graders/harness/world/shadow_restart.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 #include "runtime/describe.h"
+#include "testing/filters.h"
+#include "testing/node_lists.h"
 
 namespace octet::transactions::grader {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "stage6-mapreduce/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::streams::grader {
 namespace {

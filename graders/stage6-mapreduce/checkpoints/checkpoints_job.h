@@ -11,9 +11,9 @@
 #include <variant>
 #include <vector>
 
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/checkpoints/external_system.h"
 #include "stage6-mapreduce/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::streams::grader {
 

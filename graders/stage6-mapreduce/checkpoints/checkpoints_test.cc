@@ -5,8 +5,8 @@
 #include <cstddef>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/checkpoints/task_fixture.h"
+#include "testing/random.h"
 
 /// These tests script the input of one task, while TaskFixture checks every checkpoint.
 namespace octet::streams::grader {

@@ -6,9 +6,9 @@
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
+#include "testing/random.h"
 
 namespace octet::lineage::grader {
 namespace {

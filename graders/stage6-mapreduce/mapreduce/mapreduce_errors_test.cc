@@ -5,10 +5,10 @@
 #include <string>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/shared_folder.h"
 #include "graders/stage6-mapreduce/mapreduce/attempt.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
+#include "testing/random.h"
 
 namespace octet::mapreduce::grader {
 namespace {

@@ -4,9 +4,9 @@
 #include <sstream>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 #include "graders/stage6-mapreduce/other_process.h"
+#include "testing/random.h"
 
 namespace octet::mapreduce::grader {
 namespace {

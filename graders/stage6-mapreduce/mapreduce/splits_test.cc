@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/shared_folder.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
+#include "testing/random.h"
 
 namespace octet::mapreduce::grader {
 namespace {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 #include "runtime/text/count_of.h"
+#include "testing/random.h"
 
 /// These tests build the input from known word counts.
 namespace octet::mapreduce::grader {

@@ -6,11 +6,11 @@
 
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/harness/world/about.h"
 #include "graders/harness/world/audit.h"
 #include "graders/harness/world/witnesses.h"
 #include "runtime/describe.h"
+#include "testing/random.h"
 
 namespace octet::mapreduce::grader {
 namespace {

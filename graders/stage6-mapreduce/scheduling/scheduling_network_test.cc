@@ -2,8 +2,8 @@
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/nemesis.h"
-#include "graders/harness/node_lists.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
+#include "testing/node_lists.h"
 
 /// Tests that run jobs over an unreliable network.
 namespace octet::mapreduce::grader {

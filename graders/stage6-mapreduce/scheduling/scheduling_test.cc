@@ -5,8 +5,8 @@
 #include "graders/harness/cost.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/large_count.h"
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
+#include "testing/random.h"
 
 namespace octet::mapreduce::grader {
 namespace {
@@ -44,7 +44,7 @@ GRADED_TEST(Scheduling, AllWorkersWork, 2,
   for (const Workload& load : loads) {
     // Allow the coordinator to contact every worker whenever a task finishes.
     const std::uint64_t more = 20 * load.workers * (load.maps + load.reduces);
-    simulate({.options = {.max_events = limited.max_events + more}}, [&](World& world) {
+    simulate({.options = {.max_events = *limited.max_events + more}}, [&](World& world) {
       Cluster cluster(world, load);
       world.run_for(5s);
       cluster.start_job();

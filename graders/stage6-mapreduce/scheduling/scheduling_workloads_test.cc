@@ -1,8 +1,8 @@
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "graders/harness/node_lists.h"
-#include "graders/harness/world/filters.h"
 #include "graders/stage6-mapreduce/scheduling/reruns.h"
+#include "testing/filters.h"
+#include "testing/node_lists.h"
 
 /// Jobs of random size with only a few faults each. Every fault extends the time limit, so these
 /// runs can check the rules about speed, which say little under the nemesis.

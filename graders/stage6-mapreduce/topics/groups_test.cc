@@ -6,8 +6,8 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/large_count.h"
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/topics/group_checker.h"
+#include "testing/random.h"
 
 /// These tests script a log of commands, while GroupChecker checks every event.
 namespace octet::topics::grader {

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/audit.h"
 #include "runtime/codec/json.h"
 #include "runtime/describe.h"
+#include "testing/node_lists.h"
 
 namespace octet::topics::grader {
 namespace {

@@ -6,8 +6,8 @@
 #include "graders/harness/coverage.h"
 #include "graders/harness/graded_test.h"
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "graders/harness/node_lists.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
+#include "testing/node_lists.h"
 
 namespace octet::topics::grader {
 namespace {

@@ -14,10 +14,10 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/large_count.h"
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/other_process.h"
 #include "runtime/describe.h"
 #include "stage6-mapreduce/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::topics::grader {
 namespace {

@@ -9,8 +9,8 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/large_count.h"
-#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
+#include "testing/random.h"
 
 namespace octet::streams::grader {
 namespace {

@@ -3,9 +3,9 @@
 #include <map>
 #include <optional>
 
-#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/byzantine/schema.h"
 #include "runtime/keys/keys.h"
+#include "testing/random.h"
 
 namespace octet::byzantine {
 

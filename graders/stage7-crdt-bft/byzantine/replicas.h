@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "graders/harness/nemesis/nemesis.h"
-#include "graders/harness/node_lists.h"
-#include "graders/harness/world/filters.h"
 #include "graders/harness/world/simulate.h"
 #include "graders/stage7-crdt-bft/byzantine/forger.h"
 #include "graders/stage7-crdt-bft/scenarios.h"
 #include "runtime/describe.h"
 #include "runtime/keys/keys.h"
+#include "testing/filters.h"
+#include "testing/node_lists.h"
 
 /// Byzantine fault injection shared by parts 7f, 7g and 7i.
 namespace octet::byzantine {

@@ -5,8 +5,8 @@
 #include <variant>
 #include <vector>
 
-#include "graders/harness/random.h"
 #include "stage7-crdt-bft/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::crdt::model {
 

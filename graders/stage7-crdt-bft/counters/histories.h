@@ -8,9 +8,9 @@
 
 #include "graders/harness/drawn.h"
 #include "graders/harness/nemesis/drawn_workload.h"
-#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/counters/replicas.h"
 #include "graders/stage7-crdt-bft/counters/shrink.h"
+#include "testing/random.h"
 
 namespace octet::crdt::model {
 

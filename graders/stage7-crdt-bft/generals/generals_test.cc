@@ -5,8 +5,8 @@
 #include <array>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/generals/generals_scenario.h"
+#include "testing/random.h"
 
 namespace octet::generals::grader {
 namespace {

@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <vector>
 
-#include "graders/harness/node_lists.h"
 #include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
+#include "testing/node_lists.h"
 
 namespace octet::pbft::grader {
 

@@ -4,6 +4,7 @@
 
 #include "graders/harness/graded_test.h"
 #include "graders/harness/world/cut.h"
+#include "graders/harness/world/guard.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 
@@ -35,7 +36,7 @@ using Prefix = std::function<void(World&, Cluster&)>;
 /// find that moment.
 void run_until_before_commit(World& world, const sim::WorldOptions& options, Cluster& cluster,
                              Duration lead_time, const Prefix& prefix) {
-  World dry_run(world.seed(), options);
+  World dry_run(world.seed(), grading::lenient(options));
   Cluster dry_cluster(dry_run,
                       {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
   prefix(dry_run, dry_cluster);

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/text/text_editors.h"
+#include "testing/random.h"
 
 namespace octet::crdt::grader {
 namespace {

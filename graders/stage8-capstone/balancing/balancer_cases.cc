@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/text/count_of.h"
+#include "testing/random.h"
 
 namespace octet::service::grader {
 namespace {

@@ -1,7 +1,7 @@
 #include "graders/stage8-capstone/box-office/read_back.h"
 
-#include "graders/harness/random.h"
 #include "runtime/describe.h"
+#include "testing/random.h"
 
 namespace octet::box_office::grader {
 namespace {

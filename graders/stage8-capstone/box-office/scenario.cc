@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "graders/harness/random.h"
+#include "testing/random.h"
 
 namespace octet::box_office::grader {
 namespace {

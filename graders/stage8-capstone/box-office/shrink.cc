@@ -1,10 +1,11 @@
 #include "graders/stage8-capstone/box-office/shrink.h"
 
 #include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/memory/block_cache.h"
 #include "graders/harness/sandbox/report.h"
 #include "graders/harness/sandbox/test_process.h"
 #include "graders/harness/world/guard.h"
-#include "graders/harness/world/report/report_run.h"
+#include "graders/harness/world/report_run.h"
 #include "runtime/minimize/ddmin.h"
 
 namespace octet::box_office::grader {
@@ -23,7 +24,8 @@ Experiment experiment_with(std::uint64_t seed, const std::vector<User>& users, c
           .options = {.network = {.min_latency = 500us, .max_latency = 2ms},
                       .keep_fingerprint = false,
                       .max_events = 2'000'000,
-                      .progress = report() != nullptr ? &report()->progress : nullptr},
+                      .progress = report() != nullptr ? &report()->progress : nullptr,
+                      .allows = sim::Leniency::everything()},
           .play = grading::guarded([&](sim::World& world) { play(world, users); })};
 }
 
@@ -50,6 +52,7 @@ std::vector<User> fewest_users(const std::vector<User>& users, const Play& play,
 }  // namespace
 
 void simulate_users(const Scenario& scenario, const Play& play) {
+  grading::cache_small_blocks();
   const std::vector<User>& users = scenario.users;
   Experiment whole = experiment_with(scenario.seed, users, play);
   whole.options.keep_fingerprint = scenario.day == 0 && report() != nullptr;

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "graders/harness/random.h"
 #include "graders/harness/world/audit.h"
 #include "graders/harness/world/witnesses.h"
 #include "runtime/describe.h"
 #include "stage8-capstone/api/box-office/solution.h"
+#include "testing/random.h"
 
 namespace octet::box_office::grader {
 

@@ -8,11 +8,11 @@
 
 #include "graders/harness/cost.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage8-capstone/health/breaker_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/text/count_of.h"
 #include "stage8-capstone/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::service::grader {
 namespace {

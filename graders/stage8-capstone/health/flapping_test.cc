@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage8-capstone/health/weight_of.h"
+#include "testing/random.h"
 
 namespace octet::service::grader {
 namespace {

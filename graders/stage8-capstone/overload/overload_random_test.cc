@@ -5,9 +5,9 @@
 
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage8-capstone/overload/loaded_server.h"
 #include "graders/stage8-capstone/overload/tolerances.h"
+#include "testing/random.h"
 
 namespace octet::service::grader {
 namespace {

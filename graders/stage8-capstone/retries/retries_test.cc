@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "graders/harness/graded_test.h"
-#include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
+#include "testing/random.h"
 
 namespace octet::service::grader {
 namespace {

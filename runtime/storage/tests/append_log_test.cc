@@ -168,11 +168,13 @@ TEST(AppendLog, NoticesDamageWhileItIsOpen) {
   EXPECT_THROW(log.read(), LostRecords);
 }
 
-TEST(AppendLog, StartsOverIfItsFileIsDeleted) {
+TEST(AppendLog, StartsOverOnlyIfBothFilesAreDeleted) {
   const LogFolder folder;
   folder.append({"one"});
   std::filesystem::remove(folder.file());
+  EXPECT_THROW(folder.open(), LostRecords);
 
+  std::filesystem::remove(folder.file().string() + ".flushed");
   folder.append({"2"});
   EXPECT_EQ(folder.open().read(), Records{"2"});
 }

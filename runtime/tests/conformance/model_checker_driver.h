@@ -23,6 +23,7 @@ class ModelCheckerDriver : public Rules {
  public:
   ModelCheckerDriver() {
     model_.nodes = {1, 2};
+    model_.allows.foreign_types = true;
     model_.make = [](NodeId) { return make_node(ScriptedNode()); };
     for (const NodeId id : model_.nodes) run_.push_back({.kind = Kind::start, .node = id});
     reached_ = run_;

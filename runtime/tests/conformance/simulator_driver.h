@@ -60,7 +60,8 @@ class SimulatorDriver : public Rules {
 
   std::vector<NodeId> nodes_ = {1, 2};
   /// Making the disk slower than the network exposes any message sent before its record is durable.
-  sim::World world_{1, {.disk_latency = std::chrono::milliseconds(20)}};
+  sim::World world_{
+      1, {.disk_latency = std::chrono::milliseconds(20), .allows = {.foreign_types = true}}};
 };
 
 }  // namespace octet::conformance

@@ -18,8 +18,8 @@ inline model_checker::Model three_voters(std::uint32_t max_crashes, std::uint32_
   model.invariant("no term has two leaders", [](const model_checker::Snapshot& at) -> std::string {
     for (const NodeId a : at.nodes()) {
       for (const NodeId b : at.nodes()) {
-        const auto* one = at.view<Voter::View>(a);
-        const auto* other = at.view<Voter::View>(b);
+        const auto one = at.view<Voter::View>(a);
+        const auto other = at.view<Voter::View>(b);
         if (a == b || one == nullptr || other == nullptr) continue;
         if (one->is_leader && other->is_leader && one->term == other->term) {
           return "term " + std::to_string(one->term) + " has two";
@@ -30,13 +30,13 @@ inline model_checker::Model three_voters(std::uint32_t max_crashes, std::uint32_
   });
 
   model.goal("a leader exists", [](const model_checker::Snapshot& at) {
-    const auto* one = at.view<Voter::View>(1);
+    const auto one = at.view<Voter::View>(1);
     return one != nullptr && one->is_leader;
   });
 
   model.prune("the last term is over", [last_term](const model_checker::Snapshot& at) {
     for (const NodeId id : at.nodes()) {
-      const auto* node = at.view<Voter::View>(id);
+      const auto node = at.view<Voter::View>(id);
       if (node != nullptr && node->term > last_term) return true;
     }
     return false;

@@ -109,9 +109,8 @@ TEST(SearchResult, AHandlerThatNeverStopsChoosingFails) {
 TEST(SearchResult, AFieldThatSerializeForgetsIsAViolation) {
   const Model model = toy::toys({.on_do = [](Toy& toy, int, ToyContext&) { ++toy.secret; }});
   const Result result = explore(model);
-  EXPECT_EQ(result.violation.text,
-            "serialize() of Toy forgets a field: two states of the node differ by == and have the "
-            "same state(), so the model checker would merge them");
+  EXPECT_TRUE(result.violation.text.starts_with("serialize() of Toy forgets "))
+      << result.violation.text;
   EXPECT_EQ(result.trace.size(), 3U);
 }
 

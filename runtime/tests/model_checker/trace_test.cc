@@ -109,6 +109,7 @@ TEST(SearchTrace, LossesSayWhy) {
   }});
   model.max_losses = 1;
   model.max_copies = 1;
+  model.allows.unknown_nodes = true;
 
   const auto trace = run_to(model, [](const Snapshot& at) {
     return at.view<Toy::View>(1)->received == 1 && at.view<Toy::View>(2)->received == 0 &&

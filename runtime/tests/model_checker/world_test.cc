@@ -13,11 +13,12 @@ using toy::Toy;
 using ToyContext = toy::Context;
 
 TEST(SearchWorld, MessagesArriveInEveryOrderOrNever) {
-  const Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) {
+  Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) {
     ctx.send(2, toy::Say{1});
     ctx.send(2, toy::Say{2});
     ctx.send(9, toy::Say{3});  // node 9 is not in the model
   }});
+  model.allows.unknown_nodes = true;
   EXPECT_EQ(toy::everything_received(model, 2), (std::set<int>{0, 1, 2, 12, 21}));
 }
 
@@ -59,7 +60,7 @@ TEST(SearchWorld, ACrashDropsPendingApplicationResponses) {
 
   // Replaying a trace must also reproduce the application's responses.
   model.invariant("toy 2 receives nothing", [](const Snapshot& at) {
-    const auto* view = at.view<Toy::View>(2);
+    const auto view = at.view<Toy::View>(2);
     return view == nullptr || view->received == 0 ? "" : "it received";
   });
   const Result broken = explore(model);
@@ -117,7 +118,7 @@ Model a_toy_that_looks_at_the_clock() {
 TEST(SearchWorld, ATimerFiresLaterWhenItsHandlerFindsItTooEarly) {
   Model model = a_toy_that_looks_at_the_clock();
   model.invariant("toy 2 hears little", [](const Snapshot& at) {
-    const auto* view = at.view<Toy::View>(2);
+    const auto view = at.view<Toy::View>(2);
     return view == nullptr || view->received < 111 ? "" : "it received much";
   });
 

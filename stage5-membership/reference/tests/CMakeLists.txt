@@ -10,7 +10,7 @@ list(TRANSFORM suites REPLACE ".+" "--test=\\0.*")
 add_program_test(Raft.PassesTheTestsOfStage4 COMMAND grade_4_snapshots ${suites} LABELS reference)
 
 add_unit_tests(stage5_raft_test chunks_test.cc raft_test.cc
-  LIBRARIES stage5_reference octet_nemesis
+  LIBRARIES stage5_reference octet_testing
   LABELS reference)
 
 add_unit_tests(stage5_lifeguard_test lifeguard_test.cc

@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <ctime>
 
+#include "runtime/text/shell_quote.h"
 #include "tools/instructor/class/class_run.h"
 #include "tools/instructor/class/marks/by_hand.h"
 #include "tools/instructor/class/marks/exam_run.h"

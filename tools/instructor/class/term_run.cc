@@ -7,6 +7,7 @@
 #include <exception>
 #include <ranges>
 
+#include "runtime/text/shell_quote.h"
 #include "tools/instructor/class/intake.h"
 #include "tools/instructor/class/reports/reports.h"
 #include "tools/instructor/release/history.h"
@@ -44,7 +45,7 @@ void add_release(const lab::Project& project, const Job& job, Tasks& tasks) {
                   due.through > last.through ? "a release is due" : "you can release our solutions",
                   std::max(due.through, last.through),
                   has_solutions ? "" : fmt::format(" --solutions {}", due.solutions),
-                  lab::shell_quote(folder), has_release ? " --update" : ""));
+                  shell_quote(folder), has_release ? " --update" : ""));
 }
 
 void add_assignment(const plan::Assignment& assignment, const Job& job, const Gradebook& book,

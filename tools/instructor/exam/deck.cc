@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "graders/harness/random.h"
+#include "testing/random.h"
 #include "tools/shared/console/errors.h"
 
 namespace octet::exam {

@@ -3,8 +3,8 @@
 
 # The other presets only declare this folder's own sources, so that clang-tidy has a command for each.
 if(NOT EMSCRIPTEN)
-  add_library(sandbox_sources OBJECT EXCLUDE_FROM_ALL exports.cc utf8proc.cc)
-  target_link_libraries(sandbox_sources PRIVATE octet_play octet_strict Utf8proc::Utf8proc)
+  add_library(sandbox_sources OBJECT EXCLUDE_FROM_ALL exports.cc)
+  target_link_libraries(sandbox_sources PRIVATE octet_play octet_strict)
   return()
 endif()
 

@@ -24,8 +24,9 @@ const std::vector<FolderLayers>& layer_table() {
        {{"runtime/*"},
         {"checker/*", "cmake/*"},  // the precompiled headers include the runtime
         {"viewer/*"},
-        {"stage*", "graders/harness/*"},
-        {"graders/catalog/*", "library/*"},
+        {"testing/*"},
+        {"stage*", "graders/harness/*", "library/*"},  // so nothing that we install needs a grader
+        {"graders/catalog/*"},
         {"stage*/apps/*", "graders/stage*"},
         {"stage*/?(my-)tests/*", "template/*"},
         {"bench/*"},

@@ -75,7 +75,8 @@ std::string run_clang_tidy(const fs::path& root, nlohmann::json command,
 Checks check_lint(const Request& request) {
   if (!lab::is_installed(clang_tidy)) return {skipped(fmt::format("{} is missing", clang_tidy))};
   lab::build(request.project, {.preset = "lint",
-                               .files = {"header_optimized", "header_nodes", "header_sockets"},
+                               .files = {"header_optimized", "header_nodes", "header_sockets",
+                                         "header_sockets_optimized"},
                                .owner = "the tree",
                                .title = "the headers for clang-tidy"});
   const fs::path& root = request.project.root();

@@ -39,16 +39,20 @@ bool has_earlier_references(const Project& project, const StageFolder& stage) {
 }
 
 std::string header_target(const StageFolder& stage) {
-  return stage.nodes ? "header_nodes" : "header_sockets";
+  return "headers" + std::to_string(stage.number);
 }
 
 std::vector<std::string> given_files(const Project& project, const StageFolder& stage) {
   const fs::path build = build_folder(project, "dev");
+  std::vector<std::string> paths = {project.root() / "cmake/headers", build / "checked",
+                                    build / "overlays"};
+
   // CMake has no public way to ask for the location of a precompiled header, so we rely on its
   // convention of keeping a target's intermediate files in CMakeFiles/TARGET.dir.
-  const fs::path precompiled_header = build / "CMakeFiles" / (header_target(stage) + ".dir");
-  std::vector<std::string> paths = {project.root() / "cmake/headers", build / "checked",
-                                    build / "overlays", precompiled_header};
+  for (const std::string header : {"nodes", "sockets", "sockets_optimized"}) {
+    const fs::path folder = build / "CMakeFiles" / ("header_" + header + ".dir");
+    if (fs::exists(folder)) paths.push_back(folder);
+  }
 
   const ReleaseList list(project);
   const auto is_released = [&](const fs::path& path) {

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdlib>
 
+#include "runtime/text/shell_quote.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/grading/my_test_parts.h"

@@ -11,6 +11,7 @@
 
 #include "runtime/parse.h"
 #include "runtime/read_file.h"
+#include "runtime/text/shell_quote.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/building/error_report.h"

@@ -84,12 +84,6 @@ std::string last_line(std::string output) {
   return output.substr(output.rfind('\n') + 1);
 }
 
-std::string shell_quote(const std::string& text) {
-  std::string word = "'";
-  for (const char character : text) word += character == '\'' ? "'\\''" : std::string(1, character);
-  return word + "'";
-}
-
 void exec(const Command& command) {
   std::vector<char*> arguments;
   for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));

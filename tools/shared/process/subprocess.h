@@ -34,9 +34,6 @@ void must_run(const Command& command);
 /// Returns the last line of a program's output, which usually explains a failure.
 std::string last_line(std::string output);
 
-/// Quotes an arbitrary string, such as a student-chosen file name, as a single shell word.
-std::string shell_quote(const std::string& text);
-
 /// Replaces this process by the command. Throws Failure if it cannot be started.
 [[noreturn]] void exec(const Command& command);
 

@@ -241,11 +241,11 @@ void Game::advance(Position& position, const Move& move, const Step& step) {
 std::string Game::verdict(const Position& position, std::string_view goal) {
   const model_checker::State state = state_of(position);
   const model_checker::Snapshot at(catalog_, state);
-  for (const auto& [name, broken] : catalog_.model.invariants) {
+  for (const auto& [name, broken, site] : catalog_.model.invariants) {
     if (!goal.empty() && name != goal) continue;
     if (const Violation violation = broken(at); !violation.empty()) return violation.text;
   }
-  for (const auto& [name, is_met] : catalog_.model.goals) {
+  for (const auto& [name, is_met, site] : catalog_.model.goals) {
     if (name == goal && is_met(at)) return name;
   }
   return {};
@@ -253,7 +253,7 @@ std::string Game::verdict(const Position& position, std::string_view goal) {
 
 std::string Game::prune_met_in(const Position& position) {
   const model_checker::State state = state_of(position);
-  for (const auto& [name, is_met] : catalog_.model.prunes) {
+  for (const auto& [name, is_met, site] : catalog_.model.prunes) {
     if (is_met(model_checker::Snapshot(catalog_, state))) return name;
   }
   return {};

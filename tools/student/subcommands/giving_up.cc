@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "runtime/temporary_folder.h"
+#include "runtime/text/shell_quote.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/borrowing.h"
 #include "tools/shared/files/files.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "runtime/temporary_folder.h"
+#include "runtime/text/shell_quote.h"
 #include "runtime/text/untrusted_text.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/console/errors.h"

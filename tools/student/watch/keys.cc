@@ -6,6 +6,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "runtime/text/shell_quote.h"
 #include "tools/shared/lessons/lesson.h"
 #include "tools/student/watch/task.h"
 
@@ -181,7 +182,7 @@ std::string command_line(const lab::Command& arguments) {
   static const std::regex needs_no_quotes(R"([\w./:=-]+)");
   std::string line = "./lab";
   for (const std::string& word : arguments) {
-    line += ' ' + (std::regex_match(word, needs_no_quotes) ? word : lab::shell_quote(word));
+    line += ' ' + (std::regex_match(word, needs_no_quotes) ? word : shell_quote(word));
   }
   return line;
 }

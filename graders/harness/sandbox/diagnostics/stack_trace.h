@@ -26,14 +26,31 @@ struct StackFrame {
 std::string to_string(const StackFrame& frame);
 
 /// The folders and files whose frames would clutter every stack trace.
-inline constexpr auto hidden_sources = std::to_array<std::string_view>(
-    {"graders/harness/graded_test.cc", "graders/harness/runner/", "graders/harness/sandbox/",
-     "graders/harness/sealed/", "graders/harness/world/guard.cc",
-     "graders/harness/world/model_check.cc", "graders/harness/world/model_check.h",
-     "graders/harness/world/report/", "graders/harness/world/simulate.cc",
-     "graders/harness/world/simulate.h", "runtime/check.cc", "runtime/codec/", "runtime/minimize/",
-     "runtime/model_checker/", "runtime/sim/", "runtime/support/undefined_behavior.cc",
-     "runtime/type_erasure/"});
+inline constexpr auto hidden_sources =
+    std::to_array<std::string_view>({"graders/harness/graded_test.cc",
+                                     "graders/harness/runner/",
+                                     "graders/harness/sandbox/",
+                                     "graders/harness/sealed/",
+                                     "graders/harness/world/guard.cc",
+                                     "graders/harness/world/model_check.cc",
+                                     "graders/harness/world/model_check.h",
+                                     "graders/harness/world/report_run.cc",
+                                     "graders/harness/world/saved_schedule.cc",
+                                     "graders/harness/world/unreached_goal.cc",
+                                     "graders/harness/world/simulate.cc",
+                                     "graders/harness/world/simulate.h",
+                                     "runtime/check.cc",
+                                     "runtime/codec/",
+                                     "runtime/minimize/",
+                                     "runtime/model_checker/",
+                                     "runtime/sim/",
+                                     "runtime/support/undefined_behavior.cc",
+                                     "runtime/type_erasure/",
+                                     "testing/counterexample.cc",
+                                     "testing/failure.cc",
+                                     "testing/scenario.cc",
+                                     "testing/search.cc",
+                                     "testing/trial.cc"});
 
 /// Returns the frames of a stack that are worth showing, innermost first. `started_by` is the
 /// crashed process's command, whose last word is the program ("" for this one). The result will be

@@ -11,9 +11,8 @@ namespace {
 
 constexpr std::size_t max_allocation = 1 << 30;
 
-Allocations local_counters;
-Allocations* active_counters = &local_counters;
-thread_local const std::function<void()>* allocation_hook = nullptr;
+using detail::active_counters;
+using detail::allocation_hook;
 
 Allocations& solution_counters() {
   return current_invocation().worker.empty() ? *active_counters
@@ -52,7 +51,7 @@ AllocationHook::~AllocationHook() {
   allocation_hook = nullptr;
 }
 
-void note_allocation(std::size_t size) {
+void detail::observe_allocation(std::size_t size) {
   if (allocation_hook != nullptr) {
     const auto* const hook = std::exchange(allocation_hook, nullptr);  // prevents recursion
     (*hook)();
@@ -65,12 +64,6 @@ void note_allocation(std::size_t size) {
   }
   if (size > max_allocation) throw std::bad_alloc();
   ++active_counters->live;
-}
-
-bool note_deallocation() {
-  if (!active_counters->are_watched.load(std::memory_order_relaxed)) return false;
-  --active_counters->live;
-  return true;
 }
 
 }  // namespace octet::grading

@@ -53,10 +53,25 @@ class AllocationHook {
   std::function<void()> hook_;
 };
 
+namespace detail {
+inline Allocations local_counters;
+inline Allocations* active_counters = &local_counters;
+inline thread_local constinit const std::function<void()>* allocation_hook = nullptr;
+
+void observe_allocation(std::size_t size);
+}  // namespace detail
+
 /// Called by operator new, and throws std::bad_alloc if an active watch rejects the size.
-void note_allocation(std::size_t size);
+inline void note_allocation(std::size_t size) {
+  const bool is_watched = detail::active_counters->are_watched.load(std::memory_order_relaxed);
+  if (is_watched || detail::allocation_hook != nullptr) detail::observe_allocation(size);
+}
 
 /// Called by operator delete, and returns whether a watch is active.
-bool note_deallocation();
+inline bool note_deallocation() {
+  if (!detail::active_counters->are_watched.load(std::memory_order_relaxed)) return false;
+  --detail::active_counters->live;
+  return true;
+}
 
 }  // namespace octet::grading

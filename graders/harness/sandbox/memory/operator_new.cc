@@ -10,22 +10,28 @@
 #include <cstdlib>
 #include <cstring>
 #include <new>
+#include <utility>
 
 #include "graders/harness/sandbox/memory/allocation_watch.h"
+#include "graders/harness/sandbox/memory/block_cache.h"
 #include "graders/harness/sandbox/memory/poison.h"
 #include "graders/harness/sandbox/report.h"
 
 namespace {
 
 namespace poison = octet::grading::poison;
+using octet::grading::block_cache;
+using octet::grading::BlockCache;
 
 // Limit the poisoning, so that pages that a solution merely reserves remain cheap.
 constexpr std::size_t small_block = 2 << 10;
 constexpr std::size_t max_freed_poison = 256 << 10;
 
 /// Recently deleted small blocks, held back because malloc() would immediately overwrite the
-/// poison.
-std::array<std::atomic<void*>, 256> quarantine;
+/// poison. We need their sizes only while there is a single thread.
+constexpr std::size_t quarantine_size = 256;
+std::array<std::atomic<void*>, quarantine_size> quarantine;
+std::array<std::size_t, quarantine_size> quarantined_sizes;
 thread_local std::size_t quarantined_count = 0;
 
 [[noreturn]] void stop(const char* what) {
@@ -39,14 +45,57 @@ bool is_in_quarantine(void* memory) {
          std::find(quarantine.begin(), quarantine.end(), memory) != quarantine.end();
 }
 
-/// Quarantines a block and returns the oldest one in exchange.
-void* swap_with_oldest(void* memory) {
-  std::atomic<void*>& slot = quarantine[quarantined_count++ % quarantine.size()];
-  // An atomic exchange costs 4% of a simulated test, so we avoid it when single-threaded.
-  if (!__gnu_cxx::__is_single_threaded()) return slot.exchange(memory);
-  void* const oldest = slot.load(std::memory_order_relaxed);
-  slot.store(memory, std::memory_order_relaxed);
-  return oldest;
+/// Most blocks are short. Three overlapping stores fill one without a branch that depends on its
+/// size.
+void fill(void* memory, std::uint64_t pattern, std::size_t size) {
+  constexpr std::size_t piece = 24;
+  const int byte = static_cast<int>(pattern & 0xff);
+  if (size < piece || size > 3 * piece) {
+    std::memset(memory, byte, size);
+    return;
+  }
+
+  char* const begin = static_cast<char*>(memory);
+  std::memset(begin, byte, piece);
+  std::memset(begin + (size - piece) / 2, byte, piece);
+  std::memset(begin + size - piece, byte, piece);
+}
+
+/// Quarantines a block, and releases the oldest one in exchange.
+void quarantine_block(void* memory, std::size_t size) {
+  const std::size_t index = quarantined_count++ % quarantine_size;
+  if (!__gnu_cxx::__is_single_threaded()) {
+    std::free(quarantine[index].exchange(memory));
+    return;
+  }
+
+  // An atomic exchange would cost 4% of a simulated test.
+  void* const oldest = quarantine[index].load(std::memory_order_relaxed);
+  quarantine[index].store(memory, std::memory_order_relaxed);
+  const std::size_t oldest_size = std::exchange(quarantined_sizes[index], size);
+  if (oldest != nullptr && !block_cache.put(oldest, oldest_size)) std::free(oldest);
+}
+
+/// `size` is at most what the block can hold.
+void release(void* memory, std::size_t size) {
+  if (is_in_quarantine(memory)) stop("the code frees the same memory twice");
+  const bool is_watched = octet::grading::note_deallocation();
+
+  fill(memory, poison::freed, is_watched ? size : std::min(size, max_freed_poison));
+  if (size <= small_block) {
+    quarantine_block(memory, size);
+  } else {
+    std::free(memory);
+  }
+}
+
+void* allocate(std::size_t size) {
+  void* memory = __gnu_cxx::__is_single_threaded() ? block_cache.take(size) : nullptr;
+  if (memory == nullptr) memory = std::malloc(size);
+  if (memory != nullptr) return memory;
+
+  if (auto* const report = octet::grading::report()) report->has_failed_to_allocate = true;
+  throw std::bad_alloc();
 }
 
 }  // namespace
@@ -57,24 +106,21 @@ void* operator new(std::size_t size) {
   if (size >> 16 == poison::freed >> 16) stop("the code uses an object whose memory was freed");
   octet::grading::note_allocation(size);
 
-  void* const memory = std::malloc(size == 0 ? 1 : size);
-  if (memory == nullptr) {
-    if (auto* const report = octet::grading::report()) report->has_failed_to_allocate = true;
-    throw std::bad_alloc();
-  }
-  return std::memset(memory, poison::uninitialized & 0xff, std::min(size, small_block));
+  if (size > small_block)
+    return std::memset(allocate(size), poison::uninitialized & 0xff, small_block);
+
+  size = BlockCache::rounded(size);
+  void* const memory = allocate(size);
+  fill(memory, poison::uninitialized, size);
+  return memory;
 }
 
 void operator delete(void* memory) noexcept {
-  if (memory == nullptr) return;
-  if (is_in_quarantine(memory)) stop("the code frees the same memory twice");
-  const bool is_watched = octet::grading::note_deallocation();
-
-  const std::size_t size = malloc_usable_size(memory);
-  std::memset(memory, poison::freed & 0xff, is_watched ? size : std::min(size, max_freed_poison));
-  std::free(size <= small_block ? swap_with_oldest(memory) : memory);
+  if (memory != nullptr) release(memory, malloc_usable_size(memory));
 }
 
-void operator delete(void* memory, std::size_t) noexcept {
-  operator delete(memory);
+void operator delete(void* memory, std::size_t size) noexcept {
+  // A large size may come from an object that has been freed already.
+  if (memory != nullptr)
+    release(memory, size <= small_block ? BlockCache::rounded(size) : malloc_usable_size(memory));
 }

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "graders/harness/node_lists.h"
 #include "runtime/minimize/minimize.h"
 #include "runtime/tests/toy.h"
+#include "testing/node_lists.h"
 
 namespace octet::grading {
 namespace {

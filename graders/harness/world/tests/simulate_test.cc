@@ -158,6 +158,22 @@ TEST(Simulate, OnlyTheSelfTestDemandsCoverageMarks) {
   EXPECT_FALSE(contains(result["output"], "coverage mark: a run ends"));
 }
 
+TEST(Simulate, OnlyAStudentsOwnTestIsStrict) {
+  EXPECT_EQ(whole().tests.at("Passes.SendsToAStranger")["passed"], true);
+  EXPECT_TRUE(output("My.SendsToAStranger").contains("to node 9, which the test never adds"));
+  EXPECT_TRUE(output("My.MissesAGoal").contains("no state reaches \"pigs fly\""));
+
+  EvilRun run({"--test", "My.SetsNoTimer"});
+  EXPECT_EQ(run.wait(), 0);
+  EXPECT_TRUE(run.out().contains("My.SetsNoTimer: never handled: timer Tick")) << run.out();
+}
+
+TEST(Simulate, TwoHangsPostponeTheRestOfAPart) {
+  EvilRun run({"--part", "9c", "--jobs", "1", "--explain-first-step"});
+  EXPECT_EQ(run.wait(), 1);
+  EXPECT_TRUE(run.out().contains("3 tests won't run until the endless loop is gone")) << run.out();
+}
+
 TEST(Simulate, AHandlerThatHangsIsNamed) {
   const std::string hung_function = "one call of a handler used 2 seconds of CPU time";
   const std::vector<std::pair<std::string, std::string>> cases{

@@ -270,6 +270,26 @@ GRADED_TEST(Hangs, InTheModelChecker, 2, "a handler hangs in the model checker")
   grading::model_check(toy::toys({.on_do = [](toy::Toy&, int, toy::Context&) { spin(); }}));
 }
 
+void send_to_a_stranger(sim::World& world) {
+  play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.send(9, toy::Say{}); }});
+}
+
+GRADED_TEST(Passes, SendsToAStranger, 1, "a graded solution may send to any node") {
+  simulate({}, send_to_a_stranger);
+}
+
+GRADED_TEST(My, SendsToAStranger, 1, "a student's own test may not") {
+  simulate({}, send_to_a_stranger);
+}
+
+GRADED_TEST(My, MissesAGoal, 1, "a search must reach its goals") {
+  grading::model_check(toy::toys({}).goal("pigs fly", [](const auto&) { return false; }));
+}
+
+GRADED_TEST(My, SetsNoTimer, 1, "a pass names what it hasn't covered") {
+  simulate({}, play_toys, toy::Toy::Script{toy::say_to_2});
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -280,6 +300,7 @@ int main(int argc, char** argv) {
           {.id = "9a", .title = "Good", .points = 10, .suites = {"Passes"}},
           {.id = "9b", .title = "Bad", .points = 90, .suites = {"Fails"}},
           {.id = "9c", .title = "Endless", .points = 8, .suites = {"Hangs"}, .challenge = true},
-          {.id = "9d", .title = "Harmful", .points = 2, .suites = {"Harm"}, .safety = {"1"}}}};
+          {.id = "9d", .title = "Harmful", .points = 2, .suites = {"Harm"}, .safety = {"1"}},
+          {.id = "9e", .title = "Her own", .points = 3, .suites = {"My"}}}};
   return grade(stage, argc, argv);
 }

@@ -109,7 +109,7 @@ class Shop {
   }
 
   const std::string cart_ = "Ann's cart";
-  sim::World world_{1};
+  sim::World world_{1, {.allows = sim::Leniency::everything()}};
   std::uint64_t last_number_ = 0;
   Output ended_ = Unknown{};
   Cart last_written_;

@@ -61,7 +61,7 @@ void play(sim::World& world) {
 }
 
 void run(const std::string& file) {
-  sim::World world(1);
+  sim::World world(1, {.allows = sim::Leniency::everything()});
   play(world);
 
   fmt::print("The network breaks after both participants have voted yes.\n");

@@ -139,7 +139,9 @@ class FreshBoxOffice {
 
   const box_office::Config config_{.gateways = {1, 2}, .servers = {11, 12, 13, 14}, .cores = 2};
   PrivateCopy store_;
-  sim::World world_{/*seed=*/1, {.keep_outputs = false, .keep_fingerprint = false}};
+  sim::World world_{
+      /*seed=*/1,
+      {.keep_outputs = false, .keep_fingerprint = false, .allows = sim::Leniency::everything()}};
   std::uint64_t last_request_ = 0;
   std::optional<box_office::Result> result_;  // of that request
 };
