@@ -94,6 +94,7 @@ void split_pieces(Tokens code, const std::string& scope, std::vector<Piece>& pie
   for (const Declaration& each : source::declarations_of(code)) {
     const std::string head(spelling(each.head));
     const std::string name(spelling(each.name));
+
     if (each.kind == Declaration::Kind::function) {
       pieces.push_back(function_piece(each, scope));
     } else if (each.kind == Declaration::Kind::value) {
@@ -194,7 +195,8 @@ void restore_shortened(const std::vector<Piece>& original, std::vector<Piece>& c
   }
 }
 
-/// What happens when a variant calls a function that it lacks but that the schema contains.
+/// All variants share one program, so it can contain a function that some variant doesn't define.
+/// In that variant, a call either runs the shared definition or reports unwritten code.
 enum class MissingFunction { runs, is_unwritten };
 
 class Schema {

@@ -12,7 +12,7 @@ namespace {
 
 using Verdict = checker::Linearizability::Verdict;
 
-Description text_of(const Shown& shown) {
+Description description_of(const Shown& shown) {
   return shown.name + describe_json(shown.json);
 }
 
@@ -28,7 +28,8 @@ void CallHistory::call(NodeId client, Bytes input) {
 Violation CallHistory::complete(NodeId client, Bytes output, std::uint64_t witness) {
   const auto open = open_calls_.extract(client);
   if (open.empty()) {
-    return "client " + mention(client) + " emits " + text_of(specification_.show_output(output)) +
+    return "client " + mention(client) + " emits " +
+           description_of(specification_.show_output(output)) +
            " while it has no open call. Each call must get exactly one output";
   }
 
@@ -106,14 +107,15 @@ checker::CustomModel CallHistory::model_of(const Calls& calls) const {
 }
 
 Description CallHistory::describe_call(const Call& call) const {
-  return "client " + mention(call.client) + "'s " + text_of(specification_.show_input(call.input));
+  return "client " + mention(call.client) + "'s " +
+         description_of(specification_.show_input(call.input));
 }
 
 /// Names the call that can't be explained, and the latest write and other call that it contradicts.
 Violation CallHistory::explain(const Calls& calls, const checker::Linearizability& found) const {
   const Call& wrong = *calls[found.unexplained];
   Violation violation = describe_call(wrong) + " returns " +
-                        text_of(specification_.show_output(wrong.output)) +
+                        description_of(specification_.show_output(wrong.output)) +
                         ", which no order of the calls explains" + expected_results(calls, found);
 
   Calls earlier = calls;
@@ -128,7 +130,7 @@ Violation CallHistory::explain(const Calls& calls, const checker::Linearizabilit
 
   for (const Call* const call : cited) {
     violation += (call == cited.front() ? ". Before it began, " : ", and ") + describe_call(*call) +
-                 " had returned " + text_of(specification_.show_output(call->output));
+                 " had returned " + description_of(specification_.show_output(call->output));
     if (call->witness > 0) violation.witnesses.push_back(call->witness);
   }
   if (wrong.witness > 0) violation.witnesses.push_back(wrong.witness);
@@ -151,7 +153,7 @@ std::string CallHistory::expected_results(const Calls& calls,
   std::string text;
   for (const Bytes& output : outputs)
     text += (text.empty() ? " (the model returns " : " or ") +
-            text_of(specification_.show_output(output));
+            description_of(specification_.show_output(output));
   return text.empty() ? "" : text + ")";
 }
 

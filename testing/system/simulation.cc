@@ -211,16 +211,18 @@ class Simulation {
   }
 
   bool wait(const std::function<bool()>& condition) {
-    return world_.run_until(condition, patience()) && !world_.has_failed();
+    return world_.run_until(condition, recovery_timeout()) && !world_.has_failed();
   }
 
-  Duration patience() const { return options_.patience * options_.nemesis.timeout; }
+  Duration recovery_timeout() const {
+    return options_.recovery_timeouts * options_.nemesis.timeout;
+  }
 
   void await_outcomes() {
     if (world_.has_failed()) return;
 
     const std::string deadline =
-        " within " + codec::duration_text(patience()) + " after the faults";
+        " within " + codec::duration_text(recovery_timeout()) + " after the faults";
     for (const auto& [id, client] : clients_) {
       if (!options_.requires_results || wait([&] { return !is_waiting(id); }) ||
           world_.has_failed())

@@ -19,7 +19,7 @@ struct SimulationOptions {
 
   /// How many of the nemesis's timeouts we wait, after the faults, for System::eventually() and for
   /// the results of calls.
-  int patience = 100;
+  int recovery_timeouts = 100;
   bool requires_results = true;
 
   /// Shrinking loses messages and delays timers at will. Turn it off if your invariants depend on

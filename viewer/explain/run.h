@@ -13,7 +13,7 @@ namespace octet::explain {
 
 using Kind = trace::Event::Kind;
 
-/// Steps are alike if one node handles the same type, from the same sender.
+/// Groups repeated steps by their node, kind of event, type of message or timer, and sender.
 using StepType = std::tuple<NodeId, Kind, std::string_view, NodeId>;
 
 inline StepType step_type_of(const trace::Event& step) {

@@ -17,7 +17,7 @@ struct ClosingSection {
   std::map<std::string, WaitingStudents> items = {};  // by what has happened to them
 };
 
-/// The sections that aren't empty.
+/// What the instructor should review before she closes an assignment. Empty sections are omitted.
 using ClosingList = std::vector<ClosingSection>;
 
 bool is_on_closing_list(const GradebookEntry& entry);
