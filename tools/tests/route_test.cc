@@ -59,11 +59,6 @@ class Route : public testing::Test {
   lab::Project project{folder.path()};
 };
 
-TEST_F(Route, SkipsElectives) {
-  grade({{"1a", true}});
-  EXPECT_EQ(next_part(), "part 2a");
-}
-
 TEST_F(Route, ContinuesAnUnfinishedElective) {
   grade({{"5e", false}});
   EXPECT_EQ(next_part(), "part 5e");

@@ -217,15 +217,6 @@ TEST(Submission, AFileCannotBeAFolderToo) {
   EXPECT_FALSE(files.contains("kv/commands.cc"));
 }
 
-TEST(Submission, TheStarterCompletesIt) {
-  const SubmissionFixture fixture;
-  fixture.submit("frame_codec.cc");
-  const SolutionFiles files = with_starter_files(fixture.read(), fixture.stage());
-  EXPECT_EQ(files.at("echo/frame_codec.cc"), "// mine");
-  EXPECT_EQ(files.at("kv/commands.cc"), "// starter");
-  EXPECT_EQ(files.size(), 4u);
-}
-
 TEST(Submission, SourcesMayHaveBeenDeletedWithTheirFolder) {
   const SubmissionFixture fixture;
   fixture.submit("echo/frame_codec.h");

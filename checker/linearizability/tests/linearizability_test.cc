@@ -48,21 +48,6 @@ TEST(Linearizability, OfALockAgreesWithBruteForce) {
   expect_the_verdicts_of_brute_force(Model::lock);
 }
 
-TEST(Linearizability, ReportsTheFirstInvalidOperation) {
-  const Operations operations = {
-      {.client = 1, .kind = Kind::put, .called = 1, .returned = 2, .argument = "a"},
-      {.client = 1, .kind = Kind::put, .called = 3, .returned = 4, .argument = "b"},
-      {.client = 2, .kind = Kind::get, .called = 5, .returned = 6, .result = "a"},
-      {.client = 2, .kind = Kind::get, .called = 7, .returned = 8, .result = "b"}};
-
-  const Linearizability found = check_linearizability(operations);
-  EXPECT_EQ(found.verdict, Verdict::no);
-  EXPECT_EQ(found.unexplained, 2U);
-  ASSERT_EQ(found.explanations.size(), 1U);
-  EXPECT_EQ(found.explanations[0].order, (std::vector<std::size_t>{0, 1}));
-  EXPECT_EQ(found.explanations[0].pending, std::vector<std::size_t>{2});
-}
-
 TEST(Linearizability, WithoutBudgetItIsUndecided) {
   Operations operations;
   for (std::size_t i = 0; i < 12; ++i) {

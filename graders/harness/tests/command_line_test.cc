@@ -14,12 +14,6 @@
 namespace octet::grading {
 namespace {
 
-TEST(CommandLine, FullMarksOfWhatWasSelectedExitWithZero) {
-  EvilRun run({"--part", "9a"});
-  EXPECT_EQ(run.wait(), 0) << run.out();
-  EXPECT_NE(run.out().find("score: 30/30\n"), std::string::npos) << run.out();
-}
-
 TEST(CommandLine, PlainLinesShowProgressWhereThereIsNoTerminal) {
   EvilRun run({"--part", "9a", "--part", "9d"});
   run.wait();

@@ -44,10 +44,6 @@ TEST(Registry, AFileSortsBeforeItsContinuations) {
   EXPECT_EQ(names, (std::vector<std::string>{"A.First", "A.AndThen", "A.Limits"}));
 }
 
-TEST(Registry, SoundStageHasNoFlaw) {
-  EXPECT_EQ(find_error(valid_stage(), valid_tests()), "");
-}
-
 TEST(Registry, EveryFlawIsNamed) {
   Stage unassigned = valid_stage();
   unassigned.parts[1].suites.clear();

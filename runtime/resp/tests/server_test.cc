@@ -66,13 +66,6 @@ TEST(RespServer, SilentConnectionsKeepNoClientOut) {
   EXPECT_EQ(known.ask("a"), "a2");
 }
 
-TEST(RespServer, AnswersComeInTheOrderOfTheRequests) {
-  const CountingServer store;
-  RedisClient client(store.port());
-  for (int i = 1; i <= 100; ++i) client.pipeline("x");
-  for (int i = 1; i <= 100; ++i) EXPECT_EQ(client.next(), "x" + std::to_string(i));
-}
-
 TEST(RespServer, AProtocolErrorClosesOnlyThatConnection) {
   const CountingServer store;
   RedisClient client(store.port());

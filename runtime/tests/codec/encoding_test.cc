@@ -3,9 +3,7 @@
 #include <limits>
 #include <map>
 #include <optional>
-#include <queue>
 #include <set>
-#include <stack>
 #include <unordered_map>
 
 #include "runtime/codec/bytes.h"
@@ -59,13 +57,6 @@ TEST(Encoding, OfAnUnorderedContainerDependsOnlyOnTheElements) {
   std::unordered_map<int, std::string> decoded;
   decode(encode(rising), decoded);
   EXPECT_EQ(decoded, rising);
-}
-
-TEST(Encoding, RoundTripsQueuesAndStacks) {
-  const std::pair value(std::queue<int>({1, 2, 3}), std::stack<std::string>({"a", "b", "c"}));
-  std::pair<std::queue<int>, std::stack<std::string>> decoded;
-  decode(encode(value), decoded);
-  EXPECT_TRUE(decoded == value);
 }
 
 TEST(Encoding, RoundTripsEveryField) {

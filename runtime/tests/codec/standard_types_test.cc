@@ -10,8 +10,10 @@
 #include <forward_list>
 #include <list>
 #include <map>
+#include <queue>
 #include <random>
 #include <set>
+#include <stack>
 #include <unordered_map>
 #include <unordered_set>
 

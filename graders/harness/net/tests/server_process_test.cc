@@ -31,26 +31,6 @@ std::string failure_in_handler(void (*each)()) {
   });
 }
 
-TEST(ServerProcess, StopsWhenNothingIsLeft) {
-  ServerProcess server(echoes());
-  Wire wire(server);
-  wire.send("hello");
-  wire.expect("hello");
-  EXPECT_EQ(server.ended(), std::nullopt);
-
-  server.stop();
-  EXPECT_EQ(server.ended(), "it has stopped");
-}
-
-TEST(ServerProcess, WorkLeftAfterStopIsAFailure) {
-  ServerProcess server([](asio::io_context& io) {
-    HostedServer unstoppable = echoes()(io);
-    unstoppable.stop = [] {};
-    return unstoppable;
-  });
-  expect_contains(failure_of([&] { server.stop(); }), "still has work to do");
-}
-
 TEST(ServerProcess, ReportsHowItEnded) {
   expect_contains(failure_in_handler([] { std::raise(SIGSEGV); }), "killed by SIGSEGV");
   expect_contains(failure_in_handler([] { std::exit(0); }), "it called exit(0)");

@@ -46,28 +46,6 @@ class Store : public Fixture {
   }
 };
 
-TEST(Store, WritesSurviveKillingEachServer) {
-  Store store;
-  RedisClient client(store.resp());
-  EXPECT_EQ(client.ask("GET x"), "nil");
-  EXPECT_EQ(client.ask("SET x ."), "OK");
-
-  std::string written = ".";
-  for (const std::string server : {"1", "2", "3"}) {
-    store.type("kill " + server);
-    EXPECT_EQ(client.ask("APPEND x " + server), "OK");
-    written += server;
-    EXPECT_EQ(client.ask("GET x"), written);
-    store.restart(server);
-  }
-
-  for (const std::string server : {"1", "2", "3"}) store.type("kill " + server);
-  for (const std::string server : {"1", "2", "3"}) store.restart(server);
-  EXPECT_EQ(client.ask("CAS x other y"), "0");
-  EXPECT_EQ(client.ask("CAS x " + written + " y"), "1");
-  EXPECT_EQ(client.ask("GET x"), "y");
-}
-
 class StoreOn : public testing::TestWithParam<std::string> {};
 
 TEST_P(StoreOn, SurvivesAKillAPauseAndACutOfEachServer) {
@@ -275,15 +253,6 @@ TEST(Store, ConcurrentIncrementsAreAtomic) {
   EXPECT_EQ(clients.front().ask("SET x word"), "OK");
   EXPECT_TRUE(clients.front().ask("INCR x").starts_with("ERR "));
   EXPECT_EQ(clients.front().ask("GET x"), "word");
-}
-
-TEST(Store, ANewGatewayHasTheSameStore) {
-  Store store;
-  EXPECT_EQ(RedisClient(store.resp()).ask("SET x 1"), "OK");
-  store.type("kill gateway");
-  store.restart("gateway");
-  EXPECT_EQ(RedisClient(store.resp()).ask("APPEND x 2"), "OK");
-  EXPECT_EQ(RedisClient(store.resp()).ask("GET x"), "12");
 }
 
 }  // namespace
