@@ -18,11 +18,11 @@ namespace {
 
 constexpr const char* hall_key_file = "hall";
 
-/// Files that Octet 5.2 kept at the top of the data folder, and that now belong in a subfolder.
+/// Files that the old layout keeps at the top of the data folder, and that belong in a subfolder.
 struct Relocation {
   std::vector<std::string> names;
   std::filesystem::path target;
-  std::vector<std::filesystem::path> newer_data;  // any of these shows that 5.3.0 has started over
+  std::vector<std::filesystem::path> newer_data;  // any of these shows the current layout in use
 };
 
 void claim_data(const std::filesystem::path& data) {
@@ -69,8 +69,8 @@ void open_data_folder(const FleetConfig& config) {
     names.insert(names.end(), {server, server + ".log"});
   }
 
-  // The folder used to be private, but the user "postgres" now has to pass through it. If it
-  // couldn't, 5.3.0 started over in that user's home and left only the ledger and the logs here.
+  // The user "postgres" has to pass through the folder, which is private in the old layout. A
+  // ledger or logs mean that newer databases exist, even if they are in that user's home.
   const std::filesystem::path target = config.data / "postgres";
   const bool is_untouched = exists(config.data / "password") && !exists(config.ledger());
   if (is_untouched) {

@@ -9,8 +9,8 @@
 /// The open_ functions throw DiskError, without changing anything, if a newer release has used the
 /// folder.
 ///
-/// Octet 5.3.0 overlooked the data of 5.2 and started over beside it. Where we find both, we go on
-/// with the newer data and say how to return to the older.
+/// If a folder has data in both the old and the current layout, we use the latter and say how to
+/// return to the former.
 namespace octet::service::app {
 
 /// Prepares the folder that all servers on this machine share.
