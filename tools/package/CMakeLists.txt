@@ -4,9 +4,13 @@ cmake_path(GET PROJECT_SOURCE_DIR PARENT_PATH work)
 set(prefix /opt/octet)
 
 install(PROGRAMS octet DESTINATION /usr/bin)
-install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION /usr/share/doc/octet RENAME copyright)
 install(DIRECTORY ${OCTET_PRECOMPILED}/ DESTINATION lib/octet/precompiled)
 install(FILES ${work}/course.bundle DESTINATION share/octet)
+
+file(READ copyright others)
+file(READ ${PROJECT_SOURCE_DIR}/LICENSE ours)
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/copyright "${others}${ours}")
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/copyright DESTINATION /usr/share/doc/octet)
 
 # `octet view` and `octet check-history` are the programs of ./lab, with this copy of the course as their tree.
 existing(programs lab_check_history lab_view)
@@ -17,9 +21,9 @@ if(programs)  # they arrive with stage 2
   install(TARGETS ${programs} RUNTIME DESTINATION libexec/octet)
 endif()
 
-# No release of Debian has GCC 16 or CMake 4.4. We compile against Debian's libraries, so GCC needs no system root.
-install(DIRECTORY ${prefix}/bin ${prefix}/toolchain DESTINATION . USE_SOURCE_PERMISSIONS
-        REGEX "/toolchain/([^/]*/sysroot|man|share/(doc|info|man))$" EXCLUDE)
+# No release of Debian has GCC 16 or CMake 4.4. This is all that tools/install-toolchain has installed, with its licenses.
+install(DIRECTORY ${prefix}/bin ${prefix}/toolchain DESTINATION . USE_SOURCE_PERMISSIONS)
+install(DIRECTORY /usr/share/gdb/auto-load${prefix}/ DESTINATION /usr/share/gdb/auto-load${prefix})
 
 # installed_package(VARIABLE PATTERN): appends the Debian package that owns a file, if there is one.
 function(installed_package variable pattern)
@@ -41,10 +45,14 @@ list(JOIN depends ", " CPACK_DEBIAN_PACKAGE_DEPENDS)
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGING_INSTALL_PREFIX ${prefix})
-set(CPACK_PACKAGE_CONTACT "The Octet project")
+set(CPACK_PACKAGE_CONTACT "$ENV{DEBFULLNAME} <$ENV{DEBEMAIL}>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Course in which you build a distributed system in C++")
 set(CPACK_DEBIAN_PACKAGE_DESCRIPTION "Start with: octet init ~/octet")
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_COMPRESSION_TYPE zstd)
+set(CPACK_STRIP_FILES ON)
+
+# Our objects share many templates, and the two compilers most of their code, which only a large dictionary exploits.
+set(CPACK_DEBIAN_COMPRESSION_TYPE xz)
+set(CPACK_DEBIAN_COMPRESSION_LEVEL 9)
 include(CPack)

@@ -9,7 +9,7 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/*
 COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY tools/install-toolchain /packages/
-RUN /packages/install-toolchain && micromamba clean --all --yes
+RUN /packages/install-toolchain
 ENV PATH=/opt/octet/bin:$PATH
 COPY stage8-capstone/apps/service/packages.txt /packages/
 RUN apt-get update \
