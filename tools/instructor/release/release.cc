@@ -223,7 +223,7 @@ int make_autograder(const Project& project, const Options& options, const fs::pa
              options.autograder.minutes);
   if (!options.autograder.accepts_weak_jail) {
     fmt::print(
-        "It won't build in an ordinary container, whose jail is incomplete, unless you accept that "
+        "It won't grade in an ordinary container, whose jail is incomplete, unless you accept that "
         "with --weak-jail (docs/teach/platforms.md).\n");
   }
   return 0;

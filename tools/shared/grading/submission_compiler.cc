@@ -84,6 +84,13 @@ void check_executable(const fs::path& folder) {
                   folder.parent_path().string()));
 }
 
+/// Returns the target in whose link command a submission takes the starter's place.
+std::string starter_program(const Project& project, const StageFolder& stage, bool is_sealed) {
+  const bool on_reference = has_earlier_references(project, stage);
+  return is_sealed ? worker_target(stage, SolutionKind::starter, on_reference)
+                   : grader_target(stage, SolutionKind::starter, "", on_reference);
+}
+
 /// Scope guard that holds one of the compiler slots.
 class Permit {
  public:
@@ -107,28 +114,30 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
       readable_(given_files(project, stage)),
       compilers_(build_jobs()) {
   check_executable(programs_.path());
-  const std::string program = is_sealed
-                                  ? worker_target(stage, SolutionKind::starter, on_reference_)
-                                  : grader_target(stage, SolutionKind::starter, "", on_reference_);
+  link_or_copy(build_given(project, stage, is_sealed), programs_.path() / "grader");
+  if (is_sealed) {
+    for (const Part& part : stage.parts) {
+      link_or_copy(build_ / stage.folder.filename() / (judge_target(stage) + "." + part.id),
+                   programs_.path() / ("grader." + part.id));
+    }
+  }
 
-  std::map<std::string, std::string> programs = {{"grader", runner_target(stage)}};
+  read_commands(project, starter_program(project, stage, is_sealed));
+  check_machine();
+}
+
+fs::path SubmissionCompiler::build_given(const Project& project, const StageFolder& stage,
+                                         bool is_sealed) {
+  const std::string program = starter_program(project, stage, is_sealed);
   BuildRequest given{.target = "octet_jail", .owner = "the grader", .title = "the grader"};
   given.files = {header_target(stage), runner_target(stage)};
   for (const Part& part : stage.parts) {
     given.files.push_back(fmt::format("{}.{}.given", program, part.id));
-    if (!is_sealed) continue;
-    const std::string judge = judge_target(stage) + "." + part.id;
-    programs["grader." + part.id] = judge;
-    given.files.push_back(judge);
+    if (is_sealed) given.files.push_back(judge_target(stage) + "." + part.id);
   }
 
   build(project, given);  // the starter itself need not compile
-  for (const auto& [name, target] : programs) {
-    link_or_copy(build_ / stage.folder.filename() / target, programs_.path() / name);
-  }
-
-  read_commands(project, program);
-  check_machine();
+  return build_folder(project, "dev") / stage.folder.filename() / runner_target(stage);
 }
 
 void SubmissionCompiler::read_commands(const Project& project, const std::string& given_program) {

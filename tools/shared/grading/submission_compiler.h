@@ -52,6 +52,11 @@ class SubmissionCompiler {
   /// Throws Failure if this machine cannot compile and link in a jail.
   SubmissionCompiler(const Project& project, const StageFolder& stage, bool is_sealed);
 
+  /// Builds the code that all submissions share, and returns the runner. Unlike the constructor,
+  /// this starts no jail.
+  static std::filesystem::path build_given(const Project& project, const StageFolder& stage,
+                                           bool is_sealed);
+
   /// Compiles a solution in the empty `folder`, reusing objects from `cache` if given. If a part
   /// fails to compile, we retry without the `perhaps_replaced` files, and any part that still fails
   /// scores zero. Throws NoPartCompiles, CompileLimitExceeded, or Failure if the machine is at

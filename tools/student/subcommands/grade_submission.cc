@@ -35,12 +35,17 @@ int compile_and_grade(const GradingJob& job, const Submission& submission) {
     fmt::print(stderr, "Suspicious code in this submission:\n{}\n", findings);
   }
 
+  // Gradescope's image gets its grader this way, perhaps under an emulator that has no seccomp.
+  const StageFolder stage = with_only(job.stage, job.parts());
+  if (job.settings.only_lists) {
+    return grade_with(job, {SubmissionCompiler::build_given(job.project, stage, job.build.sealed)});
+  }
+
   if (job.build.sealed) {
     build(job.project, {.target = "octet_jail", .owner = "the grader", .title = "the jail"});
     check_jail(job.settings.accepts_weak_jail);
   }
-  const SubmissionCompiler compiler(job.project, with_only(job.stage, job.parts()),
-                                    job.build.sealed);
+  const SubmissionCompiler compiler(job.project, stage, job.build.sealed);
   if (job.build.sealed) check_hidden(job.project, job.stage);
 
   const TemporaryFolder folder;

@@ -13,11 +13,9 @@ hide() {
   find /autograder/source -type d -exec chmod go+x {} +
 }
 
+# This starts no jail, so it also works under the emulators of Apple silicon.
 build_grader() {
-  if ! ./lab grade STAGE --submission stageSTAGE-*/starter --list; then
-    echo "If the jail is incomplete here, and you accept that, add --weak-jail to ./lab release --gradescope." >&2
-    exit 1
-  fi
+  ./lab grade STAGE --submission stageSTAGE-*/starter --list
 }
 
 # We save what we compile, as our Debian package does. If an image's timestamps mislead Ninja, it then only copies files.
