@@ -12,7 +12,6 @@ x-host: &host
     context: .
     dockerfile: tools/docker/Dockerfile
     target: tools
-  image: octet-host
   command: sleep infinity
   init: true
   cap_add: [NET_ADMIN]

@@ -25,8 +25,8 @@ jobs:
       has_sandboxes: ${{ steps.sandboxes.outcome == 'success' }}
     steps:
       - run: apt-get update && apt-get install -y ca-certificates
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: tools/install-toolchain
 
@@ -42,9 +42,9 @@ jobs:
           apt-get install -y --no-install-recommends emscripten
           ./lab book --sandboxes
 
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with: {path: build/book}
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
         id: deployment
 
   # Until the book has an address, the README links to the source of its front page.
@@ -56,7 +56,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: tools/maintainer/link-to-book "$ADDRESS"
         env:
           ADDRESS: ${{ needs.book.outputs.address }}

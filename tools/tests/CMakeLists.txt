@@ -42,4 +42,4 @@ register_test(package.import COMMAND ${scripts}/import-precompiled LABELS packag
 register_test(package.command COMMAND ${scripts}/octet-command LABELS package tools
               READS tools/package/* tools/help/* tools/tests/scripts/*)
 register_test(package.containers COMMAND ${scripts}/container-scripts LABELS package tools
-              READS tools/docker/* */service/deploy/* tools/tests/scripts/*)
+              READS tools/docker/* */classroom50/* */service/deploy/* tools/tests/scripts/*)

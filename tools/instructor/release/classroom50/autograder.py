@@ -13,9 +13,30 @@ import tempfile
 import time
 from pathlib import Path
 
+# Your course's image, if anyone can pull it (docs/teach/platforms.md). It saves each run several minutes.
+IMAGE = ""
+
 # Classroom 50 kills a job after 15 minutes, which include its own steps before and after ours.
 MAX_MINUTES = 12
 TIMED_OUT = 124  # the status of timeout(1)
+
+
+def environment(shared_folder: str) -> list[str]:
+    """Returns the prefix of a command that needs our toolchain, which GitHub's runners have only in a container."""
+    if subprocess.run(["tools/install-toolchain", "--check"], check=False, capture_output=True).returncode == 0:
+        return []
+
+    image = IMAGE or "octet-tools"
+    if IMAGE:
+        subprocess.run(["docker", "pull", "--quiet", image], check=True)
+    else:
+        dockerfile = ["--file", "tools/docker/Dockerfile", "--target", "tools"]
+        subprocess.run(["docker", "build", "--tag", image, *dockerfile, "."], check=True)
+
+    user = ["--user", f"{os.getuid()}:{os.getgid()}", "--env", "HOME=/tmp"]
+    volumes = ["--volume", f"{Path.cwd()}:/octet", "--volume", f"{shared_folder}:{shared_folder}"]
+    return ["docker", "run", "--rm", "--init", *user, *volumes, image]
+
 
 assignment = os.environ["ASSIGNMENT"]
 line = re.search(rf"  {re.escape(assignment)}: (.+)", Path("deadlines.txt").read_text())
@@ -24,15 +45,13 @@ if not line:
 parts = line[1].split(", ")
 
 started = time.monotonic()
-if subprocess.run(["tools/install-toolchain", "--check"], check=False).returncode != 0:
-    subprocess.run(["sudo", "tools/install-toolchain"], check=True)
-
 with tempfile.TemporaryDirectory() as folder:
+    prefix = environment(folder)
     results = Path(folder, "results.json")
     options = [word for part in parts for word in ("--part", part)]
     seconds_left = max(1, MAX_MINUTES * 60 - (time.monotonic() - started))
     timeout = ["timeout", "--signal=INT", "--kill-after=15", f"{seconds_left:.0f}s"]
-    command = [*timeout, "./lab", "grade", parts[0][0], *options, "--json", str(results)]
+    command = [*prefix, *timeout, "./lab", "grade", parts[0][0], *options, "--json", str(results)]
     status = subprocess.run(command, check=False).returncode
     report = json.loads(results.read_text() or "{}") if results.exists() else {}
     if status == TIMED_OUT and not report.get("complete"):

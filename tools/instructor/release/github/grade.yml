@@ -26,12 +26,12 @@ jobs:
       run: {shell: bash}
     steps:
       - run: apt-get update && apt-get install -y ccache git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {fetch-depth: 0}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: tools/install-toolchain
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         with:
           path: ${{ env.CCACHE_DIR }}
           key: grade-${{ github.sha }}
@@ -40,7 +40,7 @@ jobs:
 
       # The plain cache action saves only after success, which here means full marks.
       - if: ${{ !cancelled() }}
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v6
         with:
           path: ${{ env.CCACHE_DIR }}
           key: grade-${{ github.sha }}
