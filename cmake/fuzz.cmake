@@ -26,7 +26,7 @@ function(add_fuzzers)
   foreach(source ${FUZZ_CODECS})
     get_filename_component(codec ${source} NAME)
     if(NOT FUZZ_LINKS)
-      register_test(fuzz.${codec} LABELS fuzz ${label}
+      register_test(fuzz.${codec} LABELS fuzz ${label} soak
         SKIP "packages are missing: Clang and its runtime libraries; ./lab doctor lists them")
       continue()
     endif()
@@ -44,7 +44,7 @@ function(add_fuzzers)
       VERBATIM)
     add_custom_target(fuzz_${codec} DEPENDS ${fuzzer})
 
-    register_test(fuzz.${codec} BUILDS fuzz_${codec} READS */corpus/${codec}/* LABELS fuzz ${label} PROPERTIES COST 30 TIMEOUT 300
+    register_test(fuzz.${codec} BUILDS fuzz_${codec} LABELS fuzz ${label} soak
       COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/run-fuzzer ${fuzzer} ${here}/corpus/${codec} ${findings})
   endforeach()
 endfunction()

@@ -1,12 +1,15 @@
-# Registers tests with CTest. By default, it runs the graded tests on the student's code, while the project's own tests
-# belong to the preset `selftest`. Every test builds what it needs, but none installs packages. The labels are:
+# Registers tests with CTest. By default, it runs the graded tests on the student's code, while our own tests have the
+# presets `selftest` and `soak`. Every test builds what it needs, but none installs packages. The labels are:
 #
 #   4a, stage4, runtime, ...   what a test is about
 #   units, mutants, asan, ...  its suite
 #   graded                     a graded test, on the student's code
 #   axe                        it needs axe-core, which tools/packages/test-axe.npm pins
 #   quick                      ./lab test runs it
-#   manual                     it is expensive, so it runs only on request
+#   gate                       every pull request has to pass it, as it does all quick tests
+#   soak                       only the nightly soak runs it (docs/maintain/testing.md)
+#
+# register_test() adds `all` to a test outside the soak, and `common` to one that belongs to no stage.
 
 # add_unit_tests(NAME FILES... LIBRARIES ... [LABELS ...] [PROGRAMS MACRO=target ...])
 #
@@ -14,7 +17,7 @@
 function(add_unit_tests name)
   cmake_parse_arguments(TEST "" "" "LIBRARIES;LABELS;PROGRAMS" ${ARGN})
   list(GET TEST_UNPARSED_ARGUMENTS 0 first)
-  get_filename_component(first ${first} ABSOLUTE)
+  cmake_path(ABSOLUTE_PATH first)
   if(NOT EXISTS ${first} AND NOT EXISTS ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest)
     return()  # a students' tree
   endif()
@@ -43,7 +46,7 @@ function(add_program_test name)
   unit_labels(labels ${TEST_LABELS})
   register_test(units.${name}
                 COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/run-unit-test ${name}.log $<TARGET_FILE:${program}> ${TEST_COMMAND}
-                BUILDS ${program} LABELS ${labels} PROPERTIES COST 15 TIMEOUT 1200)
+                BUILDS ${program} LABELS ${labels})
 endfunction()
 
 # add_skipped_test(NAME REASON): registers a placeholder for unit tests that can't be built on this machine.
@@ -66,10 +69,9 @@ function(add_stage_tests n)
     add_part_tests(${n} ${id} ${TESTED_NODES})
   endforeach()
   add_lab_test(my_tests.${n} COMMAND lab_grade grade ${n} --reference --my-tests BUILDS lab_grade grade_${n}_reference.my
-               LABELS my_tests stage${n} PROPERTIES COST 20)
+               LABELS my_tests stage${n})
   if(n GREATER 1)
-    add_suite(attacks.${n} attacks --only 4${n} SHARES grade_${n}_judge LABELS stage${n}
-              READS lab_staff whole-stage-${n} graders/attacks/* PROPERTIES COST 200)
+    add_suite(attacks.${n} attacks --only ^4${n} BUILDS grade_${n}_judge LABELS stage${n} soak)
   endif()
 endfunction()
 
@@ -77,57 +79,83 @@ endfunction()
 function(add_part_tests n id has_nodes)
   read_part(${id} FOLDER HEADLINE MAIN_PATH)
   set(labels LABELS ${id} stage${n})
-  set(reference grade_${n}_reference.${id})
-  set(sealing judge${n} worker${n} octet_judge octet_worker)
-
-  foreach(whose starter reference)
-    set(quick)
-    if(n EQUAL 1 OR (part_headline AND whose STREQUAL "reference"))
-      set(quick quick)
-    endif()
-    add_suite(${whose}.${id} grades ${id} --only ${whose} --seeds 1 BUILDS runner${n} grade_${n}_${whose}.${id} ${labels} ${quick})
-  endforeach()
-
-  existing(plain grade_${n}_reference_plain.${id})
-  if(plain)
-    add_suite(reference.plain.${id} grades ${id} --only plain --seeds 10 BUILDS runner${n} ${plain} ${labels}
-              PROPERTIES COST 40)
-    add_suite(asan.plain.${id} grades ${id} --only plain --sanitizer address SUITE asan ${labels} PROPERTIES COST 30
-              SHARES runner${n}_address grade_${n}_reference_plain_address.${id} READS ${plain})
+  set(soak_if_elective)
+  if(NOT part_main_path)
+    set(soak_if_elective soak)
   endif()
 
-  add_suite(sealed.${id} grades ${id} --sealed SUITE sealed ${labels} PROPERTIES COST 20
-            BUILDS runner${n} ${reference} READS grade_${n}_starter.${id} ${sealing}
-            SHARES grade_${n}_judge.${id} worker_${n}_starter.${id} worker_${n}_reference.${id})
-  add_suite(asan.${id} grades ${id} --only reference --sanitizer address SUITE asan ${labels} PROPERTIES COST 30
-            SHARES runner${n}_address grade_${n}_reference_address.${id} READS ${reference})
+  add_grade_tests(${n} ${id})
+  add_sanitizer_tests(${n} ${id} ${has_nodes})
 
-  set(variants SHARES grade_${n}_variants READS ${reference} write_schemata octet_chosen_variant
-               graders/stage${n}-*/${part_folder}/*.md)
-  add_suite(mutants.${id} mutants ${id} ${variants} ${labels} PROPERTIES COST 60 RUN_SERIAL ON)
-  add_suite(sealed-mutants.${id} mutants ${id} --sealed SUITE sealed ${variants} ${sealing} ${labels}
-            SHARES grade_${n}_judge_variants worker_${n}_variants PROPERTIES COST 40)
+  set(variants BUILDS grade_${n}_variants)
+  add_suite(mutants.${id} mutants ${id} ${variants} ${labels} ${soak_if_elective} PROPERTIES PROCESSORS 2)
+  add_suite(seeds.${id} grades mutants ${id} --seeds 3 SUITE seeds ${variants} ${labels} soak
+            PROPERTIES PROCESSORS 2 TIMEOUT 7200)
 
+  add_suite(sealed.${id} grades ${id} --only reference --sealed SUITE sealed ${labels} ${soak_if_elective}
+            BUILDS runner${n} grade_${n}_reference.${id} grade_${n}_judge.${id} worker_${n}_reference.${id})
+  add_suite(sealed-starter.${id} grades ${id} --only starter --sealed SUITE sealed ${labels} soak
+            BUILDS runner${n} grade_${n}_judge.${id} worker_${n}_starter.${id})
+  add_suite(sealed-mutants.${id} mutants ${id} --sealed SUITE sealed ${labels} soak
+            ${variants} grade_${n}_judge_variants worker_${n}_variants)
+
+  # A stage has only one folder for drills, in which checkpoints are compiled, too.
+  set(as_drill PROPERTIES RESOURCE_LOCK drill)
   find_files(drills ${grader_folder}/${part_folder}/drills.yaml)
   if(drills)
-    add_suite(drills.${id} drills ${id} ${labels} PROPERTIES COST 50 RUN_SERIAL ON
-              READS ${reference} ${plain} octet_drill */selftest/drills.cc graders/stage${n}-*/${part_folder}/*
-                    viewer/page/* viewer/tests/cards.js stage${n}-*/lessons/${id}-*/cards/*)
+    add_suite(drills.${id} drills ${id} ${labels} ${soak_if_elective} ${as_drill})
+  endif()
+  if(part_main_path)
+    add_suite(checkpoints.${id} checkpoints ${id} ${labels} ${as_drill})
   endif()
 
-  if(part_main_path)
-    add_suite(checkpoints.${id} checkpoints ${id} ${labels} PROPERTIES COST 60 RUN_SERIAL ON
-              READS ${reference} ${plain} octet_drill */selftest/checkpoints.cc graders/stage${n}-*/checkpoints.md
-                    graders/stage${n}-*/mutants.md graders/stage${n}-*/plain.md "*/lessons/${id}-*#structure")
-  endif()
   if(has_nodes OR id STREQUAL 8k)
-    add_suite(pictures.${id} tours figures puzzles ${id} SUITE pictures ${labels} PROPERTIES COST 40
-              ${variants} lab_staff puzzles_main graders/stage${n}-*/mutants.md */lessons/${id}-*
-              SHARES grade_${n}_reference)
+    add_suite(pictures.${id} tours figures puzzles ${id} SUITE pictures ${labels} ${soak_if_elective}
+              ${variants} grade_${n}_reference.${id} puzzles_main)
+  endif()
+endfunction()
+
+# add_grade_tests(NUMBER ID): the starter has to score nothing, and each of our solutions everything.
+function(add_grade_tests n id)
+  set(of_starter)
+  set(of_reference)
+  if(n EQUAL 1)
+    set(of_starter quick)
+  endif()
+  if(n EQUAL 1 OR part_headline)
+    set(of_reference quick)
+  elseif(part_main_path)
+    set(of_reference gate)
+  endif()
+
+  foreach(whose starter reference)
+    add_suite(${whose}.${id} grades ${id} --only ${whose} --seeds 1 BUILDS runner${n} grade_${n}_${whose}.${id}
+              ${labels} ${of_${whose}})
+  endforeach()
+  if(TARGET grade_${n}_reference_plain.${id})
+    add_suite(reference.plain.${id} grades ${id} --only plain BUILDS runner${n} grade_${n}_reference_plain.${id} ${labels})
+  endif()
+
+  # These tests build one after another, so a high cost makes CTest begin with them.
+  set(of_gcc)
+  if(id STREQUAL 4a)
+    set(of_gcc gate)
+  endif()
+  add_suite(gcc.${id} grades ${id} --gcc SUITE gcc BUILDS runner${n} grade_${n}_reference.${id} ${labels} ${of_gcc}
+            PROPERTIES RESOURCE_LOCK gcc COST 1000 TIMEOUT 3600)
+endfunction()
+
+# add_sanitizer_tests(NUMBER ID HAS_NODES)
+function(add_sanitizer_tests n id has_nodes)
+  add_suite(asan.${id} grades ${id} --only reference --sanitizer address SUITE asan ${labels} soak
+            BUILDS runner${n}_address grade_${n}_reference_address.${id})
+  if(TARGET grade_${n}_reference_plain.${id})
+    add_suite(asan.plain.${id} grades ${id} --only plain --sanitizer address SUITE asan ${labels} soak
+              BUILDS runner${n}_address grade_${n}_reference_plain_address.${id})
   endif()
   if(NOT has_nodes)
-    add_suite(tsan.${id} grades ${id} --only reference --sanitizer thread SUITE tsan ${labels} PROPERTIES COST 40
-              SHARES runner${n}_thread grade_${n}_reference_thread.${id} READS ${reference} octet_tcp)
+    add_suite(tsan.${id} grades ${id} --only reference --sanitizer thread SUITE tsan ${labels} soak
+              BUILDS runner${n}_thread grade_${n}_reference_thread.${id})
   endif()
 endfunction()
 
@@ -137,7 +165,12 @@ function(add_demo_test id command)
     return()  # a students' tree
   endif()
 
-  read_part(${id} FOLDER EXTENDS)
+  read_part(${id} FOLDER EXTENDS MAIN_PATH)
+  set(labels demos ${id} stage${stage_number})
+  if(NOT part_main_path)
+    list(APPEND labels soak)
+  endif()
+
   set(own ${part_folder})
   foreach(extended IN LISTS part_extends)
     read_part(${extended} FOLDER)
@@ -149,8 +182,7 @@ function(add_demo_test id command)
   string(JOIN | ids ${id} ${part_extends})
 
   add_lab_test(demo.${id} COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/demo ${ids} ${own} ${others} "${command}"
-               LABELS demos ${id} stage${stage_number} READS whole-lab whole-stage-${stage_number} */selftest/demo
-               PROPERTIES COST 20 RESOURCE_LOCK ports TIMEOUT 900)
+               LABELS ${labels} PROPERTIES RESOURCE_LOCK ports)
 endfunction()
 
 # add_graded_tests(NUMBER PARTS...): has CTest discover the graded tests of these parts each time it starts.
@@ -174,12 +206,10 @@ endfunction()
 
 # add_suite(NAME ARGUMENTS... [SUITE label] ...): runs `./lab test ARGUMENTS`. The first argument is a suite of
 # tools/maintainer/selftest/suite.cc, and the default label. The other options are those of register_test().
-# A suite outside of selftest/graders/ must add lab_staff to its READS.
 function(add_suite name suite)
-  cmake_parse_arguments(RUN "" "SUITE" "BUILDS;SHARES;READS;LABELS;PROPERTIES" SUITE ${suite} ${ARGN})
-  add_lab_test(${name} COMMAND lab_staff test ${suite} ${RUN_UNPARSED_ARGUMENTS} BUILDS ${RUN_BUILDS}
-               SHARES lab_staff ${RUN_SHARES} LABELS ${RUN_SUITE} ${RUN_LABELS} PROPERTIES ${RUN_PROPERTIES}
-               READS ${RUN_READS} octet_lab octet_jail */selftest/graders/* */selftest/suite.cc */selftest/test.cc)
+  cmake_parse_arguments(RUN "" "SUITE" "BUILDS;LABELS;PROPERTIES" SUITE ${suite} ${ARGN})
+  add_lab_test(${name} COMMAND lab_staff test ${suite} ${RUN_UNPARSED_ARGUMENTS} BUILDS lab_staff ${RUN_BUILDS}
+               LABELS ${RUN_SUITE} ${RUN_LABELS} PROPERTIES ${RUN_PROPERTIES})
 endfunction()
 
 # add_lab_test(NAME ...): like register_test(), for tests that run the lab program and therefore require build/dev.
@@ -191,37 +221,39 @@ function(add_lab_test name)
   register_test(${name} ${ARGN} ${skip} ENV LAB_ROOT=${CMAKE_SOURCE_DIR} PROPERTIES WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endfunction()
 
-# register_test(NAME COMMAND ... LABELS ... [OPTIONS...]): ./lab test runs it again only when BUILDS or READS have changed.
+# register_test(NAME COMMAND ... LABELS ... [OPTIONS...])
 #
-# BUILDS      the targets that it runs
-# SHARES      more targets, of which it uses only the pieces that READS names. Targets declared on demand belong here.
-# READS       what else can affect its verdict: targets, and patterns for files (tools/maintainer/selftest/incremental/)
+# BUILDS      the targets that it needs, which become its fixtures
 # ENV         variables, as NAME=value
-# PROPERTIES  those of CTest; ./lab test observes COST (in seconds), RUN_SERIAL, TIMEOUT and WORKING_DIRECTORY.
-#             With RESOURCE_LOCK ports, it gives the test a network namespace.
+# PROPERTIES  those of CTest, such as RESOURCE_LOCK ports if it listens on fixed ports
 # SKIP        a reason to skip it. It is also skipped if its command ends with status 77.
 function(register_test name)
-  cmake_parse_arguments(NEW "" "SKIP" "COMMAND;BUILDS;SHARES;READS;ENV;LABELS;PROPERTIES" ${ARGN})
+  cmake_parse_arguments(NEW "" "SKIP" "COMMAND;BUILDS;ENV;LABELS;PROPERTIES" ${ARGN})
   if(NEW_SKIP)
-    add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/skip-test "${NEW_SKIP}" CONFIGURATIONS selftest)
-  else()
-    set(targets ${NEW_BUILDS} ${NEW_SHARES})
-    list(POP_FRONT NEW_COMMAND program)
-    if(program IN_LIST targets)
-      set(program $<TARGET_FILE:${program}>)
-    endif()
-    add_test(NAME ${name} COMMAND env ${NEW_ENV} ${program} ${NEW_COMMAND} CONFIGURATIONS selftest)
-
-    foreach(target IN LISTS targets)
-      add_build_fixture(${target} CONFIGURATIONS selftest)
-    endforeach()
-    list(APPEND NEW_READS ${NEW_BUILDS})
-    list(TRANSFORM NEW_READS PREPEND OCTET_READS=)  # CTest doesn't list custom properties
-    set_tests_properties(${name} PROPERTIES FIXTURES_REQUIRED "${targets}" ENVIRONMENT "${NEW_READS}" ${NEW_PROPERTIES})
+    set(NEW_COMMAND sh -c [[echo "$0" && exit 77]] "${NEW_SKIP}")
+    set(NEW_BUILDS)
   endif()
 
-  set_tests_properties(${name} PROPERTIES LABELS "${NEW_LABELS}" SKIP_RETURN_CODE 77
-                       ENVIRONMENT_MODIFICATION OCTET_NO_INSTALL=set:1)
+  list(POP_FRONT NEW_COMMAND program)
+  if(program IN_LIST NEW_BUILDS)
+    set(program $<TARGET_FILE:${program}>)
+  endif()
+  add_test(NAME ${name} COMMAND env OCTET_NO_INSTALL=1 ${NEW_ENV} ${program} ${NEW_COMMAND} CONFIGURATIONS selftest)
+  foreach(target IN LISTS NEW_BUILDS)
+    add_build_fixture(${target} CONFIGURATIONS selftest)
+  endforeach()
+
+  if(quick IN_LIST NEW_LABELS)
+    list(APPEND NEW_LABELS gate)
+  endif()
+  if(NOT soak IN_LIST NEW_LABELS)
+    list(APPEND NEW_LABELS all)
+  endif()
+  if(NOT NEW_LABELS MATCHES stage[0-9])
+    list(APPEND NEW_LABELS common)
+  endif()
+  set_tests_properties(${name} PROPERTIES LABELS "${NEW_LABELS}" FIXTURES_REQUIRED "${NEW_BUILDS}" SKIP_RETURN_CODE 77
+                       TIMEOUT 1800 ${NEW_PROPERTIES})
 endfunction()
 
 # add_build_fixture(TARGET OPTIONS...): a fixture with the name of the target, which builds it under the lock of ./lab.

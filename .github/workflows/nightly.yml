@@ -1,5 +1,5 @@
-# Runs every task of ./lab test all, from scratch and without any cache, and the README's quick start on Ubuntu
-# (docs/maintain/build.md).
+# Runs the complete tests, a ninth of the soak (docs/maintain/testing.md), and the README's quick start on Ubuntu, all
+# without any cache.
 #
 # A schedule also runs in private copies, where a few nights would use up a month's minutes. There it runs only if you
 # start it, or once the variable OCTET_NIGHTLY is "true".
@@ -7,39 +7,48 @@ name: nightly
 on:
   schedule: [{cron: '17 3 * * *'}]
   workflow_dispatch:
+    inputs:
+      share: {description: 'Which share of the soak to run: a stage, or "common"'}
 
 permissions:
   contents: read
 
 jobs:
-  shard:
+  tests:
     if: github.event.repository.visibility == 'public' || github.event_name == 'workflow_dispatch' || vars.OCTET_NIGHTLY == 'true'
     strategy:
       fail-fast: false
       matrix:
-        # A test compares this list with .ci/shards.txt.
-        shard: [lint-graders, lint-stages, lint-rest, commands-1-4, commands-5-8, commands-rest, browser, sandboxes,
-                service, term, programs, checkpoints, plain, mutants-4, stage1, stage2, stage3, stage4, stage5, stage6,
-                stage7, stage8, runtime, tools]
+        suite: [all, soak]
     runs-on: ubuntu-latest
     container:
-      # The sandboxes are built with Debian 13's Emscripten.
-      image: ${{ matrix.shard == 'sandboxes' && 'debian:13' || 'debian:12' }}
+      image: debian:13  # the book's games need its Emscripten
       options: --privileged --init  # the jail and the hosts need namespaces
-    timeout-minutes: 150
+    timeout-minutes: 360
+    defaults:
+      run:
+        shell: bash
     steps:
-      - run: apt-get update && apt-get install -y git
-      - uses: actions/checkout@v4
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates ccache emscripten git
+      - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # some tests clone the repository
       - run: chown -R root .
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: tools/install-toolchain
       - uses: actions/setup-node@v6
         with: {node-version: 26}
-      - if: matrix.shard == 'sandboxes'
-        run: apt-get install -y --no-install-recommends emscripten
-      - run: .ci/shard ${{ matrix.shard }}
+      - if: matrix.suite == 'all'
+        run: ./lab test all
+      - if: matrix.suite == 'soak'
+        env:
+          SHARE: ${{ inputs.share }}
+        run: |
+          shares=(common 1 2 3 4 5 6 7 8)
+          day=$((EPOCHSECONDS / 86400))
+          ./lab test soak "${SHARE:-${shares[day % 9]}}"
+      - name: Check that no task lacked its packages
+        run: if [ -s .lab/not-installed ]; then cat .lab/not-installed; exit 1; fi
 
   # Unlike the other jobs, this one runs outside a container, as an ordinary user with sudo.
   quick-start:
@@ -54,9 +63,9 @@ jobs:
       run:
         shell: bash  # enables pipefail, so that tee can't hide a failure
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {fetch-depth: 0}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: sudo tools/install-toolchain
       - uses: actions/setup-node@v6

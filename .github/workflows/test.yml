@@ -33,16 +33,15 @@ jobs:
       CCACHE_DIR: /var/cache/ccache
       CCACHE_MAXSIZE: 1G
     steps:
-      - run: apt-get update && apt-get install -y git
-      - uses: actions/checkout@v4
-        with: {fetch-depth: 31}  # the last 30 commits decide the order of the tests
+      - run: apt-get update && apt-get install -y ccache git
+      - uses: actions/checkout@v7
       - uses: actions/cache@v4  # only object files, which make the gate faster but can't change its verdict
         with:
           path: ${{ env.CCACHE_DIR }}
           key: ${{ matrix.image }}-${{ github.sha }}
           restore-keys: ${{ matrix.image }}-
       - run: chown -R root .
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: tools/install-toolchain
       - uses: actions/setup-node@v6

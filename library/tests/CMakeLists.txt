@@ -10,11 +10,9 @@ set_target_properties(library_sources PROPERTIES UNITY_BUILD OFF)
 add_executable(library_test EXCLUDE_FROM_ALL search_test.cc system_test.cc trial_test.cc)
 target_link_libraries(library_test PRIVATE Octet::testing octet_strict)
 compile_alone(library_test)
-register_test(library.units COMMAND library_test --gtest_brief=1 BUILDS library_test LABELS library PROPERTIES COST 120)
+register_test(library.units COMMAND library_test --gtest_brief=1 BUILDS library_test LABELS library)
 
 set(script ${CMAKE_CURRENT_SOURCE_DIR}/festival)
-set(inputs library/* cmake/* CMakeLists.txt viewer/page/* docs/learn/library.md)
-register_test(library.installed COMMAND ${script} installed ${PROJECT_BINARY_DIR} BUILDS octet_library READS ${inputs}
-              LABELS library runtime PROPERTIES COST 90 RESOURCE_LOCK ports TIMEOUT 900)
-register_test(library.fetched COMMAND ${script} fetched READS octet_library ${inputs}
-              LABELS library runtime PROPERTIES COST 200 RESOURCE_LOCK ports TIMEOUT 3600)
+register_test(library.installed COMMAND ${script} installed ${PROJECT_BINARY_DIR} BUILDS octet_library
+              LABELS library runtime PROPERTIES RESOURCE_LOCK ports)
+register_test(library.fetched COMMAND ${script} fetched LABELS library runtime soak PROPERTIES RESOURCE_LOCK ports)

@@ -29,9 +29,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
   register_test(units.compile_errors
     COMMAND ${CMAKE_CXX_COMPILER} --gcc-install-dir=${gcc_folder} -std=c++23 -I${PROJECT_SOURCE_DIR} -fsyntax-only
             -Xclang -verify -Xclang -verify-ignore-unexpected=note -xc++ ${CMAKE_CURRENT_SOURCE_DIR}/codec/mistakes.cc.in
-    READS runtime/* LABELS units runtime quick)
+    LABELS units runtime quick)
 endif()
-register_test(asan.runtime COMMAND runtime_test_address BUILDS runtime_test_address
-  LABELS asan runtime PROPERTIES COST 100 TIMEOUT 600)
+register_test(asan.runtime COMMAND runtime_test_address BUILDS runtime_test_address LABELS asan runtime)
 register_test(tsan.runtime COMMAND runtime_test_thread --gtest_filter=Conformance/Tcp.*:TcpProcess.*:*Disk.*:Link.*
-  BUILDS runtime_test_thread LABELS tsan runtime PROPERTIES COST 100 TIMEOUT 600)
+  BUILDS runtime_test_thread LABELS tsan runtime soak)

@@ -11,35 +11,30 @@ set(skip)
 if(NOT PYTHON)
   set(skip SKIP "Python is missing: ./lab test program installs it")
 endif()
-foreach(cases Mistakes Commands Python Etcd)
-  add_lab_test(program.${cases} ${skip} LABELS program stage4 BUILDS lab grade_4_program probe_4_program
-               READS whole-lab */program_test.py stage4-*.py stage4-*.go stage4-raft/lessons/[a-z]*.md PROPERTIES COST 300
+foreach(cases Commands Mistakes Python Etcd)
+  set(labels program stage4)
+  if(NOT cases STREQUAL Commands)
+    list(APPEND labels soak)
+  endif()
+  add_lab_test(program.${cases} ${skip} LABELS ${labels} BUILDS lab grade_4_program probe_4_program
                COMMAND ${PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/program_test.py ${CMAKE_BINARY_DIR} ${cases})
 endforeach()
 
 # ./lab watch in a pseudo-terminal. Only Debian's own Python finds the terminal emulator.
 set(python /usr/bin/python3 -B)
 add_lab_test(watch.screen COMMAND ${python} tools/tests/watch/screen_test.py $<TARGET_FILE:lab_watch> BUILDS lab_watch
-             READS tools/tests/watch/* stage1-sockets/* LABELS watch tools quick PROPERTIES COST 15)
+             LABELS watch tools quick)
 add_lab_test(watch.sitting COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest/in-copy ${python}
              tools/tests/watch/sitting_test.py
-             READS whole-lab whole-stage-1 whole-stage-4 */in-copy tools/tests/watch/* docs/pictures/watch.svg
-             LABELS watch tools PROPERTIES COST 300 RUN_SERIAL ON)
+             LABELS watch tools PROPERTIES RESOURCE_LOCK copy)
 
 # The build, as her own tools see it.
 set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
-register_test(own-tools.contents COMMAND ${scripts}/build-by-contents LABELS own-tools tools PROPERTIES COST 15
-              READS cmake/* CMakePresets.json tools/repair-build tools/tests/scripts/*)
-add_lab_test(own-tools.cmake COMMAND ${scripts}/plain-cmake LABELS own-tools tools PROPERTIES COST 10
-             READS cmake/* CMakeLists.txt CMakePresets.json stage*/CMakeLists.txt tools/tests/scripts/*)
-add_lab_test(own-tools.clangd COMMAND ${scripts}/clangd-on-starters LABELS own-tools tools PROPERTIES COST 60
-             READS .clangd cmake/* tools/clangd tools/compile-commands* runtime/*.h stage*/api/* stage*/starter/*
-                   tools/tests/scripts/*)
+register_test(own-tools.contents COMMAND ${scripts}/build-by-contents LABELS own-tools tools)
+add_lab_test(own-tools.cmake COMMAND ${scripts}/plain-cmake LABELS own-tools tools)
+add_lab_test(own-tools.clangd COMMAND ${scripts}/clangd-on-starters LABELS own-tools tools)
 
 # The package and the containers. .github/workflows/package.yml tries a real package.
-register_test(package.import COMMAND ${scripts}/import-precompiled LABELS package tools PROPERTIES COST 10
-              READS cmake/* CMakePresets.json tools/tests/scripts/*)
-register_test(package.command COMMAND ${scripts}/octet-command LABELS package tools
-              READS tools/package/* tools/help/* tools/tests/scripts/*)
-register_test(package.containers COMMAND ${scripts}/container-scripts LABELS package tools
-              READS tools/docker/* */classroom50/* */service/deploy/* tools/tests/scripts/*)
+register_test(package.import COMMAND ${scripts}/import-precompiled LABELS package tools)
+register_test(package.command COMMAND ${scripts}/octet-command LABELS package tools)
+register_test(package.containers COMMAND ${scripts}/container-scripts LABELS package tools)

@@ -49,7 +49,6 @@ target_link_libraries(evil_test_address
 target_compile_definitions(evil_test_address PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader_address>" GRADER_IS_SANITIZED=true)
 add_dependencies(evil_test_address evil_grader_address)
-register_test(asan.graders COMMAND evil_test_address --gtest_brief=1 BUILDS evil_test_address
-  LABELS asan graders PROPERTIES COST 100 TIMEOUT 600)
+register_test(asan.graders COMMAND evil_test_address --gtest_brief=1 BUILDS evil_test_address LABELS asan graders soak)
 
 add_subdirectory(sealed)

@@ -17,7 +17,7 @@ endif()
 
 # The plain reference has its own copies of these files, so that it can be read and released by itself.
 unit_labels(labels reference)
-register_test(units.PlainEcho.HasCurrentCopies LABELS ${labels} quick READS stage1-*/reference/* cmake/check-copies
+register_test(units.PlainEcho.HasCurrentCopies LABELS ${labels} quick
   COMMAND ${CMAKE_SOURCE_DIR}/cmake/check-copies ${CMAKE_CURRENT_SOURCE_DIR}/..
           echo/echo_server.cc echo/echo_server.h)
 

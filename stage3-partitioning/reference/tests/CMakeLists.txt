@@ -7,7 +7,7 @@ add_unit_tests(stage3_store_node_test store_test.cc
 
 # The plain reference has its own copies of these files, so that it can be read and released by itself.
 unit_labels(labels reference)
-register_test(units.PlainStore.HasCurrentCopies LABELS ${labels} quick READS stage3-*/reference/* cmake/check-copies
+register_test(units.PlainStore.HasCurrentCopies LABELS ${labels} quick
   COMMAND ${CMAKE_SOURCE_DIR}/cmake/check-copies ${CMAKE_CURRENT_SOURCE_DIR}/..
           rebalancing/plan.cc rebalancing/plan.h rebalancing/shard_server.cc rebalancing/shard_server.h
           rebalancing/shard_state.cc rebalancing/shard_state.h quorums/quorum.h)

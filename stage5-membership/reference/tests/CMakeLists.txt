@@ -1,7 +1,6 @@
 # This stage's reference Raft extends stage 4's and has to pass the same tests.
 unit_labels(labels reference)
-register_test(units.Raft.ExtendsThatOfStage4 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-drift LABELS ${labels} quick
-              READS stage[45]-*/reference/*)
+register_test(units.Raft.ExtendsThatOfStage4 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-drift LABELS ${labels} quick)
 
 grader_libraries(tests 4 all)
 link_program(grade_4_snapshots stage5_reference.snapshots stage5_reference.members ${tests} absent4)

@@ -23,6 +23,5 @@ set(incidents Spike Flood SlowServer ColdCaches StoreOutage LostPayments)
 unit_labels(labels 8k)
 foreach(defense incident IN ZIP_LISTS defenses incidents)
   register_test(units.pull_design.without_${defense} BUILDS grade_8_pull LABELS ${labels} ENV OCTET_WITHOUT=${defense}
-    READS */reference/tests/expect-missed-objective
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/expect-missed-objective $<TARGET_FILE:grade_8_pull> Incidents.${incident})
 endforeach()

@@ -10,6 +10,6 @@ list(TRANSFORM measured PREPEND ${CMAKE_SOURCE_DIR}/)
 add_executable(plot_data EXCLUDE_FROM_ALL plot_data.cc ${measured})
 target_link_libraries(plot_data PRIVATE octet_lab octet_worlds octet_strict fmt::fmt)
 
-register_test(diagrams COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/draw --check READS * LABELS diagrams quick)
-register_test(diagrams.data COMMAND plot_data BUILDS plot_data READS *.dat LABELS diagrams
+register_test(diagrams COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/draw --check LABELS diagrams quick)
+register_test(diagrams.data COMMAND plot_data BUILDS plot_data LABELS diagrams
               PROPERTIES WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

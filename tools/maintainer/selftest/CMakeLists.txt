@@ -1,13 +1,9 @@
 # The project's own tests: what ./lab test runs.
 find_files(sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc graders/*.cc submissions/*.cc texts/*.cc ../tours/*.cc)
-list(REMOVE_ITEM sources test.cc texts/shown_commands.cc)
-find_files(incremental incremental/*.cc)
-add_library(octet_incremental STATIC ${incremental} texts/shown_commands.cc)
-target_link_libraries(octet_incremental PUBLIC octet_lab octet_keys PRIVATE octet_strict)
-optimize(octet_incremental)
+list(REMOVE_ITEM sources test.cc)
 add_library(octet_selftest STATIC ${sources} ../puzzles/puzzles.cc)
 target_link_libraries(octet_selftest
-  PUBLIC octet_incremental octet_lab octet_worlds
+  PUBLIC octet_lab octet_worlds
   PRIVATE octet_drill octet_hints octet_jailed octet_pages octet_process octet_puzzles octet_replay octet_variants octet_strict)
 add_dependencies(octet_selftest octet_jail)
 configure_file(texts/samples.sh ${CMAKE_BINARY_DIR}/tools COPYONLY)  # beside lab_staff, which also tests students' trees

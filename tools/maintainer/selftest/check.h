@@ -10,6 +10,7 @@ struct Check {
   std::string what;     // "mutant 103_signed_length is noticed"
   std::string problem;  // failure message, or empty on success
   bool is_skipped = false;
+  int tests = 1;  // how many tests it stands for
 
   bool holds() const { return problem.empty(); }
 };

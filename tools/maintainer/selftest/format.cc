@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 #include <string>
 
@@ -10,8 +11,8 @@
 #include "runtime/read_file.h"
 #include "tools/maintainer/selftest/code_rules.h"
 #include "tools/maintainer/selftest/imports.h"
-#include "tools/maintainer/selftest/incremental/shell_scripts.h"
 #include "tools/maintainer/selftest/layers.h"
+#include "tools/maintainer/selftest/shell_scripts.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/files/tree_files.h"
@@ -178,51 +179,40 @@ Check check_python(const fs::path& root, const std::string& tool) {
                     "the Python passes " + tool);
 }
 
-/// Checks the C++, the shell scripts, the Python, and the imports of all languages.
+Check check_layout(const fs::path& root, const CodeFiles& files) {
+  if (!lab::is_installed(clang_format)) return skipped(fmt::format("{} is missing", clang_format));
+
+  lab::Command command = {"env", "-C", root, clang_format, "--dry-run", "-Werror"};
+  command.append_range(files | std::views::keys);
+  return check_with(command, clang_format, fmt::format("{} -i changes nothing", clang_format));
+}
+
+/// Runs the checks for which Debian has the tools.
 Checks check_sources(const Request& request) {
   const fs::path& root = request.project.root();
   const CodeFiles files = read_code(root, {".cc", ".h"});
   CodeFiles with_pages = read_code(root, {".js", ".mjs", ".css", ".html"});
   with_pages.insert(files.begin(), files.end());
 
-  Checks checks = {check_names(files),
-                   check_layers(with_pages),
-                   check_cycles(with_pages),
-                   check_draws(files),
-                   check_assertions(files),
-                   check_citations(files),
-                   check_test_files(request.project),
-                   check_shell_scripts(root)};
-  for (const char* tool : {"ruff", "mypy"}) checks.push_back(check_python(root, tool));
-
-  if (!lab::is_installed(clang_format)) {
-    checks.push_back(skipped(fmt::format("{} is missing", clang_format)));
-    return checks;
-  }
-
-  lab::Command command = {clang_format, "--dry-run", "-Werror"};
-  for (const auto& [name, code] : files) command.push_back(root / name);
-  const lab::Captured ran = lab::capture(command);
-  for (const auto& [name, code] : files) {
-    const bool is_unformatted = ran.output.find((root / name).string() + ":") != name.npos;
-    checks.push_back({name + " is formatted",
-                      is_unformatted ? fmt::format("run {} -i {}", clang_format, name) : ""});
-  }
-
-  // If clang-format crashes or rejects its configuration, it names no file.
-  if (ran.status != 0 && ran.output.find("clang-format-violations") == std::string::npos) {
-    checks.push_back({"clang-format can check the files",
-                      fmt::format("it exited with status {}\n{}", ran.status, ran.output)});
-  }
-  return checks;
+  return {check_names(files),
+          check_layers(with_pages),
+          check_cycles(with_pages),
+          check_draws(files),
+          check_assertions(files),
+          check_citations(files),
+          check_test_files(request.project),
+          check_shell_scripts(root),
+          check_python(root, "mypy"),
+          check_layout(root, files)};
 }
 
 }  // namespace
 
 Checks check_format(const Request& request) {
   Checks checks;
-  if (request.only != "javascript") checks = check_sources(request);
-  if (request.only != "sources") checks.push_back(check_javascript(request.project.root()));
+  if (request.has_name("sources")) checks = check_sources(request);
+  if (request.has_name("ruff")) checks.push_back(check_python(request.project.root(), "ruff"));
+  if (request.has_name("javascript")) checks.push_back(check_javascript(request.project.root()));
   return checks;
 }
 

@@ -6,7 +6,6 @@
 
 #include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
-#include "tools/maintainer/selftest/incremental/tasks.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/building/build.h"
 #include "tools/shared/files/files.h"
@@ -89,8 +88,8 @@ Checks check_lint(const Request& request) {
     std::vector<std::string> files;
     for (const fs::path path : files_of(entry)) {
       const fs::path file = path.lexically_normal().lexically_relative(root);
-      const bool is_wanted = request.has_name(file) || request.has_name(lint_folder_of(root, file));
-      if (is_wanted && *file.begin() != "build" && seen.insert(file).second) files.push_back(file);
+      const bool is_wanted = request.has_name(file) && *file.begin() != "build";
+      if (is_wanted && seen.insert(file).second) files.push_back(file);
     }
     if (files.empty()) continue;
     jobs.emplace_back(files.front() + " and the files compiled with it pass clang-tidy", [=] {

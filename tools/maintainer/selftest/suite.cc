@@ -1,10 +1,16 @@
 #include "tools/maintainer/selftest/suite.h"
 
+#include <regex>
+
 #include "runtime/read_file.h"
 #include "tools/shared/files/files.h"
 #include "tools/shared/process/parallel.h"
 
 namespace octet::selftest {
+
+bool Settings::has_name(const std::string& name) const {
+  return std::regex_search(name, std::regex(only));
+}
 
 std::vector<std::pair<lab::Part, lab::Runs>> Request::runs_of(const lab::StageFolder& stage) const {
   std::vector<std::pair<lab::Part, lab::Runs>> all;
@@ -43,6 +49,10 @@ Checks run_in_parallel(const std::vector<Job>& jobs) {
 
 std::span<const Suite> suites() {
   static constexpr Suite table[] = {
+      {.name = "quick", .summary = "what a plain ./lab test runs"},
+      {.name = "gate", .summary = "what every pull request has to pass"},
+      {.name = "all", .summary = "what a release has to pass, which is everything but the soak"},
+      {.name = "soak", .summary = "more seeds, sanitizers and electives; takes many hours"},
       {.name = "format",
        .summary = "every file passes our formatters, linters and coding rules",
        .run = check_format},
@@ -58,14 +68,16 @@ std::span<const Suite> suites() {
        .run = check_grades},
       {.name = "sealed",
        .summary = "sealed grading gives the same runs and verdicts as ordinary grading"},
+      {.name = "gcc", .summary = "GCC gives the same runs and verdicts as Clang"},
+      {.name = "latest",
+       .summary = "the library and stage 1 work with the latest Asio, fmt and GoogleTest"},
       {.name = "tours",
        .summary = "the tours of ./lab view PART match the current reference",
        .run = check_tours},
       {.name = "figures",
        .summary = "the lessons' figures match the current mutants and references",
        .run = check_figures},
-      {.name = "pictures",
-       .summary = "checks the tours, figures and puzzles whose inputs have changed"},
+      {.name = "pictures", .summary = "the tours, figures and puzzles of each part"},
       {.name = "plots",
        .summary = "the plots of lessons 8j and 8k match the current reference under load",
        .run = check_plots},

@@ -20,10 +20,11 @@ namespace octet::selftest {
 struct Settings {
   int seeds = 0;  // 0 selects the suite's default count
   std::uint64_t first_seed = 1;
-  std::string only;         // selects solutions, variants or files whose names contain this
+  std::string only;         // a regular expression that selects solutions, variants or files
   std::string json;         // file for the results of the mutants
   std::string sanitizer;    // sanitizer to build the reference with
   bool sealed = false;      // use sealed grading, as ./lab grade-class does
+  bool gcc = false;         // compile the reference and its tests with GCC
   bool every_test = false;  // grade variants with all tests of the stage
   bool whole_part = false;  // grade mutants with all tests of their part
   bool general = false;     // report the share of mutants that general tests catch
@@ -31,13 +32,10 @@ struct Settings {
   bool rewrite = false;     // write generated files instead of comparing them
 
   bool operator==(const Settings&) const = default;
-  bool is_ordinary() const { return sanitizer.empty() && !sealed; }
+  bool is_ordinary() const { return sanitizer.empty() && !sealed && !gcc; }
 
-  /// True if --only selects `name`. The option matches any substring, or an exact path when written
-  /// like "./docs/learn/start.md".
-  bool has_name(const std::string& name) const {
-    return name.find(only) != name.npos || "./" + name == only;
-  }
+  /// True if --only selects `name`.
+  bool has_name(const std::string& name) const;
 };
 
 struct Request : Settings {

@@ -1,9 +1,8 @@
 # ./lab test template adds a part as an instructor would, but to an empty stage 0 in the build folder. That stage shares
 # everything that is already compiled, and ./lab doesn't list it.
-add_suite(template template PROPERTIES COST 40
-          SHARES runner0 grade_0_starter.0a grade_0_reference.0a grade_0_judge.0a worker_0_reference.0a worker_0_starter.0a
-                 grade_0_variants
-          READS whole-lab template/*)
+add_suite(template template
+          BUILDS runner0 grade_0_starter.0a grade_0_reference.0a grade_0_judge.0a worker_0_reference.0a worker_0_starter.0a
+                 grade_0_variants)
 if(NOT requested_targets MATCHES "runner0|_0_")
   return()
 endif()

@@ -1,16 +1,13 @@
-#include <fmt/ranges.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdio>
-#include <map>
 #include <optional>
+#include <regex>
 
-#include "tools/maintainer/selftest/incremental/durations.h"
-#include "tools/maintainer/selftest/incremental/schedule.h"
-#include "tools/maintainer/selftest/incremental/shards.h"
+#include "tools/maintainer/selftest/ctest.h"
 #include "tools/maintainer/selftest/suite.h"
 #include "tools/shared/building/build.h"
-#include "tools/shared/files/files.h"
 #include "tools/student/subcommands/subcommand.h"
 
 namespace octet::lab {
@@ -19,11 +16,7 @@ namespace {
 struct Options {
   std::vector<std::string> words;  // names of suites, tasks, stages and parts
   selftest::Settings settings;
-  std::string shard;  // empty if the run is not divided
-  unsigned minutes = 45;
   bool list = false;
-  bool fresh = false;
-  bool durations = false;
 };
 
 /// Adds a stage ("5") or a part ("5e") to the request, and returns its label.
@@ -52,9 +45,8 @@ void install_for_apps(const selftest::Request& request) {
   install_packages(request.project, lists);
 }
 
-/// Installs up front whatever demos and documented commands would install by themselves, since they
-/// can't reach a mirror from their network namespaces. Besides, an installation midway could
-/// upgrade other packages, which would invalidate all passes cached so far.
+/// Installs up front whatever demos and documented commands would install by themselves, since no
+/// task may install packages while others run.
 void install_for_commands(const Project& project) {
   std::vector<std::filesystem::path> lists;
   for (const auto& list : std::filesystem::directory_iterator(project.root() / "tools/packages")) {
@@ -95,27 +87,25 @@ int run_suites(const std::vector<selftest::Suite>& suites, selftest::Request req
     return std::ranges::none_of(stage.parts, is_selected);
   });
 
-  int passed = 0;
-  int failed = 0;
-  int skipped = 0;
+  selftest::Tally tally;
   for (const selftest::Suite& suite : suites) {
     fmt::print("{}: {}\n", suite.name, suite.summary);
     for (const selftest::Check& check : run_suite(suite, request)) {
       if (check.is_skipped) {
-        ++skipped;
+        ++tally.skipped;
         fmt::print("  skipped: {}\n", check.what);
       } else if (check.holds()) {
-        ++passed;
+        tally.passed += check.tests;
       } else {
-        ++failed;
+        ++tally.failed;
         fmt::print("  FAILED  {}: {}\n", check.what, check.problem);
       }
     }
   }
 
-  fmt::print("{} passed, {} failed, {} skipped\n", passed, failed, skipped);
-  if (failed > 0 || passed + skipped == 0) return 1;
-  return skipped > 0 ? selftest::skipped_status : 0;
+  fmt::print("{}\n", tally.text());
+  if (tally.failed > 0 || tally == selftest::Tally()) return 1;
+  return tally.skipped > 0 ? selftest::skipped_status : 0;
 }
 
 using Labels = std::vector<std::string>;
@@ -141,57 +131,23 @@ std::vector<selftest::Task> select_tasks(const Project& project, const Labels& s
   return tasks;
 }
 
-void print_summary(const Project& project, const selftest::Outcomes& outcomes) {
-  const auto& [cached, passed, failed, skipped, owed] = outcomes;
-  write_file(project.root() / ".lab/owed.txt", fmt::format("{}\n", fmt::join(owed, "\n")));
-
-  std::map<std::string, int> suites;
-  for (const std::string& name : owed) ++suites[name.substr(0, name.find('.'))];
-  if (!owed.empty())
-    fmt::print("\nStill owed (.lab/owed.txt has the names); run this again to continue:\n");
-  for (const auto& [suite, count] : suites) fmt::print("{:>6} {}\n", count, suite);
-
-  for (const std::string& name : failed) fmt::print("FAILED {}\n", name);
-  fmt::print("\n{} cached from earlier runs, {} owed\n", cached.size(), owed.size());
-  fmt::print("{} passed, {} failed, {} skipped\n", cached.size() + passed.size(), failed.size(),
-             skipped.size());
-}
-
-/// Narrows `tasks` down to those of a shard, if one is named.
-std::vector<selftest::Task> in_shard(const Project& project, const std::string& name,
-                                     const std::vector<selftest::Task>& tasks) {
-  if (name.empty()) return tasks;
-
-  const selftest::Shard shard = selftest::find_shard(project, name, tasks);
-  fmt::print("shard {}: {} of {} tasks, about {:.0f} minutes on two cores from scratch\n", name,
-             shard.tasks.size(), tasks.size(), shard.predicted_minutes());
-  return shard.tasks;
-}
-
-int run_tasks(const selftest::Request& request, const Labels& suites, const Labels& subjects,
-              const Options& options) {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(options.minutes);
+/// Installs the packages of the selected tasks, runs them and returns the exit status.
+int run_selected(const selftest::Request& request, const Labels& suites, const Labels& subjects) {
   const Project& project = request.project;
-  if (suites != Labels{"quick"}) install_for_apps(request);
-
-  const std::vector<selftest::Task> selected = select_tasks(project, suites, subjects);
-  if (std::ranges::any_of(selected, &selftest::Task::has_fixed_ports))
-    install_for_commands(project);
+  if (suites != Labels{"quick"} && suites != Labels{"gate"}) install_for_apps(request);
 
   std::set<std::filesystem::path> lists;
-  for (const selftest::Task& task : selected) {
+  for (const selftest::Task& task : select_tasks(project, suites, subjects)) {
     for (const std::string& label : task.labels) lists.insert("test-" + label + ".txt");
   }
-  // Installing packages can enable more tests, so we select the tasks again afterward.
+  if (lists.contains("test-commands.txt") || lists.contains("test-demos.txt"))
+    install_for_commands(project);
   install_packages(project, {lists.begin(), lists.end()});
-  // Every shard has installed the same packages, so they all divide up the same list.
-  const auto tasks = in_shard(project, options.shard, select_tasks(project, suites, subjects));
 
-  const auto outcomes = run_stale(project, tasks, selftest::PassCache::of_machine(project),
-                                  {deadline, options.fresh});
-  print_summary(project, outcomes);
-  if (!outcomes.failed.empty()) return 1;
-  return outcomes.owed.empty() ? 0 : exit_status::owed;
+  // Installing packages can enable more tasks, so we select them again.
+  const selftest::Tally tally = run_tasks(project, select_tasks(project, suites, subjects));
+  fmt::print("\n{}\n", tally.text());
+  return tally.failed > 0 ? 1 : 0;
 }
 
 int test(const Project& project, const Options& options) {
@@ -207,13 +163,12 @@ int test(const Project& project, const Options& options) {
     const auto suite = std::ranges::find(selftest::suites(), word, &selftest::Suite::name);
     if (word.find_first_of("0123456789") == 0) {
       subjects.push_back(select(word, request));
+    } else if (word == "common") {
+      subjects.push_back(word);
     } else if (suite != selftest::suites().end() && suite->run != nullptr) {
       named.push_back(*suite);
-    } else if (word != "all") {
+    } else {
       suites.push_back(word);
-    } else if (options.words.size() > 1) {
-      throw UsageError(
-          "\"all\" can't be combined with other names; to test all of stage 4, run ./lab test 4");
     }
   }
 
@@ -221,37 +176,30 @@ int test(const Project& project, const Options& options) {
     throw UsageError(
         "these options require a suite that supports them, as in: ./lab test grades 4 --seeds 20");
   }
-  if (!options.shard.empty() && options.words != Labels{"all"}) {
-    throw UsageError("--shard divides the complete run, as in: ./lab test all --shard stage4");
-  }
-  if (options.durations) {
-    const auto tasks = select_tasks(project, suites, subjects);
-    fmt::print("{}",
-               durations_of(in_shard(project, options.shard, tasks),
-                            selftest::PassCache::of_machine(project), project.root() / "build"));
-    return 0;
-  }
 
   install_packages(project, {"test.txt"});
   const int status = named.empty() ? 0 : run_suites(named, request);
   if (!named.empty() && suites.empty()) return status;
-  const int tasks_status = run_tasks(request, suites, subjects, options);
+  const int tasks_status = run_selected(request, suites, subjects);
 
   // A failed suite outranks whatever the tasks report, and their status outranks a skipped suite.
   return tasks_status == 0 || status == 1 ? status : tasks_status;
 }
 
+std::string problem_of_pattern(const std::string& pattern) try {
+  const std::regex parsed(pattern);
+  return "";
+} catch (const std::regex_error&) {
+  return pattern + " is not a regular expression";
+}
+
 void define(CLI::App& app, Options& options) {
   app.add_option("SUITE", options.words);
-  app.add_option("--shard", options.shard);
   app.add_flag("--list", options.list);
-  app.add_flag("--fresh", options.fresh);
-  app.add_flag("--durations", options.durations);
   selftest::Settings& settings = options.settings;
-  app.add_option("--minutes", options.minutes)->check(CLI::Range(0, 100000));
   app.add_option("--seed", settings.first_seed);
   app.add_option("--seeds", settings.seeds);
-  app.add_option("--only", settings.only);
+  app.add_option("--only", settings.only)->check(problem_of_pattern);
   app.add_flag("--every-test", settings.every_test);
   app.add_flag("--whole-part", settings.whole_part);
   app.add_option("--json", settings.json);
@@ -259,6 +207,7 @@ void define(CLI::App& app, Options& options) {
   app.add_option("--sanitizer", settings.sanitizer)
       ->check(CLI::IsMember({"address", "thread"}))
       ->excludes(sealed);
+  app.add_flag("--gcc", settings.gcc)->excludes("--sealed", "--sanitizer");
   app.add_flag("--show", settings.show);
   app.add_flag("--rewrite", settings.rewrite);
   app.add_flag("--general", settings.general)

@@ -3,10 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "runtime/keys/digest.h"
-#include "runtime/read_file.h"
 #include "tools/maintainer/selftest/graders/trial.h"
-#include "tools/maintainer/selftest/incremental/pass_cache.h"
 #include "tools/maintainer/selftest/suite.h"
 
 namespace octet::selftest {
@@ -49,24 +46,10 @@ Checks check_designs_of(const Request& request, const lab::StageFolder& stage) {
   std::vector<Trial> designs = designs_of(request, stage);
   if (designs.empty()) return {};
   const std::filesystem::path program = build_variants_grader(request, stage);
-  const PassCache passed = PassCache::of_machine(request.project);
-  const std::string digest = digest_of_text(read_file(program)).bytes;
 
   Checks checks;
-  std::vector<Trial> pending;
-  for (Trial& design : designs) {
-    if (const std::string title = title_of(request, design); passed.contains(digest + title)) {
-      checks.push_back({title, ""});
-    } else {
-      pending.push_back(std::move(design));
-    }
-  }
-
-  fmt::print(stderr, "stage {}: {} of {} designs have passed before\n", stage.number, checks.size(),
-             designs.size());
-  grade(request, program, pending, [&](const Trial& design) {
+  grade(request, program, designs, [&](const Trial& design) {
     const Check check{title_of(request, design), check_scores(design.graded).problem};
-    if (check.holds()) passed.add(digest + check.what);
     fmt::print(stderr, "  {}: {}\n", check.what, check.holds() ? "every point" : "FAILED");
     checks.push_back(check);
   });

@@ -57,6 +57,7 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
                                  std::to_string(options.jobs)});
   if (graded.kind == GradedSolution::Kind::reference) command.push_back("--coverage");
   if (options.verdict_only) command.push_back("--verdict-only");
+  if (!options.has_further_seeds) command.push_back("--no-further-seeds");
   command.insert(command.end(), options.arguments.begin(), options.arguments.end());
   lab::add_each(command, "--test", round.tests);
 

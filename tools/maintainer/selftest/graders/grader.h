@@ -18,6 +18,7 @@ struct GraderOptions {
   bool randomized = false;
   int jobs = 1;                         // number of tests to run in parallel
   bool verdict_only = false;            // skip failure diagnostics
+  bool has_further_seeds = true;        // graders/harness/further_seeds.h
   std::vector<std::string> tests = {};  // empty means all
   int variant = 0;                      // 0 is the reference
   lab::Command arguments = {};          // extra arguments for the grader

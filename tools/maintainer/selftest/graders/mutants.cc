@@ -111,12 +111,17 @@ std::vector<GradedSolution> grade_stage(const Request& request, const lab::Stage
   if (trials.empty()) return {};
   const fs::path program = build_variants_grader(request, stage);
 
+  // The recorded symptoms must be those that a student would see.
+  const bool is_brief = request.seeds == 0 && !request.rewrite && request.json.empty();
+  for (Trial& trial : trials) trial.is_brief = is_brief;
+
   GradedSolution reference{.kind = GradedSolution::Kind::reference, .name = "reference"};
   run_grader(program,
              {.first_seed = request.first_seed,
               .seeds = std::max(1, request.seeds),
               .randomized = true,
               .jobs = 4,
+              .has_further_seeds = !is_brief,
               .tests = tests_of_reference(request, stage, trials)},
              reference);
   // If the reference could not be graded, the variants can't be either.

@@ -20,11 +20,17 @@ void grade_one(const Request& request, const std::filesystem::path& program, Tri
                         .randomized = trial.graded.kind != GradedSolution::Kind::mutant,
                         .jobs = 4,
                         .verdict_only = trial.graded.kind == GradedSolution::Kind::mutant,
+                        .has_further_seeds = !trial.is_brief,
                         .tests = trial.tests,
                         .variant = trial.variant.number()};
 
   if (!trial.fail_fast) {
     run_grader(program, options, trial.graded);
+    if (trial.is_brief && !trial.variant.is_alternative && !check_scores(trial.graded).holds()) {
+      trial.graded.runs.clear();
+      options.has_further_seeds = true;
+      run_grader(program, options, trial.graded);
+    }
     return;
   }
 

@@ -17,6 +17,7 @@ struct Trial {
   GradedSolution graded = {};
   std::vector<std::string> tests = {};  // "Suite.*" selects a whole suite
   bool fail_fast = false;               // run the tests in order and stop at the first failure
+  bool is_brief = false;                // run further seeds only if the first isn't enough
 };
 
 /// Creates a trial for each mutant and alternative of a stage, leaving `tests` empty. Throws

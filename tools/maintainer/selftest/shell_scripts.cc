@@ -1,4 +1,4 @@
-#include "tools/maintainer/selftest/incremental/shell_scripts.h"
+#include "tools/maintainer/selftest/shell_scripts.h"
 
 #include <fstream>
 #include <regex>
