@@ -36,7 +36,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: tools/install-toolchain
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with: {node-version: 26}
       - if: matrix.suite == 'all'
         run: ./lab test all
@@ -68,7 +68,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: sudo tools/install-toolchain
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with: {node-version: 26}
       - name: Grade our solution to stage 1
         run: |

@@ -35,7 +35,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y ccache git
       - uses: actions/checkout@v7
-      - uses: actions/cache@v4  # only object files, which make the gate faster but can't change its verdict
+      - uses: actions/cache@v6  # only object files, which make the gate faster but can't change its verdict
         with:
           path: ${{ env.CCACHE_DIR }}
           key: ${{ matrix.image }}-${{ github.sha }}
@@ -44,6 +44,6 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: tools/install-toolchain
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with: {node-version: 26}
       - run: .ci/run
