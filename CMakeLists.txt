@@ -29,7 +29,6 @@ if(problem)
 endif()
 
 include(guards/follow_contents)
-include(on_demand)
 if(EMSCRIPTEN)  # the preset `browser` builds nothing but the book's sandboxes
   add_subdirectory(tools/maintainer/sandboxes)
   return()
@@ -38,6 +37,9 @@ endif()
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Debug CACHE STRING "Only Debug has the checks that grading uses" FORCE)
 endif()
+
+# Configuring takes time in proportion to the number of targets, so rare ones exist only if this list names them.
+set(OCTET_EXTRA_TARGETS "" CACHE STRING "Further targets to declare, from those that cmake/stage.cmake describes")
 
 include(precompiled)
 include(libraries)
@@ -69,7 +71,7 @@ add_folders(runtime checker viewer testing graders library)
 # Stages are discovered automatically so that an instructor can release one by copying the folder.
 find_files(stages RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/CMakeLists.txt)
 foreach(stage ${stages})
-  get_filename_component(stage ${stage} DIRECTORY)
+  cmake_path(GET stage PARENT_PATH stage)
   add_subdirectory(${stage})
 endforeach()
 describe_stages()

@@ -9,8 +9,7 @@ build_failing_solutions() {
   program=build/dev/$stage/grade_${n}_changes
 
   cp "bench/failing/stage$n.md" "build/dev/$stage/changes.md"
-  cmake/request build/dev "grade_${n}_changes"
-  if ! ninja -C build/dev "grade_${n}_changes" explain_run &>"$folder/log"; then
+  if ! { cmake/build-target cmake build/dev "grade_${n}_changes" && ninja -C build/dev explain_run; } &>"$folder/log"; then
     stop "bench/failing/stage$n.md does not compile: $(grep -m 1 error "$folder/log")"
   fi
 }

@@ -8,6 +8,6 @@ if(HttpParser_FOUND AND NOT TARGET HttpParser::HttpParser)
   set_target_properties(HttpParser::HttpParser PROPERTIES IMPORTED_LOCATION ${HTTP_PARSER_LIBRARY})
   target_include_directories(HttpParser::HttpParser SYSTEM INTERFACE ${HTTP_PARSER_INCLUDE_DIR})
   # Forces users of parser.h to be recompiled if llhttp is installed later.
-  get_filename_component(parser ${HTTP_PARSER_LIBRARY} NAME_WE)
+  cmake_path(GET HTTP_PARSER_LIBRARY STEM parser)
   target_compile_definitions(HttpParser::HttpParser INTERFACE OCTET_HTTP_PARSER=${parser})
 endif()

@@ -24,7 +24,7 @@ function(add_app name)
   list(JOIN APP_USES ", " uses)
   find_files(files ${folder}/programs/*.cc)
   foreach(file IN LISTS files)
-    get_filename_component(what ${file} NAME_WE)
+    cmake_path(GET file STEM what)
     file(CONFIGURE OUTPUT uses/${what} CONTENT "${uses}\n")  # ./lab run shows them
 
     if(TARGET app_${name})
@@ -79,7 +79,7 @@ endfunction()
 # add_program(FILE LIBRARIES...): one program for each solution. If a target PROGRAM.earlier exists, it adds the code of
 # earlier stages that only this program needs.
 function(add_program file)
-  get_filename_component(what ${file} NAME_WE)
+  cmake_path(GET file STEM what)
   foreach(solution IN LISTS stage_solutions)
     set(program demo_${stage_number}_${what}_${solution})
     add_executable(${program} ${file})

@@ -20,9 +20,9 @@ endfunction()
 
 # discover_tests(ID PROGRAM SUITES): registers the tests of one part. SUITES is a regular expression.
 function(discover_tests id program suites)
-  get_filename_component(target "${program}" NAME)
-  get_filename_component(folder "${program}" DIRECTORY)
-  get_filename_component(stage "${folder}" NAME)
+  cmake_path(GET program FILENAME target)
+  cmake_path(GET program PARENT_PATH folder)
+  cmake_path(GET folder FILENAME stage)
   string(SUBSTRING ${id} 0 1 number)
   list(FILTER test_names INCLUDE REGEX "^(${suites})[.]")
   foreach(name IN LISTS test_names)

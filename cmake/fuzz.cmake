@@ -24,7 +24,7 @@ function(add_fuzzers)
   list(TRANSFORM FUZZ_SOURCES PREPEND ${CMAKE_SOURCE_DIR}/)
 
   foreach(source ${FUZZ_CODECS})
-    get_filename_component(codec ${source} NAME)
+    cmake_path(GET source FILENAME codec)
     if(NOT FUZZ_LINKS)
       register_test(fuzz.${codec} LABELS fuzz ${label}
         SKIP "packages are missing: Clang and its runtime libraries; ./lab doctor lists them")
@@ -54,14 +54,9 @@ macro(find_fuzzer)
   set(fuzz_options -fsanitize=fuzzer,address,undefined --gcc-install-dir=${gcc_folder} -Wl,-rpath,${gcc_runtime})
   find_program(FUZZ_CXX NAMES clang++-22 clang++)
   if(FUZZ_CXX AND NOT DEFINED FUZZ_LINKS)
-    # A Clang without its run-time library finds out only when it links.
-    file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/probe.cc
-         "extern \"C\" int LLVMFuzzerTestOneInput(const char*, unsigned long) { return 0; }\n")
-    execute_process(
-      COMMAND ${FUZZ_CXX} ${fuzz_options} probe.cc -o probe
-      WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
-      RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
-    if(status EQUAL 0)
+    execute_process(COMMAND ${FUZZ_CXX} -print-resource-dir OUTPUT_VARIABLE resources OUTPUT_STRIP_TRAILING_WHITESPACE)
+    file(GLOB fuzzer_libraries ${resources}/lib/*/libclang_rt.fuzzer*.a)
+    if(fuzzer_libraries)
       set(FUZZ_LINKS ON CACHE INTERNAL "FUZZ_CXX has libFuzzer")
     endif()
   endif()

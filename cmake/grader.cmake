@@ -14,7 +14,7 @@ function(add_grader n)
 
   find_files(files RECURSE RELATIVE ${GRADER_FOLDER} ${GRADER_FOLDER}/*.cc)
   foreach(file IN LISTS files)
-    get_filename_component(folder ${file} DIRECTORY)
+    cmake_path(GET file PARENT_PATH folder)
     if(NOT folder)
       set(folder common)
     elseif(EXISTS ${GRADER_FOLDER}/${folder}/CMakeLists.txt)

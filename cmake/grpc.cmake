@@ -21,9 +21,9 @@ function(add_grpc_interface target)
 
   set(sources)
   foreach(file ${ARGN})
-    get_filename_component(path ${file} ABSOLUTE)
-    get_filename_component(folder ${path} DIRECTORY)
-    get_filename_component(name ${path} NAME_WE)
+    cmake_path(ABSOLUTE_PATH file NORMALIZE OUTPUT_VARIABLE path)
+    cmake_path(GET path PARENT_PATH folder)
+    cmake_path(GET path STEM name)
     set(generated ${name}.grpc.pb.cc ${name}.grpc.pb.h ${name}.pb.cc ${name}.pb.h)
     list(TRANSFORM generated PREPEND ${CMAKE_CURRENT_BINARY_DIR}/)
 

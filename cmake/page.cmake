@@ -5,7 +5,8 @@ function(embed_page folder)
   set(inline_page ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/inline-page)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${inline_page} ${CMAKE_SOURCE_DIR}/viewer/experiment/dom.js)
   foreach(source IN ITEMS ${folder} ${ARGN})
-    get_filename_component(page_folder ${source}/page ABSOLUTE)  # Ninja rejects two spellings of one file
+    set(page_folder ${source}/page)
+    cmake_path(ABSOLUTE_PATH page_folder NORMALIZE)  # Ninja rejects two spellings of one file
     find_files(files RECURSE ${page_folder}/*.html ${page_folder}/*.css ${page_folder}/*.js ${page_folder}/*.mjs)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${files})
   endforeach()
@@ -27,7 +28,7 @@ function(add_templates target namespace folder)
 
   set(entries "")
   foreach(file IN LISTS files)
-    get_filename_component(name ${file} NAME)
+    cmake_path(GET file FILENAME name)
     file(READ ${file} text)
     string(STRIP "${text}" text)
     string(APPEND entries "    {\"${name}\", R\"octet_page(${text})octet_page\"},\n")

@@ -20,18 +20,20 @@
 #   grade_N_SOLUTION.my     a student's own tests, with the whole solution
 #   grade_N_SOLUTION        the runner, which starts these programs and writes the scorecard
 #   runnerN                 the same runner without any dependencies, so that ./lab can build just some of the parts
+#   grade_N_judge.4a        for sealed grading: the tests of a part, with stubs instead of a solution
+#   worker_N_starter.4a     the student's code for a part, as a program that its judge starts
 #   grade_N_variants        one program with all tests, mutants and alternatives
 #   worker_N_variants       the same for sealed grading, with grade_N_judge_variants
 #
-# The remaining targets are declared on demand (on_demand.cmake):
+# The remaining targets exist once you, ./lab or CTest have listed them in the cache variable OCTET_EXTRA_TARGETS:
 #
 #   grade_N_SOLUTION.4a4i.my  her own tests, with just these parts and without the grader's helpers
-#   grade_N_judge.4a          for sealed grading: the tests of a part, with stubs instead of a solution
-#   worker_N_SOLUTION.4a      the solution of a part as a program that its judge starts
+#   grade_N_SOLUTION.4a.play  the server of ./lab play
+#   worker_N_SOLUTION.4a      the worker of any other solution
 #   PROGRAM.4a.given          a starter's program without the student's files; ./lab adds those of a submission
 #   grade_N_changes           like grade_N_variants, with the changes that ./lab test survivors makes
 #
-# So are the solutions with the suffixes _on_reference, _address, _thread (sanitizers) and _debug (gdb).
+# So do the solutions with the suffixes _on_reference, _address, _thread (sanitizers) and _debug (gdb).
 include(part)
 include(describe)
 include(solution)
@@ -43,7 +45,7 @@ function(add_stage)
   set(n ${STAGE_NUMBER})
   set(here ${CMAKE_CURRENT_SOURCE_DIR})
   get_directory_property(parts OCTET_PARTS)
-  get_filename_component(tree ${here} DIRECTORY)
+  cmake_path(GET here PARENT_PATH tree)
   set(grader_folder ${tree}/graders/stage${n}-${STAGE_NAME})
   find_files(catalogs ${grader_folder}/*/mutants.md ${grader_folder}/*/alternatives.md)  # a released tree has none
 
@@ -73,14 +75,12 @@ function(add_stage)
 
   link_runner(runner${n} ${n})
   foreach(sanitizer IN LISTS sanitizers)  # a runner sets the limits, which depend on the sanitizer
-    if(requested_targets MATCHES runner${n}_${sanitizer})
+    if(OCTET_EXTRA_TARGETS MATCHES runner${n}_${sanitizer})
       link_runner(runner${n}_${sanitizer} ${n} SANITIZER ${sanitizer})
     endif()
   endforeach()
 
-  if(requested_targets MATCHES grade_${n}_judge)
-    add_graders(grade_${n}_judge ${n} PARTS ${parts} WITH judge${n})
-  endif()
+  add_graders(grade_${n}_judge ${n} PARTS ${parts} WITH judge${n})
 
   set(how HEADER ${header} PARTS ${parts} LIBRARIES ${world})
   find_files(stage_solutions RELATIVE ${here} ${here}/starter ${here}/reference)  # a released tree has no reference
@@ -95,7 +95,7 @@ function(add_stage)
     add_solution(stage${n}_reference_plain WHOSE reference/plain EARLIER reference ${how})
     add_graders(grade_${n}_reference_plain ${n} SOLUTION stage${n}_reference_plain PARTS ${plain_parts} WITH absent${n})
   endif()
-  if(plain_parts AND requested_targets MATCHES ${n}_reference_plain_address)
+  if(plain_parts AND OCTET_EXTRA_TARGETS MATCHES ${n}_reference_plain_address)
     add_solution(stage${n}_reference_plain_address WHOSE reference/plain EARLIER reference SANITIZER address ${how})
     add_graders(grade_${n}_reference_plain_address ${n} SOLUTION stage${n}_reference_plain_address SANITIZER address
                 PARTS ${plain_parts} WITH absent${n})
@@ -107,8 +107,8 @@ function(add_stage)
     add_instrumented_solutions(${n} drill EARLIER reference ${how})
   endif()
 
-  # The solutions that borrow from the reference are too many to declare, so we look for their names among the requests.
-  string(REGEX MATCHALL "_${n}_[a-z_]*starter(_with_[0-9a-z]+)?_on_reference" borrowing "${requested_targets}")
+  # The solutions that borrow from the reference are too many to declare, so we look for their names among the extras.
+  string(REGEX MATCHALL "_${n}_[a-z_]*starter(_with_[0-9a-z]+)?_on_reference" borrowing "${OCTET_EXTRA_TARGETS}")
   list(TRANSFORM borrowing REPLACE ".*_starter" starter)
   list(REMOVE_DUPLICATES borrowing)
   foreach(solution IN LISTS borrowing)
@@ -151,7 +151,7 @@ endfunction()
 # add_instrumented_solutions(NUMBER WHOSE ...): declares the requested builds of a solution for sanitizers and for gdb.
 function(add_instrumented_solutions n whose)
   foreach(sanitizer IN LISTS sanitizers ITEMS debug)
-    if(requested_targets MATCHES ${n}_${whose}_${sanitizer})
+    if(OCTET_EXTRA_TARGETS MATCHES ${n}_${whose}_${sanitizer})
       add_graded_solution(${n} ${whose}_${sanitizer} WHOSE ${whose} SANITIZER ${sanitizer} ${ARGN})
     endif()
   endforeach()
@@ -176,28 +176,29 @@ function(add_graded_solution n solution)
   endif()
   link_program(grade_${n}_${solution}.my ${all} ${helpers} my_tests${n} absent${n} SANITIZER ${GRADED_SANITIZER})
 
-  string(REGEX MATCHALL "grade_${n}_${solution}[.][0-9a-z]+[.]my" programs "${requested_targets}")
+  string(REGEX MATCHALL "grade_${n}_${solution}[.][0-9a-z]+[.]my" programs "${OCTET_EXTRA_TARGETS}")
   list(REMOVE_DUPLICATES programs)
   foreach(program IN LISTS programs)
     string(REGEX MATCH "[.].*" suffix ${program})
     string(REGEX MATCHALL "[0-9][a-z]" ids ${suffix})
     list(JOIN GRADED_PARTS | declared)
-    list(FILTER ids INCLUDE REGEX ${declared})  # the request may be older than a change to the parts
+    list(FILTER ids INCLUDE REGEX ${declared})  # the name may be older than a change to the parts
     solution_libraries(code ${library} ${ids})
     link_program(${program} ${code} my_tests${n} absent${n} SANITIZER ${GRADED_SANITIZER})
   endforeach()
 
-  # The remaining programs are declared on demand, and never with a sanitizer.
-  if(GRADED_SANITIZER OR NOT requested_targets MATCHES _${n}_${solution}[.])
+  # The remaining programs are for sealed grading, which never uses a sanitizer. The starter always has its workers.
+  set(wanted "worker_${n}_starter.;${OCTET_EXTRA_TARGETS}")
+  if(GRADED_SANITIZER OR NOT wanted MATCHES _${n}_${solution}[.])
     return()
   endif()
   foreach(id IN LISTS GRADED_PARTS)
     solution_libraries(code ${library} ${id})
-    if(requested_targets MATCHES worker_${n}_${solution}[.])
+    if(wanted MATCHES worker_${n}_${solution}[.])
       link_program(worker_${n}_${solution}.${id} ${code} worker${n} absent${n})
     endif()
 
-    if(requested_targets MATCHES ${n}_${solution}[.]..[.]given)
+    if(wanted MATCHES ${n}_${solution}[.]..[.]given)
       read_part(${id} FOLDER)
       grader_libraries(tests ${n} ${part_folder})
       foreach(own IN LISTS GRADED_PARTS)
@@ -286,7 +287,7 @@ function(add_variants n catalogs)
   link_program(grade_${n}_variants variants${n} ${tests})
   link_program(worker_${n}_variants variants${n} ${earlier} worker${n})
 
-  if(requested_targets MATCHES grade_${n}_changes)
+  if(OCTET_EXTRA_TARGETS MATCHES grade_${n}_changes)
     add_schemata_solution(changes${n} CATALOGS ${CMAKE_CURRENT_BINARY_DIR}/changes.md ${ARGN})
     link_program(grade_${n}_changes changes${n} ${tests})
   endif()

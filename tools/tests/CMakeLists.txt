@@ -30,6 +30,7 @@ add_lab_test(watch.sitting COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest
 set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
 register_test(own-tools.contents COMMAND ${scripts}/build-by-contents LABELS own-tools tools PROPERTIES COST 15
               READS cmake/* CMakePresets.json tools/repair-build tools/tests/scripts/*)
+register_test(own-tools.damage COMMAND ${scripts}/lab-after-damage LABELS own-tools tools)
 add_lab_test(own-tools.cmake COMMAND ${scripts}/plain-cmake LABELS own-tools tools PROPERTIES COST 10
              READS cmake/* CMakeLists.txt CMakePresets.json stage*/CMakeLists.txt tools/tests/scripts/*)
 add_lab_test(own-tools.clangd COMMAND ${scripts}/clangd-on-starters LABELS own-tools tools PROPERTIES COST 60

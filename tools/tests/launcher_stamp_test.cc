@@ -22,7 +22,7 @@ class CountingTree : public FreshTree {
     }
 
     write("build/count", "");
-    fake_program("ninja", "echo >>\"$LAB_ROOT/build/count\"");
+    fake_program("ninja", R"([ "$3" = -t ] || echo >>"$LAB_ROOT/build/count")");
   }
 
   std::ptrdiff_t builds_after(const char* subcommand) const {

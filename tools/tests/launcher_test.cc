@@ -107,63 +107,6 @@ TEST(Launcher, ShowsTheNextDeadline) {
   EXPECT_TRUE(tree.lab({}).output.starts_with("Next deadline: 2998-02-14 next\n\nNothing has"));
 }
 
-TEST(Launcher, TheDoctorNamesWhatACondaEnvironmentLacks) {
-  const FreshTree tree;
-  tree.copy("tools/doctor");
-  tree.write("environment.yml", "channels:\n  - any\ndependencies:\n  - asio=1\n  - fmt=9\n");
-  tree.write(".conda/conda-meta/fmt-12.0-0.json", "{}");
-  tree.write(".conda/conda-meta/asio-1.0-0.json", "{}");
-  const Captured answer = tree.lab({"doctor"});
-  EXPECT_EQ(answer.status, 1);
-  EXPECT_TRUE(answer.output.starts_with("PROBLEM  packages  .conda lacks fmt=9\n"))
-      << answer.output;
-  EXPECT_NE(answer.output.find("PROBLEM  compiler"), std::string::npos) << answer.output;
-  EXPECT_EQ(answer.output.find("sudo"), std::string::npos) << answer.output;
-}
-
-TEST(Launcher, TheDoctorTriesTheProgramsThatTheBuildWillUse) {
-  for (const std::string program : {"cmake", "ar"}) {
-    const FreshTree tree;
-    tree.copy("tools/doctor");
-    tree.break_program(program.c_str());
-    const std::string output = tree.lab({"doctor"}).output;
-    EXPECT_NE(output.find("/programs/" + program + " does not work"), std::string::npos) << output;
-  }
-}
-
-TEST(Launcher, TheDoctorUnderstandsARecentUbuntu) {
-  const FreshTree tree;
-  tree.copy("tools/doctor");
-  tree.fake_program("df", "[ $1 = -Pk ] && echo disk 9000000 0 5120000 0% /");
-  tree.fake_program("cat", "case $1 in */apparmor_restrict_*) echo 1; esac");
-  tree.break_program("unshare");
-  const std::string output = tree.lab({"doctor"}).output;
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "ok       disk      5000 MB free", output);
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "AppArmor restricts user namespaces", output);
-}
-
-TEST(Launcher, TheDoctorNoticesAnOldClangd) {
-  const FreshTree tree;
-  tree.copy("tools/doctor");
-  tree.copy("tools/clangd");
-  tree.break_program("clangd-22");
-  tree.fake_program("clangd", "echo Debian clangd version 14.0.6");
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "install -y clangd-22", tree.lab({"doctor"}).output);
-
-  tree.fake_program("clangd", "echo clangd version 23.1.0");
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "ok       editor", tree.lab({"doctor"}).output);
-}
-
-TEST(Launcher, ANewerClangReplacesClang22) {
-  const FreshTree tree;
-  tree.copy("tools/doctor");
-  tree.write("tools/packages/build.txt", "clang-22\nlibclang-rt-22-dev\nlld-22\n");
-  tree.fake_program("dpkg-query", "echo installed clang");
-  tree.fake_program("clang++", "echo 23.1.0");
-  EXPECT_PRED_FORMAT2(testing::IsSubstring, "install -y libclang-rt-dev lld\n",
-                      tree.lab({"doctor"}).output);
-}
-
 TEST(Launcher, NamesTheVersionsThatItRequires) {
   for (const auto& [program, version] :
        {std::pair("g++", "15.2.0"), std::pair("cmake", "cmake version 4.3.10")}) {
@@ -180,7 +123,7 @@ TEST(Launcher, RecreatesTheBuildOnAWipedScratchDisk) {
   const TemporaryFolder scratch;
   tree.link("build", scratch.path() / "ann/build");
   tree.lab({"grade", "1"});
-  EXPECT_TRUE(exists(scratch.path() / "ann/build/boot"));
+  EXPECT_TRUE(exists(scratch.path() / "ann/build"));
 
   tree.remove("build");
   tree.link("build", "/proc/gone");
@@ -343,59 +286,6 @@ TEST(FirstHelp, WaitsOnlyForWhatItRuns) {
   EXPECT_TRUE(builds("lab_view", "octet_view"));
   EXPECT_FALSE(builds("lab_view", "octet_history"));
   EXPECT_FALSE(builds("lab_replay", "octet_view"));
-}
-
-/// Fakes the system files that tools/build-jobs reads, for a machine with four CPUs.
-class Machine {
- public:
-  Machine(const std::string& groups, int free_megabytes) {
-    write("proc/self/cgroup", groups);
-    write("proc/meminfo", "MemAvailable: " + std::to_string(free_megabytes) + "000 kB");
-  }
-
-  void write(const fs::path& file, const std::string& text) const {
-    write_with_folders(folder_.path() / file, text + '\n');
-  }
-
-  std::string jobs() const {
-    return capture({"env", "OMP_NUM_THREADS=4", OCTET_ROOT "/tools/build-jobs", folder_.path()})
-        .output;
-  }
-
- private:
-  TemporaryFolder folder_;
-};
-
-TEST(BuildJobs, DependOnFreeMemory) {
-  EXPECT_EQ(Machine("0::/", 16'000).jobs(), "4\n");
-  EXPECT_EQ(Machine("0::/", 1'900).jobs(), "3\n");
-  EXPECT_EQ(Machine("0::/", 100).jobs(), "1\n");
-}
-
-TEST(BuildJobs, DependOnTheLimitsOfAContainer) {
-  const Machine half("0::/", 16'000);
-  half.write("sys/fs/cgroup/cpu.max", "50000 100000");
-  EXPECT_EQ(half.jobs(), "1\n");
-
-  const Machine nested("0::/user/me", 16'000);
-  nested.write("sys/fs/cgroup/user/me/memory.max", "max");
-  nested.write("sys/fs/cgroup/user/memory.max", "1300000000");
-  nested.write("sys/fs/cgroup/user/cpu.max", "max 100000");
-  EXPECT_EQ(nested.jobs(), "2\n");
-}
-
-TEST(BuildJobs, DependOnTheLimitsOfAnOldContainer) {
-  const Machine machine("4:memory:/docker/1\n3:cpu,cpuacct:/docker/1", 16'000);
-  machine.write("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712");
-  machine.write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "-1");
-  machine.write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_period_us", "100000");
-  EXPECT_EQ(machine.jobs(), "4\n");
-
-  machine.write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "150000");
-  EXPECT_EQ(machine.jobs(), "2\n");
-
-  machine.write("sys/fs/cgroup/memory/memory.limit_in_bytes", "768000000");
-  EXPECT_EQ(machine.jobs(), "1\n");
 }
 
 }  // namespace

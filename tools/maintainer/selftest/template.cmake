@@ -4,7 +4,7 @@ add_suite(template template PROPERTIES COST 40
           SHARES runner0 grade_0_starter.0a grade_0_reference.0a grade_0_judge.0a worker_0_reference.0a worker_0_starter.0a
                  grade_0_variants
           READS whole-lab template/*)
-if(NOT requested_targets MATCHES "runner0|_0_")
+if(NOT OCTET_EXTRA_TARGETS MATCHES "runner0|_0_")
   return()
 endif()
 

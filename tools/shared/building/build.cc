@@ -45,14 +45,43 @@ std::string title_of(const BuildRequest& request) {
 /// is the empty string.
 using FailedSteps = std::map<std::string, FailedStep>;
 
-FailedSteps configure(const Project& project, const std::string& preset) {
-  const std::filesystem::path folder = build_folder(project, preset);
-  if (exists(folder / "build.ninja")) return {};
+std::vector<std::string> targets_of(const BuildRequest& request) {
+  std::vector<std::string> targets = request.files;
+  if (!request.target.empty()) targets.push_back(request.target);
+  return targets;
+}
 
-  fmt::print(stderr, "configuring {}\n", preset);
+/// Returns the value of the cache variable OCTET_EXTRA_TARGETS, a list with semicolons.
+std::string read_extra_targets(const std::filesystem::path& folder) {
+  std::ifstream cache(folder / "CMakeCache.txt");
+  for (std::string line; std::getline(cache, line);) {
+    if (line.starts_with("OCTET_EXTRA_TARGETS:")) return line.substr(line.find('=') + 1);
+  }
+  return "";
+}
+
+/// Runs CMake if the folder isn't configured, or if it lacks one of the request's targets.
+FailedSteps configure(const Project& project, const BuildRequest& request) {
+  const std::filesystem::path folder = build_folder(project, request.preset);
+  const std::string declared =
+      try_read_file(folder / "CMakeFiles/TargetDirectories.txt").value_or("");
+  const std::string old_extras = read_extra_targets(folder);
+
+  std::string extras = old_extras;
+  for (const std::string& target : targets_of(request)) {
+    if (declared.contains("/" + target + ".dir\n")) continue;
+    if ((";" + extras + ";").contains(";" + target + ";")) continue;
+    extras += extras.empty() ? target : ";" + target;
+  }
+
+  const bool is_configured = exists(folder / "build.ninja");
+  if (is_configured && extras == old_extras) return {};
+  if (!is_configured) fmt::print(stderr, "configuring {}\n", request.preset);
+
+  const Command command = {"cmake",    "-S",           project.root(),
+                           "--preset", request.preset, "-DOCTET_EXTRA_TARGETS=" + extras};
   FailedStep cmake(project.root(), folder);
-  const int status = run_logged(project, {"cmake", "-S", project.root(), "--preset", preset},
-                                [&](std::string_view line) { cmake.read(line); });
+  const int status = run_logged(project, command, [&](std::string_view line) { cmake.read(line); });
   if (status == 0) return {};
   return {{"", cmake}};
 }
@@ -113,9 +142,6 @@ class NinjaOutput {
 
 FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
   const std::filesystem::path folder = build_folder(project, request.preset);
-  Command targets = request.files;
-  if (!request.target.empty()) targets.push_back(request.target);
-  request_targets(project, request.preset, targets);
 
   // If Ninja is killed, its compilers carry on, and could overwrite a later build's objects with
   // stale ones. They inherit this lock, which makes that build wait for them.
@@ -124,7 +150,7 @@ FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
   add_words(command, request.wrapper);
   add_words(command, {"ninja", "-C", folder});
   add_words(command, {"-j", std::to_string(build_jobs()), "-k", request.keeps_going ? "0" : "1"});
-  add_words(command, targets);
+  add_words(command, targets_of(request));
   setenv("NINJA_STATUS", "[%f/%t] ", 1);
 
   NinjaOutput output(project.root(), folder, "building " + title_of(request));
@@ -138,26 +164,19 @@ FailedSteps run_ninja(const Project& project, const BuildRequest& request) {
 }
 
 FailedSteps configure_and_build(const Project& project, const BuildRequest& request) {
-  const FailedSteps failed = configure(project, request.preset);
-  return failed.empty() ? run_ninja(project, request) : failed;
-}
+  Command repair = {"env", "-C", project.root(), "tools/repair-build", request.preset};
+  const bool has_launcher_repaired = request.preset == "dev";
+  if (!has_launcher_repaired && run(repair) != 0) {
+    throw NoResult("cannot verify the build; delete build/ and try again");
+  }
 
-/// Builds, and builds again if the first attempt has stumbled over a file that we can regenerate.
-FailedSteps build_with_repair(const Project& project, const BuildRequest& request) {
-  std::error_code no_log;
-  const std::uintmax_t log_size = file_size(project.root() / ".lab/build.log", no_log);
+  FailedSteps failed = configure(project, request);
+  if (failed.empty()) failed = run_ninja(project, request);
 
-  FailedSteps failed = configure_and_build(project, request);
-  if (failed.empty()) return failed;
-
-  const Command repair{"env",
-                       "-C",
-                       project.root(),
-                       "tools/repair-build",
-                       "--after-failure",
-                       request.preset,
-                       std::to_string(no_log ? 0 : log_size)};
-  return run(repair) == 0 ? configure_and_build(project, request) : failed;
+  // If this fails, as on a full disk, the next repair records the new files instead.
+  repair.emplace_back("--record-only");
+  capture(repair);
+  return failed;
 }
 
 /// Throws NoResult, after showing the tool's message, unless the step has found an error in the
@@ -258,13 +277,6 @@ BuildRequest solution_request(const StageFolder& stage, SolutionKind kind) {
           .owner = kind == SolutionKind::reference ? "the reference" : "your code"};
 }
 
-void request_targets(const Project& project, const std::string& preset,
-                     const std::vector<std::string>& targets) {
-  Command command = {project.root() / "cmake/request", build_folder(project, preset)};
-  add_words(command, targets);
-  must_run(command);
-}
-
 void build(const Project& project, const BuildRequest& request) {
   const FileLock lock(project, "lock", "building");  // shared with the launcher
   const std::vector<FailedFile> failed = try_build(project, request, lock);
@@ -274,7 +286,7 @@ void build(const Project& project, const BuildRequest& request) {
 std::vector<FailedFile> try_build(const Project& project, const BuildRequest& request,
                                   const FileLock& /*lock*/) {
   const long oom_kills_before = grading::oom_kills();
-  const FailedSteps steps = build_with_repair(project, request);
+  const FailedSteps steps = configure_and_build(project, request);
   const bool has_oom_killer_run = grading::oom_kills() > oom_kills_before;
   if (request.may_not_link && !steps.empty() && steps.begin()->first.ends_with(request.target)) {
     return {{.file = steps.begin()->first, .problem = "it does not link"}};

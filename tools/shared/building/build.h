@@ -30,11 +30,6 @@ BuildRequest solution_request(const StageFolder& stage, SolutionKind kind);
 /// NoResult. Builds by concurrent ./lab processes are serialized using a lock.
 void build(const Project& project, const BuildRequest& request);
 
-/// Ensures that the next build declares these targets (cmake/on_demand.cmake). build() does
-/// this by itself, but requesting the targets of several builds up front saves reconfiguring.
-void request_targets(const Project& project, const std::string& preset,
-                     const std::vector<std::string>& targets);
-
 struct FailedFile {
   std::string file;     // relative to the build folder
   std::string problem;  // "your code does not compile: fix x.cc:12 first"

@@ -7,8 +7,8 @@ target_link_libraries(octet_play
 add_library(play_main OBJECT EXCLUDE_FROM_ALL main.cc)
 target_link_libraries(play_main PRIVATE octet_http octet_play octet_trials octet_strict fmt::fmt)
 
-# A server such as grade_4_starter.4a.play is declared on demand, together with those of the stage's other parts.
-string(REGEX MATCHALL "grade_[0-9a-z_]+[.][0-9][a-z][.]play" servers "${requested_targets}")
+# A server such as grade_4_starter.4a.play is an extra target, declared together with those of the stage's other parts.
+string(REGEX MATCHALL "grade_[0-9a-z_]+[.][0-9][a-z][.]play" servers "${OCTET_EXTRA_TARGETS}")
 list(TRANSFORM servers REPLACE "[.].*" "" OUTPUT_VARIABLE runners)
 list(REMOVE_DUPLICATES runners)
 existing(runners ${runners})
