@@ -31,6 +31,7 @@ add_lab_test(watch.sitting COMMAND ${CMAKE_SOURCE_DIR}/tools/maintainer/selftest
 # The build, as her own tools see it.
 set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/scripts)
 register_test(own-tools.contents COMMAND ${scripts}/build-by-contents LABELS own-tools tools)
+register_test(own-tools.damage COMMAND ${scripts}/lab-after-damage LABELS own-tools tools)
 add_lab_test(own-tools.cmake COMMAND ${scripts}/plain-cmake LABELS own-tools tools)
 add_lab_test(own-tools.clangd COMMAND ${scripts}/clangd-on-starters LABELS own-tools tools)
 

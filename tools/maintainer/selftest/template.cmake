@@ -3,7 +3,7 @@
 add_suite(template template
           BUILDS runner0 grade_0_starter.0a grade_0_reference.0a grade_0_judge.0a worker_0_reference.0a worker_0_starter.0a
                  grade_0_variants)
-if(NOT requested_targets MATCHES "runner0|_0_")
+if(NOT OCTET_EXTRA_TARGETS MATCHES "runner0|_0_")
   return()
 endif()
 
