@@ -89,10 +89,9 @@ void write_catalog(const fs::path& file, const std::vector<NumberedMutation>& mu
 std::set<int> build_variants(const Request& request, const std::string& target) {
   // Matches variant numbers in the formats used by graders/catalog/.
   static const std::regex position(R"((?:variant-|: (?=.*: error: more than one place))(\d+)[: ])");
-  const lab::FileLock lock(request.project, "lock", "building");
   const auto [status, output] =
-      lab::capture({"cmake", "--build", lab::build_folder(request.project, "dev"), "--target",
-                    target, "--", "-k", "0"});
+      lab::capture({"env", "-C", request.project.root(), "cmake/build-target", "cmake",
+                    lab::build_folder(request.project, "dev"), target, "--", "-k", "0"});
   if (status == 0) return {};
 
   std::set<int> broken;
