@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ranges>
 #include <string>
 
 #include "fraction.h"
@@ -42,10 +43,8 @@ std::vector<NodeId> Rendezvous::preference_list(std::string_view key, std::size_
   const std::size_t count = std::min(nodes, all.size());
   std::ranges::partial_sort(all, all.begin() + static_cast<std::ptrdiff_t>(count),
                             &Scored::is_better_than);
-
-  std::vector<NodeId> list;
-  for (std::size_t i = 0; i < count; ++i) list.push_back(all[i].id);
-  return list;
+  all.resize(count);
+  return all | std::views::transform(&Scored::id) | std::ranges::to<std::vector>();
 }
 
 bool Rendezvous::Scored::is_better_than(const Scored& other) const {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <tuple>
 
@@ -119,7 +120,7 @@ void Planner::assign(Slot slot, NodeId to) {
 }  // namespace
 
 SlotMap plan(const SlotMap& now, const std::vector<NodeId>& members) {
-  const std::set<NodeId> distinct(members.begin(), members.end());
+  const auto distinct = std::ranges::to<std::set>(members);
   return distinct.empty() ? now : Planner(now, distinct).build();
 }
 

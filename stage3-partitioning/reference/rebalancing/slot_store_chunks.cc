@@ -38,7 +38,7 @@ bool SlotStore::collect(const Transfer& chunk, NodeId from, SlotStoreContext& ct
   Arriving& arriving = arriving_[chunk.slot];
   if (chunk.first != arriving.next) return false;
 
-  arriving.contents.insert(chunk.contents.begin(), chunk.contents.end());
+  arriving.contents.insert_range(chunk.contents);
   if (!chunk.next) return true;
 
   arriving.next = *chunk.next;

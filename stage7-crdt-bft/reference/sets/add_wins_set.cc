@@ -1,11 +1,11 @@
 #include "add_wins_set.h"
 
+#include <ranges>
+
 namespace octet::crdt {
 
 std::set<std::string> AddWinsSet::elements() const {
-  std::set<std::string> elements;
-  for (const Addition& addition : pairs_.present()) elements.insert(addition.value);
-  return elements;
+  return pairs_.present() | std::views::transform(&Addition::value) | std::ranges::to<std::set>();
 }
 
 }  // namespace octet::crdt

@@ -1,5 +1,7 @@
 #include "round_robin.h"
 
+#include <ranges>
+
 #include "loads.h"
 
 namespace octet::service {
@@ -7,8 +9,7 @@ namespace octet::service {
 RoundRobin::RoundRobin(const BalancerConfig& config) : next_(config.seed) {}
 
 void RoundRobin::set_hosts(const std::vector<Host>& hosts) {
-  hosts_.clear();
-  for (const Host& host : with_weight(hosts)) hosts_.push_back(host.id);
+  hosts_ = with_weight(hosts) | std::views::transform(&Host::id) | std::ranges::to<std::vector>();
 }
 
 std::optional<NodeId> RoundRobin::pick(const Client&) {

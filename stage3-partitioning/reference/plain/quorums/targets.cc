@@ -1,3 +1,4 @@
+#include <ranges>
 #include <set>
 
 #include "store_node.h"
@@ -28,10 +29,10 @@ std::vector<NodeId> StoreNode::fallbacks(const Pending& request) const {
 
   // Since a node counts only once, we leave out the owners and the fallbacks that have replied.
   const SlotMap& map = slots_.map();
-  std::set<NodeId> others(map.owners.begin(), map.owners.end());
+  auto others = std::ranges::to<std::set>(map.owners);
   for (const Slot slot : slots_of(request.key)) others.erase(slots::owner_of(map, slot));
   std::erase_if(others, [&](NodeId node) { return request.quorum.has(node); });
-  return {others.begin(), others.end()};
+  return std::ranges::to<std::vector>(others);
 }
 
 /// Returns the N slots that hold replicas of the key.

@@ -37,7 +37,7 @@ Index RaftLog::conflict_index(Index mismatch) const {
 void RaftLog::replace(Index from, std::span<const Entry> entries) {
   OCTET_CHECK(first <= from && from <= last_index() + 1, "the log never has gaps");
   entries_.resize(from - first);
-  entries_.insert(entries_.end(), entries.begin(), entries.end());
+  entries_.append_range(entries);
 }
 
 std::size_t RaftLog::count_matching(Index from, std::span<const Entry> entries) const {

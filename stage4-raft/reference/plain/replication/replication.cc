@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <vector>
 
 #include "election/raft.h"
@@ -90,7 +91,7 @@ void Raft::store_entries(Index from, std::span<const Entry> entries, Context& ct
   // Skip what we already have, or a delayed request would erase entries that we have acknowledged.
   const std::size_t known = log_.count_matching(from, entries);
   const std::span<const Entry> rest = entries.subspan(known);
-  if (!rest.empty()) write_log(from + known, {rest.begin(), rest.end()}, ctx);
+  if (!rest.empty()) write_log(from + known, std::ranges::to<std::vector>(rest), ctx);
 }
 
 /// Moves forward in the follower's log after a success, or backs up after a rejection.

@@ -4,6 +4,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <span>
 #include <vector>
@@ -25,7 +26,7 @@ class Raft {
   using View = raft::View;
 
   explicit Raft(const Config& config)
-      : config_(config), log_(std::set(config.servers.begin(), config.servers.end())) {}
+      : config_(config), log_(std::ranges::to<std::set>(config.servers)) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
 

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -74,7 +75,7 @@ void Raft::persist_new_entries(Context& ctx) {
   if (persisted_ == log_.last_index()) return;
 
   const auto entries = log_.all().subspan(persisted_ - log_.snapshot().index);
-  ctx.persist(LogFrom{persisted_ + 1, {entries.begin(), entries.end()}});
+  ctx.persist(LogFrom{persisted_ + 1, std::ranges::to<std::vector>(entries)});
   persisted_ = log_.last_index();
 }
 
@@ -134,8 +135,7 @@ void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
   // and we must not discard later entries that we have already acknowledged.
   const std::size_t known = log_.count_matching(prev + 1, request.entries);
   if (known < request.entries.size()) {
-    const auto from = request.entries.begin() + static_cast<std::ptrdiff_t>(known);
-    const std::vector<Entry> unknown(from, request.entries.end());
+    const auto unknown = request.entries | std::views::drop(known) | std::ranges::to<std::vector>();
     OCTET_CHECK(prev + 1 + known > commit_index_, "a committed entry is never truncated");
     log_.replace(prev + 1 + known, unknown);
     ctx.persist(LogFrom{prev + 1 + known, unknown});
