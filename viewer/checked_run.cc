@@ -81,8 +81,7 @@ Marks marks_of(const Violation& violation, const Number& number) {
   }
 
   marks.unexplained = number(last.called);
-  marks.why = checker::why_not(last, contents);
-  if (marks.why.empty()) marks.why = "nothing explains what it got";
+  marks.why = checker::check_result(last, contents).error_or("nothing explains what it got");
   return marks;
 }
 

@@ -7,8 +7,10 @@
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -20,12 +22,16 @@ class Stream {
  public:
   enum class Side { client, server };
 
+  struct HandshakeError {
+    std::optional<std::string> refusal = {};  // why we rejected the peer, unless it disconnected
+  };
+  using HandshakeResult = std::expected<void, HandshakeError>;
+
   explicit Stream(asio::ip::tcp::socket socket) : socket_(std::move(socket)) {}
   virtual ~Stream() = default;
 
-  /// Sets the error code unless the peer is accepted. Returns the reason if we rejected the peer,
-  /// or "" if the peer was accepted or simply disconnected.
-  virtual asio::awaitable<std::string> handshake(Side, asio::error_code&) { co_return ""; }
+  /// Succeeds once we have accepted the peer.
+  virtual asio::awaitable<HandshakeResult> handshake(Side) { co_return HandshakeResult(); }
 
   /// Whether the peer is authorized to act as the given node. Requires a completed handshake.
   virtual bool is_node(std::uint32_t) { return true; }

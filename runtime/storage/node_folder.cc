@@ -17,7 +17,7 @@ NodeFolder::NodeFolder(Options options) : options_(std::move(options)) {
 
   doubt_ = find_doubt();
   if (!options_.trusts_peers) return;
-  if (origin() != RollbackDetector::Origin::accepted && !doubt_.empty()) awaited_ = options_.group;
+  if (origin() != RollbackDetector::Origin::accepted && doubt_) awaited_ = options_.group;
 
   open_disk_ids();
   rollbacks_.emplace(RollbackDetector::Options{.file = options_.path / "sightings",
@@ -69,32 +69,32 @@ void NodeFolder::open_disk_ids() {
   disk_ids_.emplace(options_.self, std::move(disk), options_.is_gateway);
 }
 
-std::string NodeFolder::find_doubt() const {
+std::optional<std::string> NodeFolder::find_doubt() const {
   const AppendLog& log = log_->log();
   const std::string path = options_.path.string();
 
   if (log.is_older_version()) return path + " was written by an older release";
   if (log.mark_state() != MarkState::valid) return log.mark_problem();
-  if (!label_) return "";  // no node has started here yet
+  if (!label_) return std::nullopt;  // no node has started here yet
   if (label_->author != options_.self) {
     return fmt::format("{} is a copy of node {}'s folder", path, label_->author.value);
   }
   if (label_->fingerprint != fingerprint_of(options_.path)) return path + " has been copied";
-  return "";
+  return std::nullopt;
 }
 
 RollbackDetector::Origin NodeFolder::origin() const {
   using enum RollbackDetector::Origin;
   if (log_->log().mark_state() == MarkState::waived) return accepted;
   if (label_ && label_->author != options_.self) return foreign;
-  return doubt_.empty() ? original : doubtful;
+  return doubt_ ? doubtful : original;
 }
 
 std::string NodeFolder::reason_to_wait() const {
   return fmt::format(
       "{}, so this node waits for {} {} to confirm that it has everything it acknowledged; if a "
       "peer is gone for good, {}",
-      doubt_, awaited_.size() == 1 ? "node" : "nodes",
+      doubt_.value(), awaited_.size() == 1 ? "node" : "nodes",
       list_of_members({awaited_.begin(), awaited_.end()}), log_->log().how_to_waive_mark());
 }
 
@@ -114,7 +114,7 @@ bool NodeFolder::admit(NodeId peer, const Greeting& greeting) {
 
 void NodeFolder::confirm() {
   OCTET_CHECK(awaited_.empty(), "a node starts only when no doubt remains");
-  const bool is_known = label_ && doubt_.empty();
+  const bool is_known = label_ && !doubt_;
   if (is_known && label_->layouts == options_.layouts) return;
 
   const Label label{

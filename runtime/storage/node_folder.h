@@ -80,13 +80,13 @@ class NodeFolder {
   void open_log();
   void check_layouts() const;
   void open_disk_ids();
-  std::string find_doubt() const;
+  std::optional<std::string> find_doubt() const;
   RollbackDetector::Origin origin() const;
 
   Options options_;
   std::shared_ptr<FileDisk> log_;
-  std::optional<Label> label_;  // missing in a new log, and in one of version 3
-  std::string doubt_;           // why the log may be incomplete, or ""
+  std::optional<Label> label_;        // missing in a new log, and in one of version 3
+  std::optional<std::string> doubt_;  // why the log may be incomplete
   std::set<NodeId> awaited_;
   std::optional<DiskIds> disk_ids_;
   std::optional<RollbackDetector> rollbacks_;

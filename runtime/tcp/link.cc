@@ -86,15 +86,12 @@ asio::awaitable<void> Link::use_connection() {
 
   const auto stream = options_.transport(std::move(*socket));
   stream_ = stream;
-  asio::error_code error;
-  const std::string refusal = co_await stream->handshake(net::Stream::Side::client, error);
+  const auto handshake = co_await stream->handshake(net::Stream::Side::client);
   if (!is_open_) co_return;
-  if (!refusal.empty()) {
-    report("is refused: " + refusal);
-    co_return;
-  }
-  if (error) {
-    report("does not complete the TLS handshake; still trying");
+  if (!handshake) {
+    const auto& refusal = handshake.error().refusal;
+    report(refusal ? "is refused: " + *refusal
+                   : "does not complete the TLS handshake; still trying");
     co_return;
   }
   if (!stream->is_node(options_.peer.value)) {

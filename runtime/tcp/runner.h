@@ -6,6 +6,7 @@
 #include <asio/steady_timer.hpp>
 #include <asio/thread_pool.hpp>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <map>
 #include <memory>
@@ -112,7 +113,7 @@ class Runner final : public Environment {
   asio::awaitable<std::optional<Hello>> identify(net::Stream& stream, FrameReader& frames);
   asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view error_prefix,
                                              std::uint32_t limit = max_frame);
-  std::string validate(const Hello& hello, net::Stream& stream) const;
+  std::expected<void, std::string> validate(const Hello& hello, net::Stream& stream) const;
   void note_run(const Hello& hello, std::uint64_t connection);
   bool is_from_latest_run(const Hello& hello) const;
   bool is_premature(const Hello& hello) const;

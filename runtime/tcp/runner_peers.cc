@@ -1,5 +1,6 @@
 // The part of the Runner that admits peers and receives their frames.
 #include <algorithm>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -71,40 +72,46 @@ asio::awaitable<void> Runner::receive(std::shared_ptr<net::Stream> stream,
 asio::awaitable<std::optional<Hello>> Runner::identify(net::Stream& stream, FrameReader& frames) {
   const Connections::Entry stranger(strangers_, stream.socket());
   const std::string refused = "refused a connection: ";
-  asio::error_code error;
-  const std::string refusal = co_await stream.handshake(net::Stream::Side::server, error);
-  if (!refusal.empty()) on_refusal(refused + refusal);
-  if (error) co_return std::nullopt;
+  const auto handshake = co_await stream.handshake(net::Stream::Side::server);
+  if (!handshake) {
+    if (const auto& refusal = handshake.error().refusal) on_refusal(refused + *refusal);
+    co_return std::nullopt;
+  }
 
   const auto first = co_await next(frames, refused, max_hello);
   if (!first) co_return std::nullopt;
   Hello hello;
   if (!codec::try_decode(*first, hello)) hello.magic.clear();  // makes validate() fail
 
-  const std::string wrong = validate(hello, stream);
-  if (wrong.empty()) co_return hello;
-  on_refusal(refused + wrong);
+  const auto valid = validate(hello, stream);
+  if (valid) co_return hello;
+  on_refusal(refused + valid.error());
   co_return std::nullopt;
 }
 
-/// Returns the reason for rejecting a peer, or "" to accept it. We avoid quoting untrusted strings.
-std::string Runner::validate(const Hello& hello, net::Stream& stream) const {
-  if (hello.magic != Hello().magic) return "the peer is not an Octet node of this version";
-  if (hello.protocol != options_.protocol) return "the node uses another protocol";
+/// Decides whether to accept a peer. The reason for a rejection quotes no untrusted strings.
+std::expected<void, std::string> Runner::validate(const Hello& hello, net::Stream& stream) const {
+  if (hello.magic != Hello().magic)
+    return std::unexpected("the peer is not an Octet node of this version");
+  if (hello.protocol != options_.protocol) return std::unexpected("the node uses another protocol");
 
   const std::vector<NodeId>& ours = options_.first_members;
   if (!ours.empty() && !hello.first_members.empty() && hello.first_members != ours) {
-    return "node " + std::to_string(hello.from.value) + " disagrees with our node list " +
-           list_of_members(ours) + "; give all machines the same cluster file";
+    return std::unexpected("node " + std::to_string(hello.from.value) +
+                           " disagrees with our node list " + list_of_members(ours) +
+                           "; give all machines the same cluster file");
   }
 
-  if (!options_.peers.contains(hello.from)) return "the node does not belong to this cluster";
-  if (!stream.is_node(hello.from.value)) return "the peer's certificate belongs to another node";
+  if (!options_.peers.contains(hello.from))
+    return std::unexpected("the node does not belong to this cluster");
+  if (!stream.is_node(hello.from.value))
+    return std::unexpected("the peer's certificate belongs to another node");
   if (!have_same_messages(own_hello(hello.from), hello)) {
-    return "node " + std::to_string(hello.from.value) +
-           " uses different message types; run the same code and protocol on all machines";
+    return std::unexpected(
+        "node " + std::to_string(hello.from.value) +
+        " uses different message types; run the same code and protocol on all machines");
   }
-  return "";
+  return {};
 }
 
 /// Connections are ordered by our accepting them, since a peer's clock can be set back.

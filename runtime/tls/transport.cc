@@ -3,6 +3,7 @@
 #include <asio/ssl.hpp>
 #include <asio/ssl/impl/src.hpp>
 #include <asio/steady_timer.hpp>
+#include <expected>
 #include <stdexcept>
 
 #include "runtime/net/connect.h"
@@ -34,7 +35,7 @@ class TlsStream final : public net::Stream, public std::enable_shared_from_this<
   TlsStream(asio::ip::tcp::socket connected, asio::ssl::context& context)
       : Stream(std::move(connected)), tls_(socket(), context) {}
 
-  asio::awaitable<std::string> handshake(Side side, asio::error_code& error) override {
+  asio::awaitable<HandshakeResult> handshake(Side side) override {
     const bool is_client = side == Side::client;
     if (socket().is_open())
       net::limit_silence(socket(), is_client ? max_client_silence : max_server_silence);
@@ -45,12 +46,16 @@ class TlsStream final : public net::Stream, public std::enable_shared_from_this<
     });
 
     const auto role = is_client ? asio::ssl::stream_base::client : asio::ssl::stream_base::server;
+    asio::error_code error;
     co_await tls_.async_handshake(role, asio::redirect_error(asio::use_awaitable, error));
-    if (!error || error.category() != asio::error::get_ssl_category()) co_return "";
+    if (!error) co_return HandshakeResult();
+    if (error.category() != asio::error::get_ssl_category())
+      co_return std::unexpected(HandshakeError());
 
     const long result = SSL_get_verify_result(tls_.native_handle());
-    if (result == X509_V_OK) co_return "the peer presented no certificate of this cluster";
-    co_return "the peer's certificate " + flaw_of(result);
+    co_return std::unexpected(HandshakeError{
+        .refusal = result == X509_V_OK ? "the peer presented no certificate of this cluster"
+                                       : "the peer's certificate " + flaw_of(result)});
   }
 
   bool is_node(std::uint32_t id) override {

@@ -34,7 +34,7 @@ TEST_F(ExampleCourse, GainsSupervisedWorkWithOneEdit) {
 
   const Assignment oral = read_course(folder.path() / "c", stages).assignments.back();
   EXPECT_EQ(oral.kind, AssignmentKind::by_hand);
-  EXPECT_EQ(course.assignments.back().why_open(oral.due), "");
+  EXPECT_TRUE(course.assignments.back().check_closed(oral.due));
 }
 
 TEST_F(ExampleCourse, RewardsEveryHourAboutEqually) {

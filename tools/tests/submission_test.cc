@@ -192,9 +192,9 @@ TEST(Submission, FilesThatNoPartUsesCountForNoLimit) {
 TEST(Submission, AnUntouchedStarterIsNoWork) {
   const SubmissionFixture fixture;
   fixture.submit("kv/client.cc", "// starter");
-  EXPECT_NE(why_no_work(fixture.read(), fixture.stage()), "");
+  EXPECT_FALSE(check_has_work(fixture.read(), fixture.stage()));
   fixture.submit("kv/commands.cc");
-  EXPECT_EQ(why_no_work(fixture.read(), fixture.stage()), "");
+  EXPECT_TRUE(check_has_work(fixture.read(), fixture.stage()));
 }
 
 TEST(Submission, ManyHeadersAndMuchTextAreReadOnce) {

@@ -41,7 +41,7 @@ class ExplanationWriter {
   std::string text() {
     write_steps();
     line(contents_text(model_of(last_.kind), contents_));
-    line(why_not(last_, contents_));
+    line(check_result(last_, contents_).error_or(""));
     for (const std::size_t next : explanation_.pending) write_next(operations_[next]);
     return std::move(text_);
   }
@@ -66,14 +66,15 @@ class ExplanationWriter {
 
   /// Shows that linearizing the pending operation `next` first wouldn't explain the result either.
   void write_next(const Operation& next) {
-    if (&next == &last_ || !why_not(next, contents_).empty()) return;
+    if (&next == &last_ || !check_result(next, contents_)) return;
 
     Contents after = contents_;
     take_effect(next, after);
-    const std::string problem = why_not(last_, after);
-    if (after == contents_ || problem.empty()) return;
+    const auto legal = check_result(last_, after);
+    if (after == contents_ || legal) return;
 
-    line(fmt::format("after {} ({}): {}", call_text(next), origin_text(next, history_), problem));
+    line(fmt::format("after {} ({}): {}", call_text(next), origin_text(next, history_),
+                     legal.error()));
   }
 
   const Operations& operations_;

@@ -9,49 +9,58 @@ namespace {
 
 using Kind = Operation::Kind;
 
-std::string why_not_read(const Operation& operation, const std::string& value) {
-  if (operation.result == value) return "";
+std::expected<void, std::string> check_read(const Operation& operation, const std::string& value) {
+  if (operation.result == value) return {};
   const auto [got, is] = diff_excerpts(operation.result, value);
-  return fmt::format("{} returned {} but the value is {}", name_of(operation.kind), got, is);
+  return std::unexpected(
+      fmt::format("{} returned {} but the value is {}", name_of(operation.kind), got, is));
 }
 
-std::string why_not_cas(const Operation& operation, const std::string& value) {
-  if ((operation.expected == value) == operation.succeeded) return "";
+std::expected<void, std::string> check_cas(const Operation& operation, const std::string& value) {
+  if ((operation.expected == value) == operation.succeeded) return {};
   if (!operation.succeeded) {
-    return fmt::format("cas did not swap but the value is {} as it expected", short_text(value));
+    return std::unexpected(
+        fmt::format("cas did not swap but the value is {} as it expected", short_text(value)));
   }
   const auto [expected, is] = diff_excerpts(operation.expected, value);
-  return fmt::format("cas expected {} and swapped but the value is {}", expected, is);
+  return std::unexpected(
+      fmt::format("cas expected {} and swapped but the value is {}", expected, is));
 }
 
-std::string why_not_dequeue(const Operation& operation, const Contents& contents) {
+std::expected<void, std::string> check_dequeue(const Operation& operation,
+                                               const Contents& contents) {
   if (!operation.succeeded) {
-    if (contents.empty()) return "";
-    return fmt::format("dequeue found nothing but {} is in the queue",
-                       short_text(contents.front()));
+    if (contents.empty()) return {};
+    return std::unexpected(
+        fmt::format("dequeue found nothing but {} is in the queue", short_text(contents.front())));
   }
   if (contents.empty()) {
-    return fmt::format("dequeue returned {} but the queue is empty", short_text(operation.result));
+    return std::unexpected(
+        fmt::format("dequeue returned {} but the queue is empty", short_text(operation.result)));
   }
-  if (contents.front() == operation.result) return "";
+  if (contents.front() == operation.result) return {};
   const auto [got, first] = diff_excerpts(operation.result, contents.front());
-  return fmt::format("dequeue returned {} but the first is {}", got, first);
+  return std::unexpected(fmt::format("dequeue returned {} but the first is {}", got, first));
 }
 
-std::string why_not_acquire(const Operation& operation, const Contents& contents) {
-  if (operation.succeeded == contents.empty()) return "";
-  if (contents.empty()) return "acquire did not get the lock but it is free";
-  return fmt::format("acquire got the lock but client {} has it", contents.front());
+std::expected<void, std::string> check_acquire(const Operation& operation,
+                                               const Contents& contents) {
+  if (operation.succeeded == contents.empty()) return {};
+  if (contents.empty()) return std::unexpected("acquire did not get the lock but it is free");
+  return std::unexpected(
+      fmt::format("acquire got the lock but client {} has it", contents.front()));
 }
 
 bool has_lock(const Operation& operation, const Contents& contents) {
   return !contents.empty() && contents.front() == std::to_string(operation.client);
 }
 
-std::string why_not_release(const Operation& operation, const Contents& contents) {
-  if (has_lock(operation, contents)) return "";
-  if (contents.empty()) return "release succeeded but the lock is free";
-  return fmt::format("release succeeded but client {} has the lock", contents.front());
+std::expected<void, std::string> check_release(const Operation& operation,
+                                               const Contents& contents) {
+  if (has_lock(operation, contents)) return {};
+  if (contents.empty()) return std::unexpected("release succeeded but the lock is free");
+  return std::unexpected(
+      fmt::format("release succeeded but client {} has the lock", contents.front()));
 }
 
 }  // namespace
@@ -61,13 +70,14 @@ Contents initial_contents(const Operation& operation) {
   return {std::string(operation.starts_as_nil ? nil : "")};
 }
 
-std::string why_not(const Operation& operation, const Contents& contents) {
-  if (!operation.is_known() || operation.only_stores()) return "";
-  if (operation.only_reads()) return why_not_read(operation, contents.front());
-  if (operation.kind == Kind::cas) return why_not_cas(operation, contents.front());
-  if (operation.kind == Kind::dequeue) return why_not_dequeue(operation, contents);
-  if (operation.kind == Kind::acquire) return why_not_acquire(operation, contents);
-  return why_not_release(operation, contents);
+std::expected<void, std::string> check_result(const Operation& operation,
+                                              const Contents& contents) {
+  if (!operation.is_known() || operation.only_stores()) return {};
+  if (operation.only_reads()) return check_read(operation, contents.front());
+  if (operation.kind == Kind::cas) return check_cas(operation, contents.front());
+  if (operation.kind == Kind::dequeue) return check_dequeue(operation, contents);
+  if (operation.kind == Kind::acquire) return check_acquire(operation, contents);
+  return check_release(operation, contents);
 }
 
 void take_effect(const Operation& operation, Contents& contents) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -15,11 +16,11 @@ using Contents = std::vector<std::string>;
 /// Returns the initial state of the object that `operation` applies to.
 Contents initial_contents(const Operation& operation);
 
-/// Explains why the operation's result is impossible in this state, or returns "" if it is legal.
+/// Checks that the operation's result is legal in this state, and otherwise explains why not.
 /// Operations with unknown outcomes are always legal.
-std::string why_not(const Operation& operation, const Contents& contents);
+std::expected<void, std::string> check_result(const Operation& operation, const Contents& contents);
 
-/// Applies an operation, which must be legal according to why_not().
+/// Applies an operation, which must be legal according to check_result().
 void take_effect(const Operation& operation, Contents& contents);
 
 /// Returns the lowercase name, such as "enqueue".

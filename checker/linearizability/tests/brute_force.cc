@@ -25,7 +25,7 @@ struct Search {
   }
 
   bool try_next(std::size_t next, Contents contents) {
-    if (!why_not(operations[next], contents).empty()) return false;
+    if (!check_result(operations[next], contents)) return false;
     take_effect(operations[next], contents);
     done[next] = true;
     const bool found = succeeds(contents);
@@ -53,7 +53,7 @@ bool is_linearization(const Operations& operations, const std::vector<std::size_
   Contents contents = initial_contents(operations.front());
   for (const std::size_t next : order) {
     if (search.done[next] || !search.may_be_next(next)) return false;
-    if (!why_not(operations[next], contents).empty()) return false;
+    if (!check_result(operations[next], contents)) return false;
     take_effect(operations[next], contents);
     search.done[next] = true;
   }

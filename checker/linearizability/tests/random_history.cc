@@ -110,7 +110,7 @@ void RandomHistory::observe(Operation& operation, const Contents& contents) {
       operation.succeeded = contents.empty();
       break;
     case Kind::release:
-      if (!why_not(operation, contents).empty()) operation.returned = Operation::never;
+      if (!check_result(operation, contents)) operation.returned = Operation::never;
       break;
     default:
       break;

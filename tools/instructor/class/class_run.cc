@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <expected>
 #include <map>
 #include <mutex>
 #include <utility>
@@ -270,7 +271,8 @@ class ClassRun {
     unreported_.clear();
     scores_.slow = slow_students();
     if (withholds_tests_)
-      fmt::print("reports withhold hidden tests unless you add --early, because {}\n", why_open_);
+      fmt::print("reports withhold hidden tests unless you add --early, because {}\n",
+                 closed_.error());
     write_all_reports(project_, job_, {.scores = scores_, .reopened = open_});
   }
 
@@ -293,9 +295,10 @@ class ClassRun {
   Job& job_;
   const lab::StageFolder& stage_ = job_.assignment.stage;
   const lab::StageFolder whole_stage_ = project_.stage(std::to_string(stage_.number));
-  const std::string why_open_ =
-      job_.tests.hidden.empty() ? "" : job_.assignment.why_open(job_.clock());
-  const bool withholds_tests_ = !why_open_.empty();
+  const std::expected<void, std::string> closed_ = job_.tests.hidden.empty()
+                                                       ? std::expected<void, std::string>()
+                                                       : job_.assignment.check_closed(job_.clock());
+  const bool withholds_tests_ = !closed_;
 
   RawScores scores_{.grader = grader_version(project_, stage_),
                     .safety_cap = job_.course.safety_cap,

@@ -57,12 +57,12 @@ void check_deadlines(const release::Stages& all, const release::Request& request
     for (const Question& question : seat.hand) revealed.solved_parts.push_back(question.part.id);
   }
   const std::vector<std::string> parts = release::itemized(all, revealed).solved_parts;
-  const std::string open = release::why_open(request, parts, plan::now());
-  if (open.empty()) return;
+  const auto closed = release::check_closed(request, parts, plan::now());
+  if (closed) return;
 
   throw lab::UsageError(fmt::format(
       "an exam reveals our solutions, but {}; if it will take place after that, add --early",
-      open));
+      closed.error()));
 }
 
 /// Writes the students' folders and the key.

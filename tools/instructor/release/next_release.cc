@@ -86,11 +86,11 @@ void check_deadlines(const Request& request, const Contents& last, const Content
   if (!request.course || request.is_early) return;
 
   const Words added = without_words(next.solved_parts, last.solved_parts);
-  if (const std::string open = why_open(request, added, now); !open.empty()) {
+  if (const auto closed = check_closed(request, added, now); !closed) {
     throw lab::UsageError(
         fmt::format("students could still hand in our solution: {}; until then, leave out "
                     "--solutions or name only other parts",
-                    open));
+                    closed.error()));
   }
 }
 
@@ -127,9 +127,10 @@ void check_still_hidden(const Stages& all, const Request& request, const Content
                     fmt::join(unnamed, ", "), fmt::join(unnamed, ",")));
   }
   if (!request.course || request.is_early) return;
-  if (const std::string open = why_open(request, parts, now); !open.empty())
+  if (const auto closed = check_closed(request, parts, now); !closed)
     throw lab::UsageError(fmt::format(
-        "these tests should stay hidden, because {}; to release them anyway, add --early", open));
+        "these tests should stay hidden, because {}; to release them anyway, add --early",
+        closed.error()));
 }
 
 void check_hints(const Request& request, const Contents& last, const Contents& next) {
@@ -163,7 +164,8 @@ Contents next_release(const Stages& all, const Contents& last, const Request& re
   return next;
 }
 
-std::string why_open(const Request& request, const Words& parts, plan::Timestamp now) {
+std::expected<void, std::string> check_closed(const Request& request, const Words& parts,
+                                              plan::Timestamp now) {
   const auto is_meant = [&](const lab::Part& part) {
     return std::ranges::contains(parts, part.id);
   };
@@ -172,10 +174,10 @@ std::string why_open(const Request& request, const Words& parts, plan::Timestamp
   if (request.course) courses.insert(courses.begin(), *request.course);
   for (const plan::Course& course : courses) {
     for (const plan::Assignment& assignment : course.assignments) {
-      const std::string open = assignment.why_open(now);
-      if (open.empty() || std::ranges::none_of(assignment.stage.parts, is_meant)) continue;
-      return &course == &courses.front() ? open
-                                         : open + ", in the course file that you last accepted";
+      const auto closed = assignment.check_closed(now);
+      if (closed || std::ranges::none_of(assignment.stage.parts, is_meant)) continue;
+      if (&course == &courses.front()) return closed;
+      return std::unexpected(closed.error() + ", in the course file that you last accepted");
     }
   }
   return {};

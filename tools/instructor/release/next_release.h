@@ -1,5 +1,6 @@
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <vector>
@@ -30,8 +31,9 @@ struct Request {
 Contents next_release(const Stages& all, const Contents& last, const Request& request,
                       plan::Timestamp now);
 
-/// Explains why students can still hand in one of `parts` at `now`, or returns "" if they can't.
-std::string why_open(const Request& request, const std::vector<std::string>& parts,
-                     plan::Timestamp now);
+/// Checks that students can't hand in any of `parts` at `now`, and otherwise explains why they can.
+std::expected<void, std::string> check_closed(const Request& request,
+                                              const std::vector<std::string>& parts,
+                                              plan::Timestamp now);
 
 }  // namespace octet::release

@@ -156,8 +156,8 @@ void warn_of_history(const std::vector<std::string>& tests) {
 }
 
 void warn_of_open_solutions(const release::Request& request, const release::Contents& last) {
-  const std::string open = release::why_open(request, last.solved_parts, plan::now());
-  if (!open.empty()) fmt::print(stderr, "students already have our solution, although {}\n", open);
+  if (const auto closed = release::check_closed(request, last.solved_parts, plan::now()); !closed)
+    fmt::print(stderr, "students already have our solution, although {}\n", closed.error());
 }
 
 int update(const Project& project, const Options& options, const fs::path& out) {

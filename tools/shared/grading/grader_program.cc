@@ -158,9 +158,9 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
   for (const Part& part : parts) {
     const auto needed = std::ranges::find_if_not(
         failed, [&](const FailedFile& each) { return is_of_others(each.file, stage, part); });
-    const std::string too_new = request.program.empty() ? find_too_new(files, part.links) : "";
-    if (!too_new.empty()) {
-      broken[part.id] = wanted.folder + too_new;
+    const auto portable = check_library_names(files, part.links);
+    if (!portable && request.program.empty()) {
+      broken[part.id] = wanted.folder + portable.error();
     } else if (needed != failed.end()) {
       broken[part.id] = needed->problem;
     } else {

@@ -15,20 +15,23 @@
 namespace octet::lab {
 namespace {
 
-/// Describes any failure for which the solution isn't to blame, or returns "". Since graders write
-/// results incrementally, an abnormal exit leaves partial results that we must not use.
-std::string machine_fault_of(const GraderRun& ran, const std::optional<Grade>& results) {
+/// Describes any failure for which the solution isn't to blame. Since graders write results
+/// incrementally, an abnormal exit leaves partial results that we must not use.
+std::optional<std::string> machine_fault_of(const GraderRun& ran,
+                                            const std::optional<Grade>& results) {
   const nlohmann::json json = parse_json(ran.json);
-  if (json.contains("machine_fault")) return json["machine_fault"];
+  if (json.contains("machine_fault")) return json["machine_fault"].get<std::string>();
 
   switch (ran.status) {
     case 0:
-      return results && results->complete ? "" : "the grader ended without a scorecard";
+      if (results && results->complete) return std::nullopt;
+      return "the grader ended without a scorecard";
     case 1:
     case 128 + SIGINT:
-      return "";
+      return std::nullopt;
     case 2:
-      return results ? "the grader could not write its results" : "";
+      if (!results) return std::nullopt;
+      return "the grader could not write its results";
     case 128 + SIGKILL:
       return "the grader was killed; does it have enough memory?";
     default:
@@ -69,7 +72,7 @@ GraderRun run_with(const Command& grader, GraderOutput output, const TemporaryFo
 
 Grade GraderRun::grade() const {
   if (verdict) return *verdict;
-  if (!machine_fault.empty()) throw NoResult(machine_fault);
+  if (machine_fault) throw NoResult(*machine_fault);
 
   const std::string reason = last_line(output);
   const std::string prefix = "grade: ";
@@ -86,7 +89,7 @@ GraderRun run_grader(Command grader, GraderOutput output) {
   ran.json = try_read_file(file).value_or("");
   const std::optional<Grade> results = read_grade(file);
   ran.machine_fault = machine_fault_of(ran, results);
-  if (ran.status <= 1 && ran.machine_fault.empty()) ran.verdict = results;
+  if (ran.status <= 1 && !ran.machine_fault) ran.verdict = results;
   return ran;
 }
 

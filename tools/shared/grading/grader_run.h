@@ -16,7 +16,7 @@ struct GraderRun {
   std::string output = {};  // stdout and stderr, if they were captured
   std::string json = {};    // the results file, as the grader wrote it
   std::optional<Grade> verdict = {};
-  std::string machine_fault = {};
+  std::optional<std::string> machine_fault = {};
   std::size_t rows_shown = 0;  // how much of the screen, if there is one, the report has taken
 
   /// Returns the verdict or, if there is none, throws NoResult (machine fault) or UsageError.

@@ -342,7 +342,8 @@ std::set<std::string> folders_with_own_code(const SolutionFiles& files, const St
   return folders;
 }
 
-std::string why_no_work(const Submission& submission, const StageFolder& stage) {
+std::expected<void, std::string> check_has_work(const Submission& submission,
+                                                const StageFolder& stage) {
   bool has_code = false;
   for (const Submission::File& file : submission.taken) {
     if (file.to.extension() != ".cc" && file.to.extension() != ".h") continue;
@@ -350,8 +351,8 @@ std::string why_no_work(const Submission& submission, const StageFolder& stage) 
       return {};
     has_code = true;
   }
-  return has_code ? "all files of this stage are as in the starter"
-                  : "no source file of this stage was handed in";
+  return std::unexpected(has_code ? "all files of this stage are as in the starter"
+                                  : "no source file of this stage was handed in");
 }
 
 std::string remarks(const Submission& submission) {

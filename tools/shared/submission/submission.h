@@ -1,5 +1,6 @@
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <set>
 #include <string>
@@ -52,8 +53,9 @@ std::set<std::string> perhaps_replaced(const Submission& submission);
 /// Comments say little, because students keep their starters when an update rewords ours.
 std::set<std::string> folders_with_own_code(const SolutionFiles& files, const StageFolder& stage);
 
-/// Explains why the submission contains no work on this stage, or returns "" if there is some.
-std::string why_no_work(const Submission& submission, const StageFolder& stage);
+/// Checks that the submission contains some work on this stage.
+std::expected<void, std::string> check_has_work(const Submission& submission,
+                                                const StageFolder& stage);
 
 /// Lists the missing and rejected files, one per line.
 std::string remarks(const Submission& submission);

@@ -31,7 +31,8 @@ std::string leading_name(source::Tokens code) {
 
 }  // namespace
 
-std::string find_too_new(const SolutionFiles& files, const std::vector<std::string>& folders) {
+std::expected<void, std::string> check_library_names(const SolutionFiles& files,
+                                                     const std::vector<std::string>& folders) {
   for (const auto& [file, text] : files) {
     const bool is_code = file.ends_with(".cc") || file.ends_with(".h") || file.ends_with(".hpp");
     if (!is_code || !std::ranges::contains(folders, file.substr(0, file.find('/')))) continue;
@@ -42,9 +43,9 @@ std::string find_too_new(const SolutionFiles& files, const std::vector<std::stri
       if (name.empty()) continue;
       for (const auto& [names, advice] : newer_names) {
         if (fnmatch(fmt::format("@({})", names).c_str(), name.c_str(), FNM_EXTMATCH) != 0) continue;
-        return fmt::format("{}:{}: {} does not compile on Debian 12, where classes are graded; {}",
-                           file, 1 + std::count(text.data(), rest[0].text.data(), '\n'), name,
-                           advice);
+        return std::unexpected(fmt::format(
+            "{}:{}: {} does not compile on Debian 12, where classes are graded; {}", file,
+            1 + std::count(text.data(), rest[0].text.data(), '\n'), name, advice));
       }
     }
   }

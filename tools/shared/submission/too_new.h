@@ -1,5 +1,6 @@
 #pragma once
 
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -7,8 +8,9 @@
 
 namespace octet::lab {
 
-/// Finds the first use in `folders` of a library feature that is missing on Debian 12, where a
-/// class might be graded. Returns the location with advice, or "".
-std::string find_too_new(const SolutionFiles& files, const std::vector<std::string>& folders);
+/// Checks that `folders` use no library feature that is missing on Debian 12, where a class might
+/// be graded. The error locates the first such use, with advice.
+std::expected<void, std::string> check_library_names(const SolutionFiles& files,
+                                                     const std::vector<std::string>& folders);
 
 }  // namespace octet::lab

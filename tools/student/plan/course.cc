@@ -40,7 +40,7 @@ double Assignment::max_points() const {
   return sum;
 }
 
-std::string Assignment::why_open(Timestamp time) const {
+std::expected<void, std::string> Assignment::check_closed(Timestamp time) const {
   Team extended;
   for (const auto& [student, extension] : extensions) {
     if (time <= cutoffs_for({student}).back()) extended.insert(student);
@@ -48,9 +48,9 @@ std::string Assignment::why_open(Timestamp time) const {
 
   const Timestamp last = cutoffs_for(extended).back();
   if (time > last) return {};
-  return fmt::format("the last deadline of {} is {}, counting late days{}{}", name,
-                     zone.to_text(last), extended.empty() ? "" : " and the extension for ",
-                     fmt::join(extended, ", "));
+  return std::unexpected(
+      fmt::format("the last deadline of {} is {}, counting late days{}{}", name, zone.to_text(last),
+                  extended.empty() ? "" : " and the extension for ", fmt::join(extended, ", ")));
 }
 
 const Assignment& Course::assignment(const std::string& name) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -94,9 +95,9 @@ struct Assignment {
   /// The most that a student can earn, including challenges.
   double max_points() const;
 
-  /// Explains why submissions are still possible at `time`, or returns an empty string once all
-  /// extensions and late days have passed.
-  std::string why_open(Timestamp time) const;
+  /// Checks that all extensions and late days have passed at `time`, and otherwise explains why
+  /// submissions are still possible.
+  std::expected<void, std::string> check_closed(Timestamp time) const;
 };
 
 struct Course {

@@ -17,7 +17,7 @@ nlohmann::json setup_of(const std::string& file, const std::string& stage) {
 
   TestNames hidden = revealed_tests(project, course, now());
   for (const Assignment& assignment : course.assignments) {
-    if (std::to_string(assignment.stage.number) == stage && !assignment.why_open(now()).empty())
+    if (std::to_string(assignment.stage.number) == stage && !assignment.check_closed(now()))
       hidden.merge(split_tests(course, assignment.stage).hidden);
   }
 

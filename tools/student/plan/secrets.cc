@@ -93,7 +93,7 @@ TestSplit split_tests(const Course& course, const lab::StageFolder& stage) {
 TestNames secret_tests(const Course& course, Timestamp time) {
   TestNames tests;
   for (const Assignment& assignment : course.assignments) {
-    if (assignment.hidden.empty() || assignment.why_open(time).empty()) continue;
+    if (assignment.hidden.empty() || assignment.check_closed(time)) continue;
     for (const auto& [test, part] : selected_tests({assignment.stage}, assignment.hidden))
       tests.insert(test);
   }

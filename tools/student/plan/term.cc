@@ -130,7 +130,7 @@ std::vector<Release> releases_of(const Course& course, const std::vector<Week>& 
     for (const Assignment& assignment : course.assignments) {
       if (assignment.kind != AssignmentKind::lab) continue;
       const Timestamp midnight = assignment.zone.read(to_string(next.day) + " 00:00").value();
-      if (!assignment.why_open(midnight).empty())
+      if (!assignment.check_closed(midnight))
         next.solutions = std::min(next.solutions, assignment.stage.number - 1);
     }
 

@@ -26,8 +26,8 @@ std::string remarks_on(Submission submission, const GradingJob& job) {
     return !job.selection.parts.empty() && part != job.stage.parts.end() &&
            !std::ranges::contains(job.selection.parts, part->id);
   });
-  const std::string problem = why_no_work(submission, job.stage);
-  return (problem.empty() ? "" : problem + '\n') + remarks(submission);
+  const auto has_work = check_has_work(submission, job.stage);
+  return (has_work ? "" : has_work.error() + '\n') + remarks(submission);
 }
 
 int compile_and_grade(const GradingJob& job, const Submission& submission) {

@@ -175,7 +175,7 @@ GraderRun run_tests(const GradingJob& job, const Command& grader) {
   GraderRun ran = run_grader(command, GraderOutput::shown);
 
   const bool is_on_scorecard = ran.status == exit_status::no_result;
-  if (!ran.machine_fault.empty() && !is_on_scorecard) throw NoResult(ran.machine_fault);
+  if (ran.machine_fault && !is_on_scorecard) throw NoResult(*ran.machine_fault);
   return ran;
 }
 

@@ -147,7 +147,7 @@ void print_addresses(const Options& options) {
 
 /// Since we don't announce this dashboard, the supervisor will exit with it.
 int run_one_night(asio::io_context& io, night::Night& night) {
-  if (!night.open()) throw std::runtime_error(night.why_impossible());
+  if (!night.open()) throw std::runtime_error(night.check_possible().error_or(""));
 
   run_until_stopped(io);
   return static_cast<int>(night.outcome());

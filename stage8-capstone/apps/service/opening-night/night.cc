@@ -58,7 +58,7 @@ Night::Night(asio::io_context& io, const Venue& venue, NightOptions options)
 Night::~Night() = default;
 
 bool Night::open() {
-  if (is_running_ || venue_.books.is_running() || !why_impossible().empty()) return false;
+  if (is_running_ || venue_.books.is_running() || !check_possible()) return false;
 
   record_ = std::make_unique<Record>();
   record_->command = options_.command;
@@ -73,18 +73,20 @@ bool Night::open() {
   return true;
 }
 
-std::string Night::why_impossible() const {
+std::expected<void, std::string> Night::check_possible() const {
   if (!venue_.hall.can_open_new()) {
-    return "Opening night needs the store of stage 4, on servers that ./lab up 8 has started.";
+    return std::unexpected(
+        "Opening night needs the store of stage 4, on servers that ./lab up 8 has started.");
   }
 
   for (const StageJob& job : stage_jobs(venue_.fleet.config())) {
     if (job.origin != Origin::missing || !std::ranges::contains(required_stages, job.stage))
       continue;
-    return fmt::format("Opening night needs stage {} ({}). You can borrow it with --on-reference.",
-                       job.stage, job.parts);
+    return std::unexpected(
+        fmt::format("Opening night needs stage {} ({}). You can borrow it with --on-reference.",
+                    job.stage, job.parts));
   }
-  return "";
+  return {};
 }
 
 void Night::clear() {
@@ -94,7 +96,7 @@ void Night::clear() {
 }
 
 nlohmann::json Night::state() const {
-  nlohmann::json state = {{"whyImpossible", why_impossible()},
+  nlohmann::json state = {{"whyImpossible", check_possible().error_or("")},
                           {"seconds", options_.seconds},
                           {"progress", nullptr},
                           {"result", result_}};

@@ -2,6 +2,7 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -45,8 +46,8 @@ class Night {
 
   bool is_running() const { return is_running_; }
 
-  /// Explains why this service can't have a night, or returns an empty string.
-  std::string why_impossible() const;
+  /// Checks that this service has what a night needs.
+  std::expected<void, std::string> check_possible() const;
 
   /// Describe the latest night. The receipt is an HTML page, or empty until that night has ended.
   Outcome outcome() const { return outcome_; }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <expected>
 
 #include "runtime/text/count_of.h"
 #include "tools/shared/files/files.h"
@@ -124,14 +125,14 @@ class Policy {
     return best;
   }
 
-  /// Explains why we can't tell yet which version is the best, or returns "" if we can.
-  std::string obstacle() const {
-    if (!standings_.ungraded().empty()) return why_stale(assignment_);
+  /// Checks that we can tell by now which version is the best.
+  std::expected<void, std::string> check_best_is_known() const {
+    if (!standings_.ungraded().empty()) return std::unexpected(why_stale(assignment_));
 
     for (const Version& version : work_.versions) {
       const RawScore* const score = standings_.score_of(version);
       if (score && !standings_.late_days_of(version) && !standings_.has_reached(score->points, 0))
-        return "Canvas marks it as late; add a correction with late_days";
+        return std::unexpected("Canvas marks it as late; add a correction with late_days");
     }
     return {};
   }
@@ -157,8 +158,8 @@ class Policy {
     if (!is_perfect) {
       if (!work_.problem.empty()) return {.waits_for = work_.problem, .is_blocked = true};
       if (collected() < assignment_.due) return {.waits_for = open_until()};
-      if (const std::string why = obstacle(); !why.empty())
-        return {.waits_for = why, .is_blocked = true};
+      if (const auto known = check_best_is_known(); !known)
+        return {.waits_for = known.error(), .is_blocked = true};
     }
 
     const bool is_over = is_perfect || collected() >= work_.cutoffs.back();

@@ -80,7 +80,7 @@ void read_files(const Unpacked& unpacked, const lab::StageFolder& stage, Attempt
 
   attempt.remarks = lab::remarks(submission);
   attempt.signs = lab::find_suspicious_code(submission, stage.files);
-  attempt.problem = lab::why_no_work(submission, stage);
+  attempt.problem = lab::check_has_work(submission, stage).error_or("");
   attempt.replaced = lab::perhaps_replaced(submission);
   attempt.ungraded = ungraded_files(unpacked.files, submission, stage);
 
