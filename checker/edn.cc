@@ -56,7 +56,7 @@ std::string canonical_text(const Form& form) {
   if (form.kind != Form::Kind::text) {
     throw ParseError("a key or value must be a number, a string or a keyword");
   }
-  if (form.text.find('\\') == std::string_view::npos) return std::string(form.text);
+  if (!form.text.contains('\\')) return std::string(form.text);
 
   const auto text =
       nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, /*allow_exceptions=*/false);
@@ -130,7 +130,7 @@ Form FormReader::next_long() {
   // Without nesting, strings, comments or escapes, the list ends at the first closing bracket.
   const std::size_t end = input_.find(']', offset_);
   const std::string_view text = input_.substr(offset_ + 1, end - offset_ - 1);
-  const auto has = [&](char character) { return text.find(character) != std::string_view::npos; };
+  const auto has = [&](char character) { return text.contains(character); };
   if (end == std::string_view::npos || has('[') || has('"') || has(';') || has('\\')) return next();
 
   offset_ = end + 1;

@@ -49,7 +49,7 @@ bool begins_with_columns(std::string_view line) {
 std::string_view without_log_prefix(std::string_view line) {
   constexpr std::string_view dash = " - ";
   constexpr std::string_view logger = "jepsen.util";
-  if (begins_with_columns(line) || line.find(dash) == std::string_view::npos) return line;
+  if (begins_with_columns(line) || !line.contains(dash)) return line;
 
   line.remove_prefix(line.find(dash) + dash.size());
   if (line.starts_with(logger)) line.remove_prefix(logger.size());

@@ -29,7 +29,7 @@ bool has_header(std::string_view text, std::string_view field) {
   constexpr std::string_view blanks_and_byte_order_mark = " \t\r\n\xef\xbb\xbf";
   text.remove_prefix(std::min(text.find_first_not_of(blanks_and_byte_order_mark), text.size()));
   const std::string_view line = text.substr(0, text.find('\n'));
-  return line.starts_with('{') && line.find(field) != std::string_view::npos;
+  return line.starts_with('{') && line.contains(field);
 }
 
 }  // namespace
@@ -88,7 +88,7 @@ History read_history(std::string text) {
     std::istringstream in(std::move(text));
     return history_of(trace::read_json_lines(in));
   }
-  if (text.starts_with("{:") || text.find("invoke") != std::string::npos) {
+  if (text.starts_with("{:") || text.contains("invoke")) {
     return read_text_history(std::move(text));
   }
 

@@ -22,7 +22,7 @@ Names field_names_in(std::string_view spelling) {
     spelling.remove_prefix(start + before.size());
     start = spelling.find(before);
     const std::string_view field = spelling.substr(0, start);
-    const bool is_gcc = field.find("))") != std::string_view::npos;
+    const bool is_gcc = field.contains("))");
     names.push_back(last_word(field.substr(0, is_gcc ? field.find("))") : field.find('}'))));
   }
   return names;
@@ -46,7 +46,7 @@ Names enumerator_names_in(std::string_view spelling) {
   while (!spelling.empty()) {
     const auto end = std::min(spelling.find(", "), spelling.size() - 2);
     const auto word = last_word(spelling.substr(0, end));
-    names.push_back(word.find(')') == std::string_view::npos ? word : std::string_view());
+    names.push_back(word.contains(')') ? std::string_view() : word);
     spelling.remove_prefix(end + 2);
   }
   return names;

@@ -56,7 +56,7 @@ struct Renderer {
   std::string page = {};
 
   void add(std::string_view text, const Scope& scope) {
-    while (text.find("{{") != text.npos) {
+    while (text.contains("{{")) {
       page += take_until(text, "{{");
       const std::string_view tag = take_until(text, "}}");
       const std::string_view name = tag.substr(1);

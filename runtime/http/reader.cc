@@ -198,7 +198,7 @@ void Reader::split_absolute_target() {
 
   const std::string_view rest = head_.target.substr(scheme_size + separator.size());
   const std::string_view authority = rest.substr(0, rest.find_first_of("/?"));
-  has_invalid_authority_ = authority.empty() || authority.find('@') != authority.npos;
+  has_invalid_authority_ = authority.empty() || authority.contains('@');
   for (Header& header : head_.headers) {
     if (is_same(header.name, "Host")) header.value = authority;
   }

@@ -112,7 +112,7 @@ bool Keys::is_authentic_text(std::string_view text, NodeId by, const Authenticat
 
   const std::string& secret = shared->second.reading;
   const auto has_code = [&](std::string_view of) {
-    return codes.bytes.find(mac_of(secret, of)) != std::string::npos;
+    return codes.bytes.contains(mac_of(secret, of));
   };
   return has_code(text) || (is_simulated(secret) && has_code(every_value));
 }

@@ -65,7 +65,7 @@ std::string wrap_text(std::string_view text, std::size_t columns) {
   while (!text.empty()) {
     const std::string line(text.substr(0, text.find('\n')));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
-    const bool is_command = line.find("./lab ") != line.npos || line.starts_with("http");
+    const bool is_command = line.contains("./lab ") || line.starts_with("http");
     for (const std::string& row :
          wrap_line(line, is_command ? line.size() : columns, line.find_first_not_of(" -"))) {
       wrapped += row + '\n';

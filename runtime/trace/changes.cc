@@ -22,8 +22,7 @@ struct Subtree {
 };
 
 std::string unquoted(std::string_view key) {
-  if (key.size() >= 2 && key.find('\\') == key.npos)
-    return std::string(key.substr(1, key.size() - 2));
+  if (key.size() >= 2 && !key.contains('\\')) return std::string(key.substr(1, key.size() - 2));
   const auto text = nlohmann::json::parse(key, nullptr, /*allow_exceptions=*/false);
   return text.is_string() ? text.get<std::string>() : std::string(key);
 }

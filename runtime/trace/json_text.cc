@@ -57,7 +57,7 @@ bool has_value(std::string_view json, std::string_view value) {
   if (value.size() > 2 && value.starts_with('{')) value = value.substr(1, value.size() - 2);
 
   const auto is_at = [&](std::size_t position, std::string_view delimiters) {
-    return position >= json.size() || delimiters.find(json[position]) != delimiters.npos;
+    return position >= json.size() || delimiters.contains(json[position]);
   };
   for (std::size_t at = json.find(value); at != json.npos; at = json.find(value, at + 1)) {
     if (is_at(at - 1, "{[,:") && is_at(at + value.size(), "}],")) return true;

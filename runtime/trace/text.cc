@@ -76,7 +76,7 @@ std::string to_sentence(const Event& event) {
                   fmt::arg("peer", codec::id_text(event.peer)), fmt::arg("text", event.text));
 
   // Append the event's text unless the format string already included it.
-  const bool is_shown = sentence.find("{text}") != std::string_view::npos;
+  const bool is_shown = sentence.contains("{text}");
   if (!event.text.empty() && !is_shown) text += ": " + event.text;
   return on_one_line(text);
 }

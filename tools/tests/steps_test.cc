@@ -37,33 +37,29 @@ std::string steps(const Selection& selection) {
   return out.str();
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
-
 TEST(Steps, EachEventShowsWhatItChanged) {
   const std::string text = steps({});
-  EXPECT_TRUE(has(text, "VIOLATED: 2 heard nothing")) << text;
-  EXPECT_TRUE(has(text, "node 1 gets input Add\n")) << text;
-  EXPECT_TRUE(has(text, "  count 0 -> 1, log[1] = \"a\"\n")) << text;
-  EXPECT_TRUE(has(text, "   4*")) << text;
-  EXPECT_FALSE(has(text, "after event")) << text;
+  EXPECT_TRUE(text.contains("VIOLATED: 2 heard nothing")) << text;
+  EXPECT_TRUE(text.contains("node 1 gets input Add\n")) << text;
+  EXPECT_TRUE(text.contains("  count 0 -> 1, log[1] = \"a\"\n")) << text;
+  EXPECT_TRUE(text.contains("   4*")) << text;
+  EXPECT_FALSE(text.contains("after event")) << text;
 }
 
 TEST(Steps, UntilAnEventShowsWhatNodesKnowThen) {
   const std::string text = steps({.until = 3});
-  EXPECT_FALSE(has(text, "crashes")) << text;
-  EXPECT_TRUE(has(text, "after event 3:\nnode 1: {\"count\":1,\"log\":[\"a\"]}\n")) << text;
-  EXPECT_TRUE(has(text, "node 2: {\"count\":0}\n")) << text;
-  EXPECT_TRUE(has(steps({.until = 1}), "node 2: has not run yet\n"));
-  EXPECT_TRUE(has(steps({.until = 4}), "node 2: is down\n"));
+  EXPECT_FALSE(text.contains("crashes")) << text;
+  EXPECT_TRUE(text.contains("after event 3:\nnode 1: {\"count\":1,\"log\":[\"a\"]}\n")) << text;
+  EXPECT_TRUE(text.contains("node 2: {\"count\":0}\n")) << text;
+  EXPECT_TRUE(steps({.until = 1}).contains("node 2: has not run yet\n"));
+  EXPECT_TRUE(steps({.until = 4}).contains("node 2: is down\n"));
 }
 
 TEST(Steps, OneNodeAlone) {
   const std::string text = steps({.node = 2});
-  EXPECT_TRUE(has(text, "node 2 crashes")) << text;
-  EXPECT_FALSE(has(text, "node 1 ")) << text;
-  EXPECT_FALSE(has(text, "client 2")) << text;
+  EXPECT_TRUE(text.contains("node 2 crashes")) << text;
+  EXPECT_FALSE(text.contains("node 1 ")) << text;
+  EXPECT_FALSE(text.contains("client 2")) << text;
 }
 
 TEST(Steps, FoldsStepsThatChangeNothing) {
@@ -72,7 +68,7 @@ TEST(Steps, FoldsStepsThatChangeNothing) {
       105, {.kind = Kind::fire, .node = 1, .name = "Tick", .state = trace.events[2].state});
   std::ostringstream out;
   write_steps(out, trace, {});
-  EXPECT_TRUE(has(out.str(), "node 1's Tick fires\n")) << out.str();
+  EXPECT_TRUE(out.str().contains("node 1's Tick fires\n")) << out.str();
   EXPECT_TRUE(out.str().ends_with("... 99 similar events without a change ...\n")) << out.str();
 }
 
@@ -107,24 +103,24 @@ std::string steps_with_members(const Selection& selection) {
 
 TEST(Steps, AChangeThatTheViewHidesIsNotFolded) {
   const std::string text = steps_with_members({});
-  EXPECT_TRUE(has(text, "followers_[4].next 3 -> 2\n")) << text;
-  EXPECT_TRUE(has(text, "followers_[4].next 2 -> 1\n")) << text;
+  EXPECT_TRUE(text.contains("followers_[4].next 3 -> 2\n")) << text;
+  EXPECT_TRUE(text.contains("followers_[4].next 2 -> 1\n")) << text;
 }
 
 TEST(Steps, WhyListsTheHistoryOfOneVariable) {
   const std::string text = steps_with_members({.why = "followers_[4].next"});
-  EXPECT_TRUE(has(text, "followers_[4].next is 3\n")) << text;
-  EXPECT_TRUE(has(text, "step 3: node 1 gets Reject from 4\n")) << text;
-  EXPECT_TRUE(has(text, "  handler   raft.cc:7\n")) << text;
+  EXPECT_TRUE(text.contains("followers_[4].next is 3\n")) << text;
+  EXPECT_TRUE(text.contains("step 3: node 1 gets Reject from 4\n")) << text;
+  EXPECT_TRUE(text.contains("  handler   raft.cc:7\n")) << text;
   EXPECT_TRUE(text.ends_with("./lab replay 9 Counter.Counts --seed 7 --gdb --until 3\n")) << text;
 
-  EXPECT_FALSE(has(steps_with_members({.why = "followers_[4].match"}), "Reject"));
-  EXPECT_TRUE(has(steps_with_members({.until = 2, .why = "followers_[4]"}), "step 2: "));
+  EXPECT_FALSE(steps_with_members({.why = "followers_[4].match"}).contains("Reject"));
+  EXPECT_TRUE(steps_with_members({.until = 2, .why = "followers_[4]"}).contains("step 2: "));
 }
 
 TEST(Steps, WhyShowsWhatHasChangedInsideAMap) {
   const std::string text = steps_with_members({.why = "followers_"});
-  EXPECT_TRUE(has(text, "  followers_[4].next 2 -> 1\n")) << text;
+  EXPECT_TRUE(text.contains("  followers_[4].next 2 -> 1\n")) << text;
 }
 
 TEST(Steps, WhyChoosesTheVariableOfTheFailure) {
@@ -132,7 +128,7 @@ TEST(Steps, WhyChoosesTheVariableOfTheFailure) {
   trace.witnesses = {3};
   std::ostringstream out;
   write_steps(out, trace, {.why = variable_of_failure});
-  EXPECT_TRUE(has(out.str(), "  followers_[4].next 3 -> 2\n")) << out.str();
+  EXPECT_TRUE(out.str().contains("  followers_[4].next 3 -> 2\n")) << out.str();
 }
 
 TEST(Steps, WhyKeepsTheLatestChangesThatFitOnTheScreen) {
@@ -144,8 +140,8 @@ TEST(Steps, WhyKeepsTheLatestChangesThatFitOnTheScreen) {
   write_steps(out, trace, {.why = "followers_"}, {.rows = 20});
 
   EXPECT_LE(std::ranges::count(out.str(), '\n'), 20) << out.str();
-  EXPECT_TRUE(has(out.str(), "earlier changes, which --full shows")) << out.str();
-  EXPECT_TRUE(has(out.str(), " 104 ")) << out.str();
+  EXPECT_TRUE(out.str().contains("earlier changes, which --full shows")) << out.str();
+  EXPECT_TRUE(out.str().contains(" 104 ")) << out.str();
 }
 
 TEST(Steps, EachNodeGetsTheHandlerOfItsOwnClass) {
@@ -187,7 +183,7 @@ TEST(Steps, FitInEightyColumns) {
   trace.events[2].json = R"({"text":")" + std::string(500, 'x') + R"(","last":7})";
   std::stringstream out;
   write_steps(out, trace, {});
-  EXPECT_TRUE(has(out.str(), "last 7")) << out.str();
+  EXPECT_TRUE(out.str().contains("last 7")) << out.str();
   for (std::string line; std::getline(out, line);) EXPECT_LE(line.size(), 80U) << line;
 }
 

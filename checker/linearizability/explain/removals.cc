@@ -69,7 +69,7 @@ bool sees(const Operation& reader, const Operation& writer) {
   if (reader.kind == Kind::cas && reader.is_known() && !reader.succeeded) return true;
   if (writer.argument == nil) return true;  // any later value may have been appended to it
   const std::string_view seen = reader.only_reads() ? reader.result : reader.expected;
-  return seen.find(writer.argument) != std::string_view::npos;
+  return seen.contains(writer.argument);
 }
 
 bool is_observer(const Operation& each) {

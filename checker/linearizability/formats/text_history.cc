@@ -215,7 +215,7 @@ class TextReader {
     if (form.kind == Form::Kind::list || form.kind == Form::Kind::map) {
       throw ParseError("a key or value must be a string, a number, a keyword, true, false or nil");
     }
-    const bool has_escapes = form.text.find('\\') != std::string_view::npos;
+    const bool has_escapes = form.text.contains('\\');
     if (form.kind == Form::Kind::text && !has_escapes) return form.text;
 
     std::string text = canonical_text(form);

@@ -112,22 +112,20 @@ std::string answer_to(const std::string& bytes) {
   return answer;
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != text.npos;
-}
-
 TEST(HttpServer, SendsKeepAliveToHttp10Clients) {
   const std::string request = "GET / HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n";
   const std::string answer = answer_to(request + request);
-  EXPECT_TRUE(has(answer, "Connection: keep-alive\r\n")) << answer;
-  EXPECT_TRUE(has(answer, "GETHTTP/1.1 200 OK\r\n")) << "there must be two responses: " << answer;
-  EXPECT_TRUE(has(answer_to("GET / HTTP/1.0\r\n\r\n"), "Connection: close\r\n"));
+  EXPECT_TRUE(answer.contains("Connection: keep-alive\r\n")) << answer;
+  EXPECT_TRUE(answer.contains("GETHTTP/1.1 200 OK\r\n"))
+      << "there must be two responses: " << answer;
+  EXPECT_TRUE(answer_to("GET / HTTP/1.0\r\n\r\n").contains("Connection: close\r\n"));
 }
 
 TEST(HttpServer, TakesBodiesInChunks) {
   const std::string head = "POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: ";
-  EXPECT_TRUE(has(answer_to(head + "chunked\r\n\r\n3\r\nabc\r\n1\r\nd\r\n0\r\n\r\n"), "POSTabcd"));
-  EXPECT_TRUE(has(answer_to(head + "gzip, chunked\r\n\r\n"), "HTTP/1.1 501 "));
+  EXPECT_TRUE(
+      answer_to(head + "chunked\r\n\r\n3\r\nabc\r\n1\r\nd\r\n0\r\n\r\n").contains("POSTabcd"));
+  EXPECT_TRUE(answer_to(head + "gzip, chunked\r\n\r\n").contains("HTTP/1.1 501 "));
 }
 
 TEST(HttpServer, RejectsCrossSiteWrites) {
@@ -146,7 +144,7 @@ TEST(HttpServer, RejectsAForeignHostForEveryMethod) {
   for (const std::string method : {"GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS"}) {
     const std::string answer = answer_to(method + " / HTTP/1.1\r\nHost: page.example:80\r\n\r\n");
     EXPECT_TRUE(answer.starts_with("HTTP/1.1 403 ")) << answer;
-    EXPECT_FALSE(has(answer, "Served-By")) << answer;
+    EXPECT_FALSE(answer.contains("Served-By")) << answer;
   }
 }
 
@@ -154,7 +152,7 @@ TEST(HttpServer, ChecksTheHostOfEachRequestOnAConnection) {
   const std::string answer = answer_to(
       "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"
       "GET http://page.example/ HTTP/1.1\r\nHost: localhost\r\n\r\n");
-  EXPECT_TRUE(answer.starts_with("HTTP/1.1 200 ") && has(answer, "HTTP/1.1 403 ")) << answer;
+  EXPECT_TRUE(answer.starts_with("HTTP/1.1 200 ") && answer.contains("HTTP/1.1 403 ")) << answer;
 }
 
 TEST(HttpServer, TakesFurtherHostsFromTheEnvironment) {
@@ -216,7 +214,7 @@ TEST(HttpServer, DatesItsResponses) {
   const std::string answer =
       answer_to("GET http://localhost/none HTTP/1.1\r\nHost: localhost\r\n\r\n");
   EXPECT_TRUE(answer.starts_with("HTTP/1.1 204 \r\nDate: ")) << answer;
-  EXPECT_FALSE(has(answer, "Content-Length")) << answer;
+  EXPECT_FALSE(answer.contains("Content-Length")) << answer;
 
   EXPECT_EQ(date(std::chrono::system_clock::from_time_t(784'111'777)),
             "Sun, 06 Nov 1994 08:49:37 GMT");
@@ -224,11 +222,11 @@ TEST(HttpServer, DatesItsResponses) {
 
 TEST(HttpServer, NamesTheLimitThatARequestExceeds) {
   const std::string head = answer_to("GET /" + std::string(70'000, 'x') + " HTTP/1.1\r\n\r\n");
-  EXPECT_TRUE(head.starts_with("HTTP/1.1 431 ") && has(head, "65536 bytes")) << head;
+  EXPECT_TRUE(head.starts_with("HTTP/1.1 431 ") && head.contains("65536 bytes")) << head;
 
   const std::string body =
       answer_to("PUT / HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1048577\r\n\r\n");
-  EXPECT_TRUE(body.starts_with("HTTP/1.1 413 ") && has(body, "1048576 bytes")) << body;
+  EXPECT_TRUE(body.starts_with("HTTP/1.1 413 ") && body.contains("1048576 bytes")) << body;
 }
 
 TEST(HttpServer, OmitsTheBodyOfAnErrorOnlyForHead) {

@@ -140,7 +140,7 @@ std::optional<std::size_t> LockServers::leader() {
     if (!fleet_.is_up(name_of(server.number))) continue;
     const std::string answer = query_status(server.port, kind.status_query);
     if (answer.empty()) return std::nullopt;
-    if (answer.find(kind.leader_marker) != std::string::npos) leader = server.number;
+    if (answer.contains(kind.leader_marker)) leader = server.number;
   }
   return leader;
 }

@@ -65,7 +65,7 @@ asio::awaitable<Rows> Client::Connection::query(const char* sql, const Values& v
   PGconn* const connection = connection_.get();
   std::vector<const char*> texts;
   for (const std::string& value : values) {
-    OCTET_CHECK(value.find('\0') == value.npos, "a zero byte would truncate the value");
+    OCTET_CHECK(!value.contains('\0'), "a zero byte would truncate the value");
     texts.push_back(value.c_str());
   }
 

@@ -49,7 +49,7 @@ std::optional<Batch> ClientConnection::next_request() {
     // we discard everything before the next Sync or Terminate, as PostgreSQL does.
     const std::string_view ends = is_discarding_ ? "SX" : "QSFXH";
     const Batch request = complete_messages(received(), ends);
-    if (ends.find(request.last) == ends.npos) {
+    if (!ends.contains(request.last)) {
       check_size(request);
       return std::nullopt;
     }

@@ -121,7 +121,7 @@ asio::awaitable<void> HealthChecker::reconcile(NodeId id, const std::string& pri
     co_return;
   }
   const std::string port = fmt::format("port={}", layout_.port_of(lease_.server));
-  if (primary_conninfo.find(port) != primary_conninfo.npos) co_return;
+  if (primary_conninfo.contains(port)) co_return;
   const std::string follow =
       fmt::format("alter system set primary_conninfo = 'host=127.0.0.1 {} user=postgres'", port);
   co_await client.query(follow.c_str(), none);

@@ -31,7 +31,7 @@ Task<bool> relay_copy_data(Exchange& exchange) {
     const Batch rows = complete_messages(exchange.client.received(), ends);
     co_await exchange.server.send(rows.bytes);
     exchange.client.consume(rows.bytes.size());
-    if (ends.find(rows.last) != ends.npos) break;
+    if (ends.contains(rows.last)) break;
     if (!co_await exchange.client.receive()) co_return false;
   }
 

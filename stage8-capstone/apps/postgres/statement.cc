@@ -24,7 +24,7 @@ class ParseTree {
     pg_query_free_parse_result(result);
   }
 
-  bool has(std::string_view pattern) const { return json_.find(pattern) != std::string::npos; }
+  bool has(std::string_view pattern) const { return json_.contains(pattern); }
   bool is(const std::string& type) const { return has(R"("stmt":{")" + type + '"'); }
   bool calls(const std::string& prefix) const { return has(R"("String":{"sval":")" + prefix); }
 

@@ -58,12 +58,12 @@ std::string cancel_message(std::string_view key) {
 Batch complete_messages(std::string_view bytes, std::string_view ends) {
   Batch batch;
   std::size_t end = 0;
-  while (ends.find(batch.last) == ends.npos && bytes.size() - end >= head_size) {
+  while (!ends.contains(batch.last) && bytes.size() - end >= head_size) {
     const std::size_t size = size_of_message(bytes.substr(end));
     if (size > bytes.size() - end) break;
     batch.last = bytes[end];
     if (batch.last == 'Q' || batch.last == 'B') ++batch.statements;
-    if (step_types.find(batch.last) != step_types.npos) ++batch.steps;
+    if (step_types.contains(batch.last)) ++batch.steps;
     end += size;
   }
   batch.bytes = bytes.substr(0, end);
@@ -130,7 +130,7 @@ void ResponseParser::feed(std::string_view bytes) {
       if (head_size_ < head_.size()) return;
       left_ = read_uint32({head_.data() + 1, 4}) - 4;
       has_error_ = has_error_ || type() == 'E';
-      if (is_flushed_ && reply_types.find(type()) != reply_types.npos) ++replies_;
+      if (is_flushed_ && reply_types.contains(type())) ++replies_;
     }
 
     const std::string_view content = bytes.substr(0, left_);

@@ -84,19 +84,15 @@ std::string reply_to(const std::string& method, const std::string& lines,
   return reply;
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != text.npos;
-}
-
 TEST(ProxyHeaders, ViaGainsOneEntry) {
   const std::string reply = reply_to("GET", "Via: 1.0 earlier\r\n");
-  EXPECT_TRUE(has(reply, "Via=1.0 earlier;")) << reply;
-  EXPECT_TRUE(has(reply.substr(reply.find("earlier")), "Via=1.1 octet;")) << reply;
+  EXPECT_TRUE(reply.contains("Via=1.0 earlier;")) << reply;
+  EXPECT_TRUE(reply.substr(reply.find("earlier")).contains("Via=1.1 octet;")) << reply;
 }
 
 TEST(ProxyHeaders, MaxForwardsCountsDownForOptionsAndTrace) {
-  EXPECT_TRUE(has(reply_to("OPTIONS", "Max-Forwards: 1\r\n"), "Max-Forwards=0;"));
-  EXPECT_TRUE(has(reply_to("GET", "Max-Forwards: 0\r\n"), "Max-Forwards=0;"));
+  EXPECT_TRUE(reply_to("OPTIONS", "Max-Forwards: 1\r\n").contains("Max-Forwards=0;"));
+  EXPECT_TRUE(reply_to("GET", "Max-Forwards: 0\r\n").contains("Max-Forwards=0;"));
 
   const std::string last_hop = "Max-Forwards: 0\r\n";
   EXPECT_TRUE(reply_to("OPTIONS", last_hop, Upstreams::none).starts_with("HTTP/1.1 200 "));
@@ -107,9 +103,9 @@ TEST(ProxyHeaders, TraceStateStaysOnlyWithItsTrace) {
   const std::string state = "tracestate: k=v\r\n";
   const std::string parent =
       "traceparent: 00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01\r\n";
-  EXPECT_TRUE(has(reply_to("GET", parent + state), "tracestate=k=v;"));
-  EXPECT_FALSE(has(reply_to("GET", "traceparent: bad\r\n" + state), "tracestate"));
-  EXPECT_FALSE(has(reply_to("GET", state), "tracestate"));
+  EXPECT_TRUE(reply_to("GET", parent + state).contains("tracestate=k=v;"));
+  EXPECT_FALSE(reply_to("GET", "traceparent: bad\r\n" + state).contains("tracestate"));
+  EXPECT_FALSE(reply_to("GET", state).contains("tracestate"));
 }
 
 TEST(ProxyErrors, HaveNoBodyForHead) {
@@ -119,7 +115,8 @@ TEST(ProxyErrors, HaveNoBodyForHead) {
 }
 
 TEST(ProxyErrors, NameTheLimitOfAHead) {
-  EXPECT_TRUE(has(reply_to("GET", "Cookie: " + std::string(70'000, 'x') + "\r\n"), "65536 bytes"));
+  EXPECT_TRUE(
+      reply_to("GET", "Cookie: " + std::string(70'000, 'x') + "\r\n").contains("65536 bytes"));
 }
 
 /// Freezes time so that no timer fires until the test calls advance().

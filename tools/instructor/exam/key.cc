@@ -48,7 +48,7 @@ std::vector<Hand> read_key(const std::filesystem::path& file) {
   std::vector<Hand> hands;
   for (const auto& [student, bugs] : key.entries()) {
     if (student == version_field) continue;
-    if (student.empty() || student.starts_with('.') || student.find('/') != student.npos)
+    if (student.empty() || student.starts_with('.') || student.contains('/'))
       bugs.fail("a student's name cannot be empty, start with a dot or have a slash");
 
     Hand& hand = hands.emplace_back(Hand{.student = student, .where = bugs.where()});

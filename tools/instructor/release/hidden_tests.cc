@@ -45,7 +45,7 @@ void remove_typical_failure(std::string& page, const Names& tests) {
 
   const std::size_t size = page.find("\n## ", begin + 1) - begin;
   const auto is_shown = [section = page.substr(begin, size)](const std::string& test) {
-    return section.find("FAILED " + test + " ") != section.npos;
+    return section.contains("FAILED " + test + " ");
   };
   if (std::ranges::any_of(tests, is_shown)) page.erase(begin, size);
 }
@@ -129,7 +129,7 @@ bool implements(const fs::path& source, const fs::path& header) {
   const std::string declarations = read_file(header);
   const std::vector<std::string> names = source::exported_names(read_file(source));
   return !names.empty() && std::ranges::all_of(names, [&](const std::string& name) {
-    return declarations.find(" " + name + "(") != std::string::npos;
+    return declarations.contains(" " + name + "(");
   });
 }
 

@@ -30,7 +30,7 @@ bool depends_on(const fs::path& tree, const lab::StageFolder& later, int number)
   const auto names_it = [&](const fs::path& file) {
     // The service's pieces are built only if their stages are there.
     if (file.parent_path().filename() == "pieces") return false;
-    return read_file(file).find(fmt::format("stage{}", number)) != std::string::npos;
+    return read_file(file).contains(fmt::format("stage{}", number));
   };
   return std::ranges::any_of(later.uses, is_in_stage) ||
          std::ranges::any_of(folders_of(tree, later), [&](const fs::path& folder) {

@@ -17,7 +17,7 @@ namespace fs = std::filesystem;
 
 bool is_recorded(const lab::StageFolder& stage, const std::string& folder) {
   return std::ranges::any_of(lab::starter_digests(stage), [&](const auto& digests) {
-    return try_read_file(digests.first).value_or("").find(" " + folder + "\n") != std::string::npos;
+    return try_read_file(digests.first).value_or("").contains(" " + folder + "\n");
   });
 }
 

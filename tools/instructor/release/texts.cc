@@ -53,8 +53,9 @@ bool has_all(const std::string& words, const fs::path& tree, const Stages& stage
   if (!std::regex_match(words, found, head)) return true;
   if (!fs::exists(tree / "tools/help" / (found.str(1) + ".txt"))) return false;
 
-  const auto has = [&](const char* word) { return words.find(word) != words.npos; };
-  if (has("bench build") || has("bench runtime") || has("bench histories")) return false;
+  if (words.contains("bench build") || words.contains("bench runtime") ||
+      words.contains("bench histories"))
+    return false;
 
   for (std::sregex_iterator at(words.begin(), words.end(), part), end; at != end; ++at) {
     const lab::StageFolder* const stage = released_stage(tree, stages, std::stoi(at->str(2)));
@@ -62,7 +63,8 @@ bool has_all(const std::string& words, const fs::path& tree, const Stages& stage
       return each.id.starts_with(at->str(1)) &&
              fs::exists(tree / stage->folder.filename() / each.page());
     };
-    const bool names_parts = found.str(1) == "plan" || at->position() == 0 || has("--part");
+    const bool names_parts =
+        found.str(1) == "plan" || at->position() == 0 || words.contains("--part");
     if (names_parts && (!stage || std::ranges::none_of(stage->parts, is_released))) return false;
   }
 
@@ -70,7 +72,7 @@ bool has_all(const std::string& words, const fs::path& tree, const Stages& stage
   const lab::StageFolder* const stage = released_stage(tree, stages, std::stoi(found[2]));
   if (stage == nullptr) return false;
   const bool has_ours = fs::exists(tree / stage->folder.filename() / "reference");
-  if (has(" --reference") && !has_ours) return false;
+  if (words.contains(" --reference") && !has_ours) return false;
   return !std::regex_search(words, found, test) || lab::tests_of(tree, *stage).contains(found[0]);
 }
 
@@ -78,7 +80,7 @@ bool has_all(const std::string& words, const fs::path& tree, const Stages& stage
 std::string with_own_solution(const std::string& line, const fs::path& tree, const Stages& stages) {
   static const std::regex demo(R"((\./lab (?:run|cluster|up) (\d)[^`]*?) --reference)");
   std::smatch found;
-  if (line.find("./lab ") == line.npos || !std::regex_search(line, found, demo)) return line;
+  if (!line.contains("./lab ") || !std::regex_search(line, found, demo)) return line;
   const lab::StageFolder* const stage = released_stage(tree, stages, std::stoi(found[2]));
   const bool has_ours =
       stage != nullptr && fs::exists(tree / stage->folder.filename() / "reference");
@@ -177,7 +179,7 @@ void write_for_students(const fs::path& tree, const Stages& stages) {
     // We can't remove prose line by line, since a sentence can span several lines.
     return (line.starts_with("- ") || line.starts_with("| ")) &&
            std::ranges::any_of(stages, [&](const lab::StageFolder& stage) {
-             return line.find(stage.folder.filename()) != std::string::npos &&
+             return line.contains(stage.folder.filename().string()) &&
                     !released_stage(tree, stages, stage.number);
            });
   };

@@ -40,7 +40,7 @@ Rows::Rows(const model_checker::Model& model, const lab::Puzzle& puzzle)
 
 /// Plays the named move or, if the pattern contains a star, matching moves until none is left.
 void Rows::begin_with(const std::string& pattern, Position& merged) {
-  const bool repeats = pattern.find('*') != pattern.npos;
+  const bool repeats = pattern.contains('*');
   for (int made = 0; made < (repeats ? 100 : 1); ++made) {
     const std::vector<Move> moves = game_.moves_in(merged);
     const auto move = std::ranges::find_if(moves, [&](const Move& each) {

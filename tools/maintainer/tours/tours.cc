@@ -125,7 +125,7 @@ Checks check_tours(const Request& request) {
                 lesson / "tour.js", record_tour(tour, stage.number, grader, logs / (id + ".log")),
                 "tours " + id);
             const std::string marker = "<!-- tour -->";
-            const bool is_marked = read_file(lesson / "README.md").find(marker) != marker.npos;
+            const bool is_marked = read_file(lesson / "README.md").contains(marker);
             return is_marked ? problem : "its chapter has no paragraph marked with " + marker;
           });
     }

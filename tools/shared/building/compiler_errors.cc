@@ -30,10 +30,10 @@ BuildFault fault_in(std::string_view line) {
       {"Too many open files", BuildFault::file_system}};
 
   // Ignore warnings, whose text a student can forge using #warning.
-  if (line.find(": warning: ") != std::string_view::npos) return BuildFault::none;
+  if (line.contains(": warning: ")) return BuildFault::none;
   if (line == "Killed") return BuildFault::killed;
   for (const auto& [sign, fault] : signs) {
-    if (line.find(sign) != std::string_view::npos) return fault;
+    if (line.contains(sign)) return fault;
   }
   return BuildFault::none;
 }

@@ -28,7 +28,7 @@ inline constexpr ExceededLimit limit_messages[] = {
 
 /// Whether a line of the compiler's output has the C library's message for a lack of resources.
 inline bool mentions_shortage(std::string_view line) {
-  const auto is_in_line = [&](const char* message) { return line.find(message) != line.npos; };
+  const auto is_in_line = [&](const char* message) { return line.contains(message); };
   return std::ranges::any_of(grading::shortage_errors, is_in_line, strerrordesc_np);
 }
 
@@ -38,10 +38,10 @@ struct CompilerRun {
     status = run_lines(command, [&](std::string_view line) {
       errors.read(line);
       for (const auto& [pattern, what] : limit_messages) {
-        if (line.find(pattern) != std::string_view::npos) exceeded = what;
+        if (line.contains(pattern)) exceeded = what;
       }
-      has_crashed |= line.find("internal compiler error") != std::string_view::npos ||
-                     line.find("frontend command failed") != std::string_view::npos;
+      has_crashed |=
+          line.contains("internal compiler error") || line.contains("frontend command failed");
       names_shortage |= mentions_shortage(line);
     });
   }

@@ -76,9 +76,8 @@ bool is_of_others(const std::string& file, const StageFolder& stage, const Part&
   if (part.id == my_tests_id) return false;
 
   return std::ranges::any_of(stage.compiled_parts(), [&](const Part& other) {
-    const bool is_object =
-        file.find(fmt::format("CMakeFiles/stage{}_", stage.number)) != file.npos &&
-        file.find("." + other.folder + ".dir/") != file.npos;
+    const bool is_object = file.contains(fmt::format("CMakeFiles/stage{}_", stage.number)) &&
+                           file.contains("." + other.folder + ".dir/");
     if (is_object) return !std::ranges::contains(part.links, other.folder);
     return other.id != part.id && file.ends_with("." + other.id);
   });

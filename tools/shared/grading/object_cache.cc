@@ -15,7 +15,7 @@ bool ObjectCache::restore(const std::string& source, const SolutionFiles& files,
   const auto is_equivalent = [&](const auto& now, const auto& then) {
     if (now.first != then.first) return false;
     const std::string name = "/" + fs::path(now.first).filename().string();
-    return now.second == then.second || entry.dependencies.find(name) == std::string::npos;
+    return now.second == then.second || !entry.dependencies.contains(name);
   };
   if (!std::ranges::equal(files, entry.files, is_equivalent)) return false;
 

@@ -147,7 +147,7 @@ void SubmissionCompiler::read_commands(const Project& project, const std::string
     const std::string source = word_after(command, " -c ");
     for (const Part& part : stage_.compiled_parts()) {
       const std::string objects = fmt::format("/{}.{}.dir/", starter, part.folder);
-      if (source.empty() || command.find(objects) == std::string::npos) continue;
+      if (source.empty() || !command.contains(objects)) continue;
       options_ = command.substr(0, command.find(" -MD "));
       if (source.starts_with((stage_.folder / "api/").string()))
         adapters_.emplace(part.folder, source);

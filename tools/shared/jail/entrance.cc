@@ -102,7 +102,7 @@ void send_descriptor(int socket, const Descriptor& sent) {
 
 void exec_jailed(const ChildOptions& child, const Jail& jail, const Command& command) {
   // Open the program now, since the new user might not be able to reach it (under /root, say).
-  const bool has_path = command.front().find('/') != std::string::npos;
+  const bool has_path = command.front().contains('/');
   const Descriptor program(has_path ? open(command.front().c_str(), O_PATH | O_CLOEXEC) : -1);
 
   if (child.uses_landlock) hide_other_files(jail, command);

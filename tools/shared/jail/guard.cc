@@ -270,7 +270,7 @@ int supervise(const Command& command, const Jail& jail) {
     if (setup_error.empty() && ++silent_attempts > max_silent_attempts) break;
     if (!setup_error.empty() && !jail.best_effort) {
       // Retry on EAGAIN, since other submissions might be using all available processes.
-      if (setup_error.find("temporarily unavailable") == std::string::npos) break;
+      if (!setup_error.contains("temporarily unavailable")) break;
       std::this_thread::sleep_for(setup_retry_interval);
     }
 

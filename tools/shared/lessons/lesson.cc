@@ -46,7 +46,7 @@ Rule find_rule(const fs::path& root, const std::string& number) {
     if (!stage.path().filename().string().starts_with("stage") || !stage.is_directory()) continue;
     for (const fs::path& page : tree_files(stage, {".md"})) {
       // A plain text search first rules out most pages, because parsing them is slow.
-      if (read_file(page).find("**" + number) == std::string::npos) continue;
+      if (!read_file(page).contains("**" + number)) continue;
       const std::string text = Page::load(page).rule(number);
       if (!text.empty()) return {page.lexically_relative(root), text};
     }

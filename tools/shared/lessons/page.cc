@@ -197,7 +197,7 @@ std::vector<std::string> Page::links() const {
   std::vector<std::string> targets;
   for (const std::string& destination : destinations()) {
     const std::string target = destination.substr(0, destination.find('#'));
-    if (!target.empty() && target.find(':') == std::string::npos) targets.push_back(target);
+    if (!target.empty() && !target.contains(':')) targets.push_back(target);
   }
   return targets;
 }

@@ -57,7 +57,7 @@ std::vector<Part> with_other_folders(const StageFolder& stage, const SolutionFil
 
 bool matches_digest(const StageFolder& stage, const Part& part, const SolutionFiles& files) {
   const std::string given = try_read_file(digests_file(stage, part)).value_or("");
-  return given.find(digest_line(part.folder, files)) != std::string::npos;
+  return given.contains(digest_line(part.folder, files));
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ int stage_named(const std::string& word) {
 }
 
 bool matches(const std::string& pattern, const std::string& text) {
-  const int flags = pattern.find("**") == pattern.npos ? FNM_PATHNAME : 0;
+  const int flags = pattern.contains("**") ? 0 : FNM_PATHNAME;
   return fnmatch(pattern.c_str(), text.c_str(), flags) == 0;
 }
 

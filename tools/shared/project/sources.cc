@@ -40,7 +40,7 @@ SolutionFiles read_sources(const fs::path& folder) {
       at.disable_recursion_pending();
     } else if (at->is_regular_file() && at->file_size() <= max_source_size) {
       const std::string text = read_file(at->path());
-      if (text.find('\0') == std::string::npos) files[at->path().lexically_relative(folder)] = text;
+      if (!text.contains('\0')) files[at->path().lexically_relative(folder)] = text;
     }
   }
   return files;

@@ -11,7 +11,7 @@ namespace octet::replay {
 namespace fs = std::filesystem;
 
 trace::Trace record(const Job& job) {
-  if (job.test.find('*') != std::string::npos) {
+  if (job.test.contains('*')) {
     throw lab::UsageError("\"" + job.test +
                           "\" is not the full name of one test; ./lab grade STAGE --list has them");
   }

@@ -80,11 +80,11 @@ std::optional<std::string> read_source(const fs::path& folder, const fs::path& f
   text.resize(static_cast<std::size_t>(count));
   if (is_utf16(text)) text = decode_text(text).value_or(text);
 
-  if (text.find("graders/harness/my_test.h\"") != std::string::npos) {
+  if (text.contains("graders/harness/my_test.h\"")) {
     return "is a test, so it is not used";
   }
   if (is_utf16(text)) return "is in UTF-16 instead of UTF-8";
-  if (text.find('\0') != std::string::npos) return "is not a text file";
+  if (text.contains('\0')) return "is not a text file";
   return std::nullopt;
 }
 
@@ -218,7 +218,7 @@ class Destinations {
 
   /// Excludes a student's scratch programs, which define main().
   static bool is_library(const Submission::File& source) {
-    return source.from.extension() == ".cc" && source.text.find("int main(") == std::string::npos;
+    return source.from.extension() == ".cc" && !source.text.contains("int main(");
   }
 
   const StageFolder& stage_;

@@ -90,8 +90,7 @@ std::string without_premature_comments(const std::string& source, const std::str
     if (line.substr(std::min(line.find_first_not_of(' '), line.size())).starts_with("///")) {
       comment += line;
     } else {
-      const bool is_true =
-          comment.empty() || finished.find(leading_function(rest)) != finished.npos;
+      const bool is_true = comment.empty() || finished.contains(leading_function(rest));
       if (is_true) text += comment;
       text += line;
       comment.clear();

@@ -143,8 +143,7 @@ LessonHints lesson_hints(const TestResult& failure, const fs::path& stage,
 }
 
 bool is_general(const std::string& test) {
-  const auto has = [&](const char* word) { return test.find(word) != std::string::npos; };
-  return has("Random") || has("ModelCheck") || has("EveryShort");
+  return test.contains("Random") || test.contains("ModelCheck") || test.contains("EveryShort");
 }
 
 }  // namespace octet::hints

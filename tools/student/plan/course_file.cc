@@ -74,7 +74,7 @@ std::vector<Team> read_teams(const YamlValue& list) {
     Team& team = teams.emplace_back();
     for (const YamlValue& member : members.list()) {
       const std::string name = member.text();
-      if (name.find('/') != name.npos) member.fail("a student's name cannot have a slash");
+      if (name.contains('/')) member.fail("a student's name cannot have a slash");
       if (!all.insert(name).second) member.fail(name + " is in a team already");
       team.insert(name);
     }

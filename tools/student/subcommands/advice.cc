@@ -48,7 +48,7 @@ std::vector<Warning> warnings_about_failure(const GradingJob& job, const Grade& 
   std::erase_if(parts, [&](const Part& part) { return part.id != test->part; });
   std::vector<Warning> warnings = find_warnings(job.project, job.stage, parts);
 
-  const bool has_garbage = test->output.find("uninitialized") != std::string::npos;
+  const bool has_garbage = test->output.contains("uninitialized");
   if (!has_garbage) {
     std::erase_if(warnings,
                   [](const Warning& each) { return each.rank == Warning::Rank::unset_field; });
@@ -180,8 +180,7 @@ void offer_our_parts(const GradingJob& job, const Grade& grade) {
   for (const Part& part : job.parts()) {
     for (const Part& other : borrowable_for_tests(job.stage, part)) {
       const auto stops_there = [&](const TestResult& test) {
-        return test.part == part.id &&
-               test.missing_code.find("/starter/" + other.folder + "/") != std::string::npos;
+        return test.part == part.id && test.missing_code.contains("/starter/" + other.folder + "/");
       };
       if (std::ranges::none_of(grade.tests, stops_there)) continue;
       fmt::print("{0} needs {1}. Write it first, or borrow ours: ./lab grade {0} --on-reference\n",

@@ -112,7 +112,7 @@ std::filesystem::path build_role(const Project& project, const Nodes& nodes, con
 
 /// Detects whether a program can serve Redis clients by inspecting its --help.
 bool supports_resp(const std::filesystem::path& program) {
-  return capture({program, "--help"}).output.find("--serve") != std::string::npos;
+  return capture({program, "--help"}).output.contains("--serve");
 }
 
 /// Returns the cluster size, using a larger default if nodes can leave or be Byzantine.
@@ -128,7 +128,7 @@ int size_of(const Nodes& nodes, const Options& options) {
 std::vector<std::string> node_options(const Options& options) {
   std::vector<std::string> all;
   for (const std::string& setting : options.settings) {
-    if (setting.find('=') == std::string::npos || setting.starts_with('-')) {
+    if (!setting.contains('=') || setting.starts_with('-')) {
       throw UsageError(fmt::format(
           "--set {}: expected NAME=VALUE, where NAME is an option of the node program", setting));
     }

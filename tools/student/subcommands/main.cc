@@ -23,7 +23,7 @@ int show_help(const std::string& name, const CLI::App& options) {
   const std::string text = read_file(find_project().root() / file);
 
   for (const CLI::Option* const option : options.get_options()) {
-    if (text.find(option->get_name()) != std::string::npos) continue;
+    if (text.contains(option->get_name())) continue;
     throw Failure(fmt::format("add {} to {}", option->get_name(), file));
   }
 

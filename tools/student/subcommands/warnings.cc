@@ -67,9 +67,8 @@ std::optional<Warning> parse_warning(const std::string& line, const fs::path& ou
   if (has_changed_since(starter / file, output)) return std::nullopt;
 
   std::string text = fmt::format("{}:{}: {}", file, found.str(2), found.str(3));
-  const bool has_coroutines =
-      try_read_file(starter / file).value_or("").find("co_await") != std::string::npos;
-  if (has_coroutines && text.find("nodiscard") != text.npos) text += "; is a co_await missing?";
+  const bool has_coroutines = try_read_file(starter / file).value_or("").contains("co_await");
+  if (has_coroutines && text.contains("nodiscard")) text += "; is a co_await missing?";
   return Warning{*rank, text};
 }
 

@@ -77,7 +77,7 @@ std::string read_recording(const std::string& file, const char* noun) {
   std::array<char, 1 << 16> buffer{};
   for (int count = 0; (count = gzread(in.get(), buffer.data(), buffer.size())) > 0;) {
     const std::string_view block(buffer.data(), count);
-    if (block.find('\0') != std::string_view::npos) {
+    if (block.contains('\0')) {
       // Windows PowerShell saves redirected output as UTF-16.
       if (is_plain_file && block.starts_with("\xff\xfe")) return read_text(path);
       throw Failure(fmt::format("{} is not a {}: it isn't UTF-8 text", file, noun));

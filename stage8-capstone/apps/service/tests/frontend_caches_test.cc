@@ -53,12 +53,12 @@ TEST(Frontend, FrontendsShareASeatMapUntilAPurchase) {
   service.browse("/");
 
   service.change_frontend();
-  EXPECT_TRUE(has(service.browse("/"), "through frontend-1, cache-1."));
+  EXPECT_TRUE(service.browse("/").contains("through frontend-1, cache-1."));
   EXPECT_EQ(service.gateway.targets.size(), 1u);
 
   service.ask({purchase});
   service.change_frontend();
-  EXPECT_TRUE(has(service.browse("/"), taken_seat));
+  EXPECT_TRUE(service.browse("/").contains(taken_seat));
 }
 
 TEST(Frontend, SharedSeatMapsExpireEvenIfTheCacheKeepsThem) {
@@ -91,15 +91,15 @@ TEST(Frontend, ASessionServesAllFrontendsAndMovesOnce) {
   service.browse("/?section=1");
 
   service.change_frontend();
-  EXPECT_TRUE(has(service.browse("/?section=2"), "cache-1: 2, 1<"));
+  EXPECT_TRUE(service.browse("/?section=2").contains("cache-1: 2, 1<"));
 
   std::swap(service.caches[0].is_listed, service.caches[1].is_listed);
   service.change_frontend();
-  EXPECT_TRUE(has(service.browse("/?section=3"), "cache-2: 3<"));
+  EXPECT_TRUE(service.browse("/?section=3").contains("cache-2: 3<"));
 
   service.caches[0].is_listed = true;
   service.change_frontend();
-  EXPECT_TRUE(has(service.browse("/"), "cache-2: 3<"));
+  EXPECT_TRUE(service.browse("/").contains("cache-2: 3<"));
 }
 
 TEST(Frontend, NobodySeesTheSessionOfAnother) {
@@ -114,7 +114,7 @@ TEST(Frontend, NobodySeesTheSessionOfAnother) {
 
   for (const std::string& cookie : {forged, genuine + "0", genuine.substr(0, 12)}) {
     service.cookie = cookie;
-    EXPECT_FALSE(has(service.browse("/?section=3"), "3, 1<")) << cookie;
+    EXPECT_FALSE(service.browse("/?section=3").contains("3, 1<")) << cookie;
     EXPECT_NE(service.cookie, cookie);
   }
 }
@@ -135,7 +135,7 @@ TEST(Frontend, APausedCacheFailsNoRequest) {
   Service service(1);
   service.caches[0].is_paused = true;
   service.browse("/");
-  EXPECT_TRUE(has(service.browse("/?section=1"), "cache-1 does not respond"));
+  EXPECT_TRUE(service.browse("/?section=1").contains("cache-1 does not respond"));
   EXPECT_EQ(service.ask({purchase}).at(0).status, 200u);
 }
 

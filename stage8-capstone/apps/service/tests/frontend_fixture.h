@@ -156,8 +156,4 @@ class Service {
   http::Client client_{io_, loopback(frontend_server_.port())};
 };
 
-inline bool has(const std::string& page, const std::string& text) {
-  return page.find(text) != std::string::npos;
-}
-
 }  // namespace octet::service::app::frontend_tests

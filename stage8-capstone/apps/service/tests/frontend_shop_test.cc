@@ -71,7 +71,7 @@ class Browser {
 std::vector<std::string> customers_of_orders(const Service& service) {
   std::vector<std::string> customers;
   for (const std::string& target : service.gateway.targets) {
-    if (has(target, "customer=")) customers.push_back(form_value(target, "customer"));
+    if (target.contains("customer=")) customers.push_back(form_value(target, "customer"));
   }
   return customers;
 }
@@ -79,19 +79,19 @@ std::vector<std::string> customers_of_orders(const Service& service) {
 TEST(Frontend, APurchaseIsOnTheNextPage) {
   const FakeClock clock;
   Service service;
-  EXPECT_FALSE(has(service.browse("/"), taken_seat));
+  EXPECT_FALSE(service.browse("/").contains(taken_seat));
 
-  EXPECT_TRUE(has(service.ask({purchase}).at(0).body, "Seat 5 is yours"));
+  EXPECT_TRUE(service.ask({purchase}).at(0).body.contains("Seat 5 is yours"));
   EXPECT_EQ(service.gateway.targets.at(1), "/seats?section=0&seat=5&customer=70");
-  EXPECT_TRUE(has(service.browse("/"), taken_seat));
+  EXPECT_TRUE(service.browse("/").contains(taken_seat));
 }
 
 TEST(Frontend, AnUnconfirmedPurchaseOffersTheSameOrderAgain) {
   Service service;
   service.gateway.status = 429;
   const std::string page = service.ask({purchase}).at(0).body;
-  EXPECT_TRUE(has(page, R"(name="customer" value="70")"));
-  EXPECT_TRUE(has(page, R"(value="5">Try again)"));
+  EXPECT_TRUE(page.contains(R"(name="customer" value="70")"));
+  EXPECT_TRUE(page.contains(R"(value="5">Try again)"));
 }
 
 TEST(Frontend, ACustomerSeesWhichSeatsAreHers) {
@@ -100,9 +100,9 @@ TEST(Frontend, ACustomerSeesWhichSeatsAreHers) {
   service.cookie = "customer=70";
 
   const std::string page = service.browse("/");
-  EXPECT_TRUE(has(page, "Your seats: 5 in section 0; 5 in section 1<"));
-  EXPECT_TRUE(has(page, R"(value="5" disabled class="yours")"));
-  EXPECT_TRUE(has(page, R"(value="6" disabled>)"));
+  EXPECT_TRUE(page.contains("Your seats: 5 in section 0; 5 in section 1<"));
+  EXPECT_TRUE(page.contains(R"(value="5" disabled class="yours")"));
+  EXPECT_TRUE(page.contains(R"(value="6" disabled>)"));
 }
 
 TEST(Frontend, WithoutTheLedgerNoSeatIsCalledHersOrUnpaid) {
@@ -112,8 +112,8 @@ TEST(Frontend, WithoutTheLedgerNoSeatIsCalledHersOrUnpaid) {
   service.cookie = "customer=70";
 
   const std::string page = service.browse("/");
-  EXPECT_TRUE(has(page, "look up which seats are yours"));
-  EXPECT_TRUE(has(page, R"(value="5" disabled>)"));
+  EXPECT_TRUE(page.contains("look up which seats are yours"));
+  EXPECT_TRUE(page.contains(R"(value="5" disabled>)"));
 }
 
 TEST(Frontend, AFailedPurchaseCanBeFinishedFromAnyLaterPage) {
@@ -126,10 +126,10 @@ TEST(Frontend, AFailedPurchaseCanBeFinishedFromAnyLaterPage) {
 
   service.gateway.status = 200;
   const std::string finish_button = R"(value="5" formaction="/?section=0">Finish)";
-  EXPECT_TRUE(has(service.browse("/?section=3"), finish_button));
+  EXPECT_TRUE(service.browse("/?section=3").contains(finish_button));
 
   service.ledger.body = three_charges;
-  EXPECT_FALSE(has(service.browse("/?section=3"), finish_button));
+  EXPECT_FALSE(service.browse("/?section=3").contains(finish_button));
 }
 
 TEST(Frontend, AnUnpaidSeatCanBeOrderedAgainWithoutACookieForIt) {
@@ -138,8 +138,8 @@ TEST(Frontend, AnUnpaidSeatCanBeOrderedAgainWithoutACookieForIt) {
   service.cookie = "customer=70; unfinished-1=512.x..-1";
 
   const std::string page = service.browse("/");
-  EXPECT_TRUE(has(page, R"(value="5" class="unpaid")"));
-  EXPECT_FALSE(has(page, "Finish buying"));
+  EXPECT_TRUE(page.contains(R"(value="5" class="unpaid")"));
+  EXPECT_FALSE(page.contains("Finish buying"));
 }
 
 TEST(Frontend, ReloadingAConfirmationOrdersNothing) {
@@ -147,13 +147,13 @@ TEST(Frontend, ReloadingAConfirmationOrdersNothing) {
   service.ledger.body = three_charges;
   Browser browser(service);
   browser.keep_cookies({.headers = {{"Set-Cookie", "customer=70"}}});
-  EXPECT_TRUE(has(browser.choose_seat(browser.load({}), 5), "Seat 5 is yours"));
+  EXPECT_TRUE(browser.choose_seat(browser.load({}), 5).contains("Seat 5 is yours"));
 
-  EXPECT_TRUE(has(browser.reload(), "Seat 5 is yours"));
+  EXPECT_TRUE(browser.reload().contains("Seat 5 is yours"));
 
   service.change_frontend(/*hall_key=*/2);
   service.ledger.body = "{}";
-  EXPECT_TRUE(has(browser.reload(), "for another hall"));
+  EXPECT_TRUE(browser.reload().contains("for another hall"));
   EXPECT_EQ(customers_of_orders(service).size(), 1u);
 }
 
@@ -167,7 +167,7 @@ TEST(Frontend, AFailedOrderCanBeRepeatedOnlyInItsOwnHall) {
   EXPECT_EQ(customers_of_orders(service).size(), 2u);
 
   service.change_frontend(/*hall_key=*/2);
-  EXPECT_TRUE(has(browser.reload(), "for another hall"));
+  EXPECT_TRUE(browser.reload().contains("for another hall"));
   EXPECT_EQ(customers_of_orders(service).size(), 2u);
 }
 
@@ -181,11 +181,11 @@ TEST(Frontend, AnUnfinishedOrderStaysWithItsHall) {
   service.gateway.status = 200;
   service.change_frontend(/*hall_key=*/2);
   const std::string other_hall = browser.load({});
-  EXPECT_FALSE(has(other_hall, "Finish buying"));
+  EXPECT_FALSE(other_hall.contains("Finish buying"));
   browser.choose_seat(other_hall, 5);
 
   service.change_frontend(/*hall_key=*/1);
-  EXPECT_TRUE(has(browser.load({}), "Finish buying"));
+  EXPECT_TRUE(browser.load({}).contains("Finish buying"));
 }
 
 TEST(Frontend, TheLedgerOverrulesTheAddressOfAConfirmation) {
@@ -193,10 +193,10 @@ TEST(Frontend, TheLedgerOverrulesTheAddressOfAConfirmation) {
   service.ledger.body = three_charges;
   service.cookie = "customer=70";
   const std::string address = "/?section=0&hall=1&confirmed=6";
-  EXPECT_TRUE(has(service.browse(address), "no payment of yours for seat 6"));
+  EXPECT_TRUE(service.browse(address).contains("no payment of yours for seat 6"));
 
   service.ledger.status = 503;
-  EXPECT_TRUE(has(service.browse(address), "Seat 6 is yours"));
+  EXPECT_TRUE(service.browse(address).contains("Seat 6 is yours"));
 }
 
 TEST(Frontend, TabsThatOpenAtOnceBuyAsOneCustomer) {
@@ -231,7 +231,7 @@ TEST(Frontend, ABadAddressGetsAPage) {
   Service service;
   const http::Response response = service.ask({{.target = "/?section=8"}}).at(0);
   EXPECT_EQ(find_header(response.headers, "Content-Type"), "text/html; charset=utf-8");
-  EXPECT_TRUE(has(response.body, "section must be a number from 0 to 7"));
+  EXPECT_TRUE(response.body.contains("section must be a number from 0 to 7"));
 }
 
 TEST(Frontend, ABrowserRemainsTheSameCustomer) {
@@ -242,8 +242,8 @@ TEST(Frontend, ABrowserRemainsTheSameCustomer) {
 
   const std::string field =
       fmt::format(R"(name="customer" value="{}")", form_value(service.cookie, "customer"));
-  EXPECT_TRUE(has(first.body, field));
-  EXPECT_TRUE(has(service.browse("/"), field));
+  EXPECT_TRUE(first.body.contains(field));
+  EXPECT_TRUE(service.browse("/").contains(field));
 }
 
 }  // namespace

@@ -90,7 +90,7 @@ std::string grader_version(const lab::Project& project, const lab::StageFolder& 
   for (const fs::path& folder : grading_folders(project, stage)) {
     for (const fs::path& file : lab::tree_files(folder, {".h", ".cc", ".cmake"})) {
       const std::string name = file.lexically_relative(project.root());
-      if (name == "runtime/version.h" || name.find("/tests/") != name.npos) continue;
+      if (name == "runtime/version.h" || name.contains("/tests/")) continue;
       const bool is_of_stage = name.starts_with("graders/") || name.starts_with("stage");
       (is_of_stage ? of_stages : code)[name] = without_comment_lines(file);
     }

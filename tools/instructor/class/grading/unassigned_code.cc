@@ -35,9 +35,8 @@ std::vector<std::string> unassigned_folders(const lab::StageFolder& stage) {
 
 bool mentions_folder(const std::string& code, const std::string& folder) {
   // The name has to be a whole component, or "stage2-clocks-rpc/" would count as a mention of rpc.
-  return std::ranges::any_of(std::string_view("\"</"), [&](char before) {
-    return code.find(before + folder + "/") != std::string::npos;
-  });
+  return std::ranges::any_of(std::string_view("\"</"),
+                             [&](char before) { return code.contains(before + folder + "/"); });
 }
 
 }  // namespace

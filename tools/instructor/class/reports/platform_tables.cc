@@ -17,7 +17,7 @@ constexpr const char* excused = "EX";
 /// If all that we have is a name from the staff's list, they have chosen it to be a login or an
 /// address.
 Identity for_platforms(Identity who) {
-  if (!who.has_id()) (who.name.find('@') == std::string::npos ? who.login : who.email) = who.name;
+  if (!who.has_id()) (who.name.contains('@') ? who.email : who.login) = who.name;
   return who;
 }
 

@@ -134,7 +134,7 @@ nlohmann::json free_days_data(const Gradebook& book, const std::string& student)
 }
 
 bool may_have_early_feedback(const std::string& page) {
-  return !page.empty() && page.find("<meta name='early-feedback' content='none'>") == page.npos;
+  return !page.empty() && !page.contains("<meta name='early-feedback' content='none'>");
 }
 
 }  // namespace octet::classroom

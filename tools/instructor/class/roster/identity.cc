@@ -35,7 +35,7 @@ Identity identity_in(const std::string& text) {
   const std::string id = parenthesized_end(text);
   if (id.empty()) return {text};
   const std::string name = text.substr(0, text.rfind(" ("));
-  if (id.find('@') != std::string::npos) return {.name = name, .email = id};
+  if (id.contains('@')) return {.name = name, .email = id};
 
   // Canvas writes names without spaces or capitals, so the 2 in "Wei Chen (2)" is not its ID.
   constexpr std::size_t digits_of_any_id = 5;

@@ -43,7 +43,7 @@ bool is_summary(const std::string& text) {
 }
 
 bool is_remote(const std::string& text) {
-  return text.find_first_of("/:") != std::string::npos && text.find(' ') == std::string::npos;
+  return text.find_first_of("/:") != std::string::npos && !text.contains(' ');
 }
 
 std::string repository_name(const std::string& remote) {
@@ -176,7 +176,7 @@ std::vector<ListedStudent> read_students(const fs::path& file) {
   // In a list without titles, a student may be called "student".
   const auto has_titles = [](const Table& table) {
     return names_students(table) && std::ranges::none_of(table.titles, [](const auto& title) {
-             return title.starts_with('/') || title.find("://") != std::string::npos;
+             return title.starts_with('/') || title.contains("://");
            });
   };
   const std::optional<Table> table = read_table(file, has_titles);

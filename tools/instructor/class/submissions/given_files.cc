@@ -24,7 +24,7 @@ bool is_source_code(std::string_view path) {
 }
 
 bool is_in_reference(std::string_view path) {
-  return path.starts_with("reference/") || path.find("/reference/") != path.npos;
+  return path.starts_with("reference/") || path.contains("/reference/");
 }
 
 }  // namespace
@@ -84,7 +84,7 @@ bool GivenFiles::contains(const fs::path& file, const std::string& blob) const {
 bool GivenFiles::has_path(const fs::path& file) const {
   for (std::string_view rest = file.native();; rest.remove_prefix(rest.find('/') + 1)) {
     if (paths_.contains(std::string(rest))) return true;
-    if (rest.find('/') == rest.npos) return false;
+    if (!rest.contains('/')) return false;
   }
 }
 

@@ -33,7 +33,7 @@ std::set<fs::path> compiled_files(const lab::Submission& submission,
   const auto is_included = [&](const fs::path& file) {
     const std::string ending = file.filename().string() + '"';
     return std::ranges::any_of(submission.taken, [&](const auto& other) {
-      return other.to != file && other.text.find(ending) != std::string::npos;
+      return other.to != file && other.text.contains(ending);
     });
   };
 

@@ -40,10 +40,6 @@ fs::path make_stage(const TemporaryFolder& root) {
   return stage;
 }
 
-bool has(const std::string& text, const char* words) {
-  return text.find(words) != std::string::npos;
-}
-
 TEST(Symptoms, AreReadAsTheyWereWritten) {
   const TemporaryFolder root;
   const fs::path stage = make_stage(root);
@@ -201,8 +197,9 @@ TEST(Hints, AFailedRandomTestJustifiesOnlyGuesses) {
   const fs::path stage = make_stage(root);
   const char* const test = "A.RandomFaults";
   release_mistakes({{"Waits.", {test}, {}, {"1a.2"}}}, {test}, stage);
-  EXPECT_TRUE(has(hints_for(grade_of({failed(test, "1a", no_leader)}), stage).at(1),
-                  "only guesses:\n\n- Waits."));
+  EXPECT_TRUE(hints_for(grade_of({failed(test, "1a", no_leader)}), stage)
+                  .at(1)
+                  .contains("only guesses:\n\n- Waits."));
 }
 
 TEST(Hints, SayHowWellTheKnownMistakesFit) {
@@ -217,13 +214,13 @@ TEST(Hints, SayHowWellTheKnownMistakesFit) {
     return hints_for(grade_of(tests), stage).back();
   };
 
-  EXPECT_TRUE(has(hint({violating("A.One", "1a.1"), passed}),
-                  "much the same way as your solution:\n\n- Waits.\n\n"));
-  EXPECT_TRUE(
-      has(hint({violating("A.One", "1a.3"), passed}), "they are only guesses:\n\n- Waits.\n\n"));
-  EXPECT_TRUE(has(hint({violating("A.One", "1a.3"), violating("A.Two", "1a.3")}),
-                  "share some of your failures"));
-  EXPECT_TRUE(has(hint({violating("A.Three", "1a.3"), passed}), "No known mistake fails like"));
+  EXPECT_TRUE(hint({violating("A.One", "1a.1"), passed})
+                  .contains("much the same way as your solution:\n\n- Waits.\n\n"));
+  EXPECT_TRUE(hint({violating("A.One", "1a.3"), passed})
+                  .contains("they are only guesses:\n\n- Waits.\n\n"));
+  EXPECT_TRUE(hint({violating("A.One", "1a.3"), violating("A.Two", "1a.3")})
+                  .contains("share some of your failures"));
+  EXPECT_TRUE(hint({violating("A.Three", "1a.3"), passed}).contains("No known mistake fails like"));
 }
 
 TEST(Hints, OnlyGuessIfManyTestsFail) {
@@ -238,7 +235,7 @@ TEST(Hints, OnlyGuessIfManyTestsFail) {
   }
 
   release_mistakes({mistake}, mistake.must_fail, stage);
-  EXPECT_TRUE(has(hints_for(grade_of(tests), stage).at(1), "only guesses:\n\n- Waits."));
+  EXPECT_TRUE(hints_for(grade_of(tests), stage).at(1).contains("only guesses:\n\n- Waits."));
 }
 
 TEST(Hints, FollowTheLatestGradeEvenOfAProgram) {
@@ -307,7 +304,7 @@ TEST(Hints, IgnoreAFailureFromBeforeAnEdit) {
 TEST(Hints, AreAboutTheFirstPartThatFailsInTheLatestRun) {
   const TemporaryFolder root;
   const auto is_about = [&](const lab::Grade& grade, const char* part, const char* test) {
-    return hints_for(grade, make_stage(root), part).at(0).find(test) != std::string::npos;
+    return hints_for(grade, make_stage(root), part).at(0).contains(test);
   };
 
   const lab::Grade whole = grade_of({failed("A.One", "1a", ""), failed("B.One", "1b", "")});
@@ -328,7 +325,7 @@ TEST(Hints, PointToTheCrashInsteadOfTheRules) {
   test.violation.property = handler_property;
 
   const auto says = [&](const char* words) {
-    return hints_for(grade_of({test}), stage).at(0).find(words) != std::string::npos;
+    return hints_for(grade_of({test}), stage).at(0).contains(words);
   };
   EXPECT_TRUE(says("its handler of Add{}"));
   EXPECT_FALSE(says("Signs"));
@@ -345,8 +342,8 @@ TEST(Hints, ExplainAFailedAuditWithoutCountingTheWithdrawnTests) {
                                      {.name = "A.Two", .part = "1a", .is_withdrawn = true}});
 
   const Texts hints = hints_for(grade, make_stage(root));
-  EXPECT_TRUE(has(hints.at(0), "static variables")) << hints.at(0);
-  EXPECT_TRUE(has(hints.at(1), "has failed A.One.")) << hints.at(1);
+  EXPECT_TRUE(hints.at(0).contains("static variables")) << hints.at(0);
+  EXPECT_TRUE(hints.at(1).contains("has failed A.One.")) << hints.at(1);
 }
 
 TEST(Hints, NeedAFailureOfWrittenCode) {

@@ -52,10 +52,6 @@ Question question_at(std::uint64_t number) {
   return {};
 }
 
-bool has(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
-
 TEST(Excerpts, IncludeOnlyInterestingCompleteSteps) {
   std::map<std::uint64_t, Topic> found;
   for (const Excerpt& excerpt : find_excerpts(election()))
@@ -94,9 +90,9 @@ TEST(Sheet, RendersTheMarkdownOfARuleAndItsTolerance) {
                           "  second\n");
 
   const std::string page = sheet("Ann", {question_at(8)}, Answers::shown, root.path());
-  EXPECT_TRUE(has(page,
-                  "<li>9a.1 Votes. A <em>voter</em> keeps <code>set&lt;Id&gt;</code>:"
-                  "<ul><li>on disk</li></ul></li><li>9a.1: within &lt;b&gt;a second</li>"))
+  EXPECT_TRUE(
+      page.contains("<li>9a.1 Votes. A <em>voter</em> keeps <code>set&lt;Id&gt;</code>:"
+                    "<ul><li>on disk</li></ul></li><li>9a.1: within &lt;b&gt;a second</li>"))
       << page.substr(page.rfind("<details"));
 }
 
@@ -104,8 +100,8 @@ TEST(Sheet, OnlyThePracticePageSavesTheStudentsAnswers) {
   const TemporaryFolder root;
   for (const Answers answers : {Answers::none, Answers::folded, Answers::shown}) {
     const std::string page = sheet("Ann", {question_at(8)}, answers, root.path());
-    EXPECT_EQ(has(page, "<textarea"), answers == Answers::folded);
-    EXPECT_EQ(has(page, "<script"), answers == Answers::folded);
+    EXPECT_EQ(page.contains("<textarea"), answers == Answers::folded);
+    EXPECT_EQ(page.contains("<script"), answers == Answers::folded);
   }
 }
 
@@ -115,16 +111,16 @@ TEST(Sheet, OnlyTheStaffsCopyHasTheAnswerAndTheRule) {
   const std::string student = sheet("Ann", {question_at(8)}, Answers::none, root.path());
   const std::string staff = sheet("Ann", {question_at(8)}, Answers::shown, root.path());
 
-  EXPECT_TRUE(has(student, "gets &lt;Ask&gt; from node 2"));
+  EXPECT_TRUE(student.contains("gets &lt;Ask&gt; from node 2"));
   for (const char* secret : {"sends Vote {yes: false} to node 2", "Never twice."}) {
-    EXPECT_TRUE(has(staff, secret)) << secret;
-    EXPECT_FALSE(has(student, secret)) << secret;
+    EXPECT_TRUE(staff.contains(secret)) << secret;
+    EXPECT_FALSE(student.contains(secret)) << secret;
   }
 }
 
 TEST(Sheet, ThePictureDoesNotShowTheNewRole) {
-  EXPECT_FALSE(has(question_at(2).html, "candidate"));
-  EXPECT_TRUE(has(question_at(2).answer, "candidate"));
+  EXPECT_FALSE(question_at(2).html.contains("candidate"));
+  EXPECT_TRUE(question_at(2).answer.contains("candidate"));
 }
 
 TEST(Draw, GivesStudentsOtherQuestionsFromAllParts) {
