@@ -7,7 +7,6 @@
 #include "runtime/codec/bytes.h"
 #include "runtime/codec/json.h"
 #include "runtime/codec/member_names.h"
-#include "runtime/flat_map.h"
 
 /// Formats the members that a class lists in serialize() as JSON, under the names in its code:
 ///
@@ -126,7 +125,7 @@ void write_member(std::string& out, const T& value) {
     write_json(out, value);
   } else if constexpr (std::is_same_v<T, std::string>) {
     write_short_text(out, value);
-  } else if constexpr (is_a<T, FlatMap> || (Map<T> && !SerializesItself<T, MemberWriter>)) {
+  } else if constexpr (Map<T> && !SerializesItself<T, MemberWriter>) {
     write_entries(out, value);
   } else if constexpr (SerializesItself<T, MemberWriter>) {
     write_class(out, value);

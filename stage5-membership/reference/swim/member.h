@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "messages.h"
-#include "runtime/flat_map.h"
 #include "stage5-membership/api/swim.h"
 
 namespace octet::membership {
@@ -80,9 +79,9 @@ class Member {
   void confirm_suspicion(const Update& update, MemberContext& ctx);
 
   SwimConfig config_;
-  FlatMap<NodeId, MemberState> members_;  // including ourselves; a third the size of a std::map
-  std::map<NodeId, Rumor> rumors_;        // recent updates and all open suspicions
-  bool has_joined_ = false;               // we have received a seed's membership list
+  std::map<NodeId, MemberState> members_;  // including ourselves
+  std::map<NodeId, Rumor> rumors_;         // recent updates and all open suspicions
+  bool has_joined_ = false;                // we have received a seed's membership list
 
   std::vector<NodeId> round_;            // members yet to be probed in this round
   std::optional<Probe> probe_;           // current probe, until acknowledged
