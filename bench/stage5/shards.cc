@@ -84,7 +84,7 @@ class ShardedStore {
     }
     for (const auto& [group, servers] : config_.groups) {
       for (const NodeId id : servers) {
-        world_.add(id, [this, group = group] { return shards::make_group_server(config_, group); });
+        world_.add(id, [this, group] { return shards::make_group_server(config_, group); });
       }
     }
 

@@ -44,7 +44,7 @@ Store::Store(World& world, const Layout& layout)
   for (const auto& [group, servers] : config_.groups) {
     world.add_group({fmt::format("group {}", group.value), servers});
     for (const NodeId id : servers) {
-      world.add(id, [config = config_, group = group] {
+      world.add(id, [config = config_, group] {
         return grading::audited<make_group_server, View>(config, group);
       });
     }

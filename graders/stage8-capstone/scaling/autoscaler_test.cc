@@ -198,7 +198,7 @@ GRADED_TEST(Autoscaler, StartingServersCount, 1,
 
     for (const auto& [load, needed] :
          {std::pair(low * 0.25 - 0.1, low), {high * 0.25 - 0.1, high}, {0.1, high}}) {
-      tier.run(15min, [load = load](auto) { return load; });
+      tier.run(15min, [load](auto) { return load; });
       const std::size_t current = tier.running + tier.starting.size();
       require(current + 1 >= needed && current <= needed + 1, cite("8h.2", "8h.4"),
               "the peak load within stabilization_window needed {} servers, but {} are running or "

@@ -28,7 +28,7 @@ Operator::Operator(asio::io_context& io, tcp::OperatorConfig cluster, Plan plan)
       file_(cluster_.data, slots::demo::make_initial_map(cluster_.members)) {
   for (const auto& [id, at] : cluster_.controls) {
     connections_[id] =
-        std::make_unique<tcp::ControlConnection>(io_, at, [this, id = id] { distribute(id); });
+        std::make_unique<tcp::ControlConnection>(io_, at, [this, id] { distribute(id); });
   }
 }
 

@@ -35,7 +35,7 @@ class Operator {
       : io_(io), replicas_(cluster.members) {
     for (const auto& [id, at] : cluster.controls) {
       // Resend the behavior after reconnecting, since a restarted replica comes back honest.
-      connections_.try_emplace(id, io, at, [this, id = id] { send(id); });
+      connections_.try_emplace(id, io, at, [this, id] { send(id); });
     }
   }
 

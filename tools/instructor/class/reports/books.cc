@@ -50,7 +50,7 @@ void write_tables(const Job& job, Books& books) {
     const bool is_stale = fs::exists(job.root / name);  // refresh any old export
     if (!is_stale && !std::ranges::contains(job.formats, platform)) continue;
 
-    const auto export_of = [&, table = table](const std::vector<const plan::Assignment*>& columns) {
+    const auto export_of = [&](const std::vector<const plan::Assignment*>& columns) {
       return table(sheet_of(books.gradebook, columns, books.records.roster));
     };
     write(job.root / name, export_of(books.gradebook.assignments));
