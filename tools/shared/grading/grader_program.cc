@@ -76,9 +76,8 @@ bool is_of_others(const std::string& file, const StageFolder& stage, const Part&
   if (part.id == my_tests_id) return false;
 
   return std::ranges::any_of(stage.compiled_parts(), [&](const Part& other) {
-    const bool is_object =
-        file.find(fmt::format("CMakeFiles/stage{}_", stage.number)) != file.npos &&
-        file.find("." + other.folder + ".dir/") != file.npos;
+    const bool is_object = file.contains(fmt::format("CMakeFiles/stage{}_", stage.number)) &&
+                           file.contains("." + other.folder + ".dir/");
     if (is_object) return !std::ranges::contains(part.links, other.folder);
     return other.id != part.id && file.ends_with("." + other.id);
   });
@@ -158,9 +157,9 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
   for (const Part& part : parts) {
     const auto needed = std::ranges::find_if_not(
         failed, [&](const FailedFile& each) { return is_of_others(each.file, stage, part); });
-    const std::string too_new = request.program.empty() ? find_too_new(files, part.links) : "";
-    if (!too_new.empty()) {
-      broken[part.id] = wanted.folder + too_new;
+    const auto portable = check_library_names(files, part.links);
+    if (!portable && request.program.empty()) {
+      broken[part.id] = wanted.folder + portable.error();
     } else if (needed != failed.end()) {
       broken[part.id] = needed->problem;
     } else {

@@ -80,11 +80,11 @@ std::optional<std::string> read_source(const fs::path& folder, const fs::path& f
   text.resize(static_cast<std::size_t>(count));
   if (is_utf16(text)) text = decode_text(text).value_or(text);
 
-  if (text.find("graders/harness/my_test.h\"") != std::string::npos) {
+  if (text.contains("graders/harness/my_test.h\"")) {
     return "is a test, so it is not used";
   }
   if (is_utf16(text)) return "is in UTF-16 instead of UTF-8";
-  if (text.find('\0') != std::string::npos) return "is not a text file";
+  if (text.contains('\0')) return "is not a text file";
   return std::nullopt;
 }
 
@@ -218,7 +218,7 @@ class Destinations {
 
   /// Excludes a student's scratch programs, which define main().
   static bool is_library(const Submission::File& source) {
-    return source.from.extension() == ".cc" && source.text.find("int main(") == std::string::npos;
+    return source.from.extension() == ".cc" && !source.text.contains("int main(");
   }
 
   const StageFolder& stage_;
@@ -342,7 +342,8 @@ std::set<std::string> folders_with_own_code(const SolutionFiles& files, const St
   return folders;
 }
 
-std::string why_no_work(const Submission& submission, const StageFolder& stage) {
+std::expected<void, std::string> check_has_work(const Submission& submission,
+                                                const StageFolder& stage) {
   bool has_code = false;
   for (const Submission::File& file : submission.taken) {
     if (file.to.extension() != ".cc" && file.to.extension() != ".h") continue;
@@ -350,8 +351,8 @@ std::string why_no_work(const Submission& submission, const StageFolder& stage) 
       return {};
     has_code = true;
   }
-  return has_code ? "all files of this stage are as in the starter"
-                  : "no source file of this stage was handed in";
+  return std::unexpected(has_code ? "all files of this stage are as in the starter"
+                                  : "no source file of this stage was handed in");
 }
 
 std::string remarks(const Submission& submission) {
