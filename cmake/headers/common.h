@@ -1,13 +1,15 @@
 #pragma once
 
 // Precompiled header for our unoptimized code.
-#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 #include <regex>
 #include <thread>
 
 #include "cmake/headers/optimized.h"
 #include "cmake/headers/sockets.h"
+
+#ifdef __clang__  // GCC would compile all this again for every object
+#include <CLI/CLI.hpp>
 
 /// These functions are never called. They exist to instantiate common templates once in the
 /// precompiled header rather than in every translation unit.
@@ -54,3 +56,4 @@ inline void use_libraries(std::vector<std::string> words, std::istream& in, CLI:
 }
 
 }  // namespace octet::precompiled
+#endif

@@ -59,8 +59,8 @@ namespace detail {
 /// An archive that notes which members serialize() lists.
 class MemberLister : public Writer {
  public:
-  MemberLister(Bytes& unused, const void* object, const MemberNames& names)
-      : Writer(unused), object_(object), all_names_(names) {}
+  MemberLister(Bytes& unused, const void* object, const MemberNames& all_names)
+      : Writer(unused), object_(object), all_names_(all_names) {}
 
   template <class... T>
   MemberLister& operator()(const T&... members) {

@@ -64,11 +64,11 @@ std::uint32_t Snapshot::history_key() const {
 }
 
 const void* Snapshot::find_view(NodeArgument node, const std::type_info& type,
-                                const void* (*cast)(const std::any&)) const {
+                                const void* (*as_view)(const std::any&)) const {
   const Host& host = host_of(catalog_, state_, node);
   if (!host.is_up()) return nullptr;
 
-  if (const void* const view = cast(catalog_.nodes.view(host.node))) return view;
+  if (const void* const view = as_view(catalog_.nodes.view(host.node))) return view;
   throw SetupError(node_text(node, catalog_.nodes[host.node]) +
                        " has a view of another type than this " + name_of(type),
                    node.site);

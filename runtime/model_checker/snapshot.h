@@ -91,7 +91,7 @@ class Snapshot {
   }
 
   const void* find_view(NodeArgument node, const std::type_info& type,
-                        const void* (*cast)(const std::any&)) const;
+                        const void* (*as_view)(const std::any&)) const;
   std::vector<std::string_view> encoded(NodeArgument node, Field field) const;
   std::any& cache(NodeArgument node, Field field) const;
 

@@ -13,7 +13,6 @@ inline constexpr int success = 0;
 inline constexpr int failure = 1;        // a negative verdict, or an error in a command without one
 inline constexpr int invalid_input = 2;  // such as an invalid command line
 inline constexpr int no_result = 3;      // a machine fault, or too little evidence for a verdict
-inline constexpr int owed = 4;           // ./lab test has tasks left to run
 inline constexpr int interrupted = 130;  // Ctrl-C
 
 /// Returns true if the error means that the machine ran out of something, or that its disk failed.
