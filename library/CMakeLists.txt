@@ -5,12 +5,13 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LES
   message(FATAL_ERROR " Octet requires GCC 16, but ${CMAKE_CXX_COMPILER} has version ${CMAKE_CXX_COMPILER_VERSION}")
 endif()
 
-# octet_add_archive(NAME [HOT | COLD] FILES patterns... [WITHOUT regex]): declares octet_lib_NAME as one unity build.
+# octet_add_archive(NAME [COLD] FILES patterns... [WITHOUT regex]): declares octet_lib_NAME as one unity build.
 #
-# HOT code is optimized in every build type, or simulations would take 5 to 40 times as long. COLD code runs once per
-# failure, and optimizing it would only slow down the build.
+# We optimize in every build type, or simulations would take 5 to 40 times as long. A project that fetches us waits for
+# the compiler in each new build folder, so it gets -O2 only in a release. COLD code runs once per failure, and optimizing
+# it would only slow down the build.
 function(octet_add_archive name)
-  cmake_parse_arguments(ARCHIVE "HOT;COLD" "WITHOUT" "FILES" ${ARGN})
+  cmake_parse_arguments(ARCHIVE "COLD" "WITHOUT" "FILES" ${ARGN})
   string(REPLACE "[" "[[]" tree ${PROJECT_SOURCE_DIR})
   list(TRANSFORM ARCHIVE_FILES PREPEND ${tree}/)
   file(GLOB sources ${ARCHIVE_FILES})
@@ -29,11 +30,13 @@ function(octet_add_archive name)
     UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0 HEADER none EXPORT_COMPILE_COMMANDS OFF)
 
   # Another project's warnings are no concern of ours.
-  target_compile_options(${target} PRIVATE -w -fno-semantic-interposition)
+  target_compile_options(${target} PRIVATE -w -g0 -fno-semantic-interposition)
   if(ARCHIVE_COLD)
-    target_compile_options(${target} PRIVATE -O0 -g0)
-  elseif(ARCHIVE_HOT OR PROJECT_IS_TOP_LEVEL)
-    target_compile_options(${target} PRIVATE -O2 -g0)
+    target_compile_options(${target} PRIVATE -O0)
+  elseif(PROJECT_IS_TOP_LEVEL)
+    target_compile_options(${target} PRIVATE -O2)
+  else()
+    target_compile_options(${target} PRIVATE $<IF:$<CONFIG:Release>,-O2,-O1>)
   endif()
 endfunction()
 
@@ -68,7 +71,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)  # an editor needs them before the first build
   execute_process(COMMAND ${copy_headers} COMMAND_ERROR_IS_FATAL ANY)
 endif()
 
-octet_add_archive(node HOT FILES runtime/*.cc runtime/codec/*.cc runtime/text/*.cc runtime/type_erasure/*.cc)
+octet_add_archive(node FILES runtime/*.cc runtime/codec/*.cc runtime/text/*.cc runtime/type_erasure/*.cc)
 target_include_directories(octet_lib_node SYSTEM INTERFACE $<BUILD_INTERFACE:${headers}> $<INSTALL_INTERFACE:include>)
 target_link_libraries(octet_lib_node PUBLIC cereal::cereal)
 add_dependencies(octet_lib_node octet_headers)
@@ -83,13 +86,13 @@ target_link_libraries(octet_lib_trace PUBLIC Octet::node PRIVATE fmt::fmt ${json
 
 set(search linearizability.cc explain/unique_pieces.cc explain/value_text.cc explain/violation.cc)
 list(TRANSFORM search PREPEND checker/linearizability/)
-octet_add_archive(linearizability HOT FILES ${search} checker/linearizability/models/*.cc)
+octet_add_archive(linearizability FILES ${search} checker/linearizability/models/*.cc)
 target_link_libraries(octet_lib_linearizability PUBLIC Octet::node PRIVATE fmt::fmt ${json})
 
 list(JOIN search | search)
-octet_add_archive(checkers HOT WITHOUT ${search} FILES
+octet_add_archive(checkers WITHOUT ${search} FILES
   checker/*.cc checker/linearizability/*.cc checker/linearizability/explain/*.cc checker/linearizability/formats/*.cc)
-octet_add_archive(transactions HOT FILES checker/transactions/*.cc)
+octet_add_archive(transactions FILES checker/transactions/*.cc)
 target_link_libraries(octet_lib_transactions PUBLIC octet_lib_checkers PRIVATE fmt::fmt ${json})
 target_link_libraries(octet_lib_checkers
   PUBLIC octet_lib_linearizability octet_lib_trace octet_lib_transactions PRIVATE fmt::fmt ${json})
@@ -111,7 +114,7 @@ if(NOT missing_for_tcp)
 endif()
 
 if(NOT missing_for_testing)
-  octet_add_archive(worlds HOT FILES
+  octet_add_archive(worlds FILES
     runtime/minimize/*.cc runtime/model_checker/*.cc runtime/sim/*.cc testing/*.cc testing/nemesis/*.cc testing/system/*.cc)
   target_link_libraries(octet_lib_worlds PUBLIC octet_lib_linearizability octet_lib_trace PRIVATE fmt::fmt)
 
@@ -123,16 +126,15 @@ if(NOT missing_for_testing)
     COMMENT "Assembling Octet's viewer"
     VERBATIM)
 
-  octet_add_archive(viewer COLD WITHOUT "/(checked_run|cycle)[.]cc$" FILES
-    runtime/terminal/screen.cc viewer/*.cc viewer/explain/*.cc viewer/picture/*.cc)
-  target_link_libraries(octet_lib_viewer PUBLIC octet_lib_trace PRIVATE fmt::fmt Sodium::Sodium ZLIB::ZLIB ${json})
+  octet_add_archive(testing COLD WITHOUT "/(checked_run|cycle)[.]cc$" FILES
+    runtime/terminal/screen.cc testing/report/*.cc viewer/*.cc viewer/explain/*.cc viewer/picture/*.cc)
 
   # The linker takes main() from this archive only if the program has none.
   set(main ${PROJECT_SOURCE_DIR}/testing/googletest/main.cc)
-  octet_add_archive(testing COLD FILES testing/report/*.cc)
   target_sources(octet_lib_testing PRIVATE ${main} viewer_page.cc)
   set_source_files_properties(${main} viewer_page.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  target_link_libraries(octet_lib_testing PUBLIC octet_lib_worlds octet_lib_viewer fmt::fmt $<TARGET_NAME_IF_EXISTS:GTest::gtest>)
+  target_link_libraries(octet_lib_testing
+    PUBLIC octet_lib_worlds fmt::fmt $<TARGET_NAME_IF_EXISTS:GTest::gtest> PRIVATE Sodium::Sodium ZLIB::ZLIB ${json})
   octet_publish(testing)
 endif()
 

@@ -15,7 +15,7 @@ foreach(name node trace linearizability tcp)
   install_archives(${name})
 endforeach()
 install_archives(checkers transactions)
-install_archives(testing viewer worlds)
+install_archives(testing worlds)
 
 set_target_properties(octet_lib_certificates PROPERTIES INSTALL_RPATH ${gcc_runtime})  # for GCC's standard library
 install(TARGETS octet_lib_certificates RUNTIME DESTINATION bin)
