@@ -49,18 +49,21 @@ add_library(octet_grading STATIC
   sandbox/report.cc
   sandbox/rule_kinds.cc
   sandbox/sandbox.cc
-  sandbox/shared_memory.cc
   sandbox/test_process.cc
-  sandbox/worker/channel.cc
-  sandbox/worker/delta.cc
   sandbox/worker/worker_process.cc)
 # <linux/tcp.h> cannot be included beside <netinet/tcp.h>.
 set_source_files_properties(kernel/tcp_table.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+
+# Every event of a sealed solution passes through this code.
+add_library(octet_channel STATIC sandbox/shared_memory.cc sandbox/worker/channel.cc sandbox/worker/delta.cc)
+target_link_libraries(octet_channel PRIVATE octet_runtime octet_strict cereal::cereal)
+optimize(octet_channel)
+
 # Our replacement for operator new. Sanitizers provide their own.
 add_library(octet_own_new STATIC sandbox/memory/operator_new.cc)
 target_link_libraries(octet_own_new PRIVATE octet_runtime octet_strict)
 target_link_libraries(octet_grading
-  PUBLIC octet_failure GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
+  PUBLIC octet_channel octet_failure GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
   PRIVATE octet_strict octet_call_stack fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
 compile_alone(octet_own_new)
 set_target_properties(octet_own_new PROPERTIES UNITY_BUILD OFF)  # stack traces filter it out by file name

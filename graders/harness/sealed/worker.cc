@@ -4,7 +4,6 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include <chrono>
 #include <csignal>
 #include <deque>
 #include <exception>
@@ -34,13 +33,7 @@ class RemoteJudge {
 
   void send(std::string_view frame) { channel_.send(frame); }
 
-  std::string receive() {
-    constexpr std::chrono::hours timeout{1};
-    std::string frame;
-    while (!channel_.receive(frame, timeout)) {
-    }
-    return frame;
-  }
+  std::string receive() { return channel_.receive(); }
 
   /// Makes a nested call to the judge while handling a request.
   std::string round_trip(ReplyStatus why, std::string_view question) {
@@ -242,25 +235,26 @@ class Worker final : public Judge {
     return copied;
   }
 
-  EventReply handle(WorkerNode& entry, const Event& event) {
+  const EventReply& handle(WorkerNode& entry, const Event& event) {
     if (event.kind == Event::Kind::start) grading::block_cache.enable();
 
     RemoteEnvironment world(judge_, event);
     auto copy = event.is_for_copy ? copy_of(entry) : nullptr;
     WorkerNode& changed = copy ? *copy : entry;
 
-    EventReply handled;
-    handled.is_decoded = dispatch(event, *changed.node, world, handled.effects);
-    handled.observation =
+    handled_.effects.clear();
+    handled_.is_decoded = dispatch(event, *changed.node, world, handled_.effects);
+    handled_.observation =
         try_call([&] { return observe(changed, event.query); }).value_or(Observation());
-    handled.copy = objects().add(std::move(copy));
-    return handled;
+    handled_.copy = objects().add(std::move(copy));
+    return handled_;
   }
 
   RemoteJudge judge_;
   bool judge_waits_ = false;  // a request is in progress
   bool is_detached_ = false;
   std::string reply_;
+  EventReply handled_;  // reused, so that its effects needn't grow for every event
   std::vector<Bytes> deferred_calls_;
   std::deque<Arena> kept_;
 };

@@ -3,7 +3,6 @@
 #include <linux/futex.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -25,10 +24,8 @@ struct alignas(4096) Channel::Slot {
 
 namespace {
 
-void sleep_while(std::atomic<std::uint32_t>& word, std::uint32_t value,
-                 std::chrono::milliseconds time) {
-  const timespec limit{.tv_sec = time.count() / 1000, .tv_nsec = time.count() % 1000 * 1'000'000};
-  syscall(SYS_futex, &word, FUTEX_WAIT, value, &limit, nullptr, 0);
+void sleep_while(std::atomic<std::uint32_t>& word, std::uint32_t value, const timespec* limit) {
+  syscall(SYS_futex, &word, FUTEX_WAIT, value, limit, nullptr, 0);
 }
 
 void wake(std::atomic<std::uint32_t>& word) {
@@ -62,16 +59,34 @@ void Channel::send(std::string_view frame) {
 }
 
 bool Channel::receive(std::string& frame, std::chrono::milliseconds within) {
-  if (in_.sent == received_) {
-    in_.has_waiter = 1;
-    if (in_.sent == received_) sleep_while(in_.sent, received_, within);
-    in_.has_waiter = 0;
-    if (in_.sent == received_) return false;
-  }
+  const timespec limit{.tv_sec = within.count() / 1000,
+                       .tv_nsec = within.count() % 1000 * 1'000'000};
+  if (!wait(&limit)) return false;
 
-  received_ = in_.sent;
-  frame.assign(in_.frame, std::min<std::size_t>(in_.size, max_frame));
+  frame = take_frame();
   return true;
+}
+
+std::string Channel::receive() {
+  while (!wait(nullptr)) {
+  }
+  return std::string(take_frame());
+}
+
+/// Returns whether a frame has arrived. A signal can end the wait early.
+bool Channel::wait(const timespec* limit) {
+  if (in_.sent != received_) return true;
+
+  in_.has_waiter = 1;
+  if (in_.sent == received_) sleep_while(in_.sent, received_, limit);
+  in_.has_waiter = 0;
+  return in_.sent != received_;
+}
+
+/// The peer can still write to the result, so copy it before you read it.
+std::string_view Channel::take_frame() {
+  received_ = in_.sent;
+  return {in_.frame, std::min<std::size_t>(in_.size, max_frame)};
 }
 
 }  // namespace octet::sealed

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <ctime>
 #include <string>
 #include <string_view>
 
@@ -34,8 +35,14 @@ class Channel {
   /// Waits up to `within` for the peer's next frame and returns whether one arrived.
   bool receive(std::string& frame, std::chrono::milliseconds within);
 
+  /// Waits without a time limit, which saves the kernel from setting a timer for every frame.
+  std::string receive();
+
  private:
   struct Slot;
+
+  bool wait(const timespec* limit);
+  std::string_view take_frame();
 
   void* memory_;
   Slot& out_;
