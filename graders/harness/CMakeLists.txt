@@ -11,6 +11,7 @@ add_library(octet_grading STATIC
   kernel/tcp_table.cc
   results/causes.cc
   results/exit_reason.cc
+  results/failures.cc
   results/full_report.cc
   results/listing.cc
   results/outcome.cc
@@ -19,7 +20,9 @@ add_library(octet_grading STATIC
   results/results_formats.cc
   results/scorecard.cc
   results/short_report.cc
+  results/ungraded.cc
   runner/command_line.cc
+  runner/endless_loops.cc
   runner/explanation.cc
   runner/further_runs.cc
   runner/googletest.cc

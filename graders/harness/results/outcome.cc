@@ -258,6 +258,8 @@ Outcome outcome_of(const Report& report, const SandboxResult& result, const Limi
     if (has_timed_out(result, limits)) outcome.hung_function = outermost_function(trace);
   }
   outcome.has_hung_handler = result.hit_handler_limit;
+  outcome.has_run_away = outcome.violation.property == rest_property ||
+                         (is_out_of_cpu(result, limits) && !is_too_slow(result, limits));
   outcome.missing_code = printable(report.missing_code.get());
   outcome.exhausted = printable(report.exhausted.get());
   if (result.hit_output_limit || result.hit_memory_limit) {
@@ -313,7 +315,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, step
                                    hung_function, seconds, cpu_seconds, work, violation, exhausted,
                                    audit, no_result, suspects_memory, can_be_played, story,
                                    can_shrink, later_violations, missing_code, setup,
-                                   may_be_disturbed, further_seeds, remarks, has_hung_handler)
+                                   may_be_disturbed, further_seeds, remarks, has_hung_handler,
+                                   has_run_away)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

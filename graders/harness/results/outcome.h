@@ -34,6 +34,7 @@ struct Outcome {
   std::uint64_t fingerprint = 0;              // equal with every seed if the test is not randomized
   std::string hung_function = {};             // function that never returned, if any
   bool has_hung_handler = false;              // it has used up the time for one handler
+  bool has_run_away = false;                  // it has used up the whole test's events or CPU time
   bool can_be_played = false;                 // the failure came from the model checker
   bool can_shrink = false;                    // the failure allows its schedule to be shrunk
   bool suspects_memory = false;               // the address sanitizer may explain the failure

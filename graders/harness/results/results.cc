@@ -65,6 +65,11 @@ Tally Results::bonus() const {
   return sum_of_parts(*this, /*challenge=*/true);
 }
 
+bool Results::is_cut_short() const {
+  return std::ranges::any_of(
+      tests, [](const TestResult& test) { return test.seeds_left > 0 && !test.is_postponed; });
+}
+
 std::size_t Results::unfinished() const {
   return static_cast<std::size_t>(
       std::ranges::count_if(tests, [](const TestResult& test) { return test.seeds_left > 0; }));

@@ -23,7 +23,7 @@ struct TestResult {
   std::uint64_t seeds_left = 0;  // nonzero while grading or after an interruption
   Outcome outcome;               // outcome of the run with `seed`
   PartState state = PartState::compiled;
-  bool is_postponed = false;  // unfinished, because other tests of its part have hung
+  bool is_postponed = false;  // unfinished, because of an endless loop in an earlier test
   bool is_withdrawn = false;  // passed, but forfeited because the part failed the audit
 
   bool passed() const { return outcome.passed; }
@@ -63,6 +63,8 @@ struct Results {
 
   /// Returns how many tests are unfinished because the grader is still running or was interrupted.
   std::size_t unfinished() const;
+  /// Whether a test is unfinished for another reason than that we have postponed it.
+  bool is_cut_short() const;
   bool has_full_marks() const { return (only_challenges() ? bonus() : core()).is_full(); }
 
   /// Returns the first machine fault, which invalidates the whole score, or "" if there is none.

@@ -3,15 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
-#include <map>
-#include <utility>
 #include <vector>
 
 #include "graders/harness/results/causes.h"
+#include "graders/harness/results/failures.h"
 #include "graders/harness/results/full_report.h"
 #include "graders/harness/results/listing.h"
 #include "graders/harness/results/short_report.h"
+#include "graders/harness/results/ungraded.h"
 
 namespace octet::grading {
 namespace {
@@ -71,32 +70,6 @@ std::string parts_table(const Results& results, const Palette& palette) {
   return text;
 }
 
-/// Whether the test failed in the ordinary way. Audit findings don't count, and failed challenges
-/// count only if no core part was graded.
-bool has_failed(const Results& results, const TestResult& result) {
-  const bool has_ended = result.seeds_run > 0 || result.seeds_left == 0;
-  return has_ended && !result.passed() && !result.outcome.no_result && !result.has_finding() &&
-         !result.is_withdrawn && result.state == PartState::compiled &&
-         (results.only_challenges() || !result.registered.part->challenge);
-}
-
-/// Whether a failure belongs to the part's first failing step and should be printed.
-bool is_reported(const Results& results, const TestResult& result) {
-  const auto is_earlier = [&](const TestResult& other) {
-    return other.registered.part == result.registered.part &&
-           other.registered.step < result.registered.step && has_failed(results, other);
-  };
-  return has_failed(results, result) && std::ranges::none_of(results.tests, is_earlier);
-}
-
-Failures failures(const Results& results) {
-  Failures all;
-  for (const TestResult& result : results.tests) {
-    if (is_reported(results, result) && result.outcome.missing_code.empty()) all.push_back(&result);
-  }
-  return all;
-}
-
 std::string challenges_hint(const Results& results, const Palette& palette) {
   std::string text;
   for (const Part& part : results.stage->parts) {
@@ -106,24 +79,6 @@ std::string challenges_hint(const Results& results, const Palette& palette) {
       text += palette.faint("to see the failed challenge: " + grade_command(results, part)) + "\n";
   }
   return text.empty() || results.only_challenges() ? "" : "\n" + text;
-}
-
-/// Groups audit findings by part. We include findings from every lesson step, because they can
-/// forfeit all of the part's points.
-std::vector<Failures> audit_findings(const Results& results) {
-  std::vector<Failures> findings;
-  for (const Part& part : results.stage->parts) {
-    Failures tests;
-    for (const TestResult& result : results.tests) {
-      if (result.registered.part == &part && result.has_finding()) tests.push_back(&result);
-    }
-    std::ranges::stable_partition(tests, [](const TestResult* result) {
-      // Tests that failed only the audit come first.
-      return result->outcome.violation.property == audited_property;
-    });
-    if (!tests.empty()) findings.push_back(tests);
-  }
-  return findings;
 }
 
 /// Explains each part that earns less than the passing tests are worth.
@@ -143,109 +98,6 @@ std::string deductions(const Results& results, const Palette& palette) {
   return text;
 }
 
-/// One line per place where code is missing, instead of one block per test that needs it.
-std::string missing_locations(const Results& results, const Palette& palette) {
-  std::vector<std::string> locations;
-  std::map<std::string, Failures> tests;
-  for (const TestResult& result : results.tests) {
-    const std::string& location = result.outcome.missing_code;
-    if (location.empty() || !is_reported(results, result)) continue;
-    if (tests[location].empty()) locations.push_back(location);
-    tests[location].push_back(&result);
-  }
-
-  std::string text;
-  for (const std::string& location : locations) {
-    const Failures& all = tests[location];
-    std::string names = "for " + all.front()->registered.name();
-    if (all.size() > 1) names += " and " + count_of(all.size() - 1, "other test");
-    text += fmt::format("  {} {}\n", location, palette.faint(names));
-  }
-  return text.empty() ? text : "\nNot written yet:\n" + text;
-}
-
-/// Returns the earlier stage whose unwritten code the test reached, or 0.
-int unfinished_stage(const Results& results, const TestResult& result) {
-  const std::string& location = result.outcome.missing_code;
-  for (int stage = 1; stage < results.stage->number; ++stage) {
-    if (location.starts_with(fmt::format("stage{}-", stage))) return stage;
-  }
-  return 0;
-}
-
-/// How to proceed if a test needs a solution to an earlier stage that the student lacks.
-std::string earlier_stage_advice(const Results& results) {
-  for (const TestResult& result : results.tests) {
-    const int stage = unfinished_stage(results, result);
-    if (stage == 0) continue;
-
-    Results on_ours{results.stage, results.solution, {}};
-    on_ours.solution.on_reference = true;
-    on_ours.solution.sanitizer.clear();  // unavailable with --on-reference
-    return fmt::format(
-        "\nThese tests also run your solution to stage {}, which is incomplete.\n"
-        "Finish it first, or use ours if your course has released it:\n  {}\n",
-        stage, grade_command(on_ours, *result.registered.part));
-  }
-  return {};
-}
-
-/// Lists each compile error along with the affected parts.
-std::string compile_errors(const Results& results, const Palette& palette) {
-  std::map<std::string, std::string> parts;
-  for (const Part& part : results.stage->parts) {
-    const TestResult* const first = results.first_test(part);
-    if (first && first->state == PartState::broken) parts[failure_text(*first)] += " " + part.id;
-  }
-  std::string text;
-  for (const auto& [error, ids] : parts) {
-    text += fmt::format("\n{}\n    {}", palette.bad("NOT GRADED" + ids), error);
-  }
-  return text;
-}
-
-/// Lists each machine fault along with the number of affected tests.
-std::string machine_faults(const Results& results, const Palette& palette) {
-  std::map<std::string, std::size_t> tests;
-  for (const TestResult& result : results.tests) {
-    if (result.outcome.no_result) ++tests[failure_text(result)];
-  }
-  std::string text;
-  for (const auto& [fault, count] : tests) {
-    text += fmt::format("\n{} for {}\n    {}", palette.bad("NO RESULT"), count_of(count, "test"),
-                        fault);
-  }
-  return text;
-}
-
-/// If every test that ran stopped at unwritten code, returns the first such test, provided that the
-/// code belongs to this stage. Otherwise returns null.
-const TestResult* first_if_untouched(const Results& results) {
-  const TestResult* first = nullptr;
-  for (const TestResult& result : results.tests) {
-    if (result.state == PartState::not_begun) continue;
-    if (result.outcome.missing_code.empty()) return nullptr;
-    if (first == nullptr) first = &result;
-  }
-  return first != nullptr && unfinished_stage(results, *first) == 0 ? first : nullptr;
-}
-
-std::string where_to_begin(const Results& results, const TestResult& first) {
-  const std::string lab = fmt::format("stage{}-{}/{}", results.stage->number, results.stage->name,
-                                      first.registered.part->page);
-  const std::string chapter = std::filesystem::path(lab).replace_filename("README.md");
-  return fmt::format(
-      "\n{}:\n"
-      "  read  {}\n"
-      "  edit  {}\n"
-      "  then  {}\n",
-      results.solution.is_begun
-          ? "Every test stops at code that is not written yet, so continue here"
-          : "Nothing is written yet, so this is where you begin",
-      chapter == lab ? lab : chapter + "\n  and   " + lab, first.outcome.missing_code,
-      rerun_command(results, first));
-}
-
 /// Summarizes the failures that are hidden because an earlier step also fails.
 std::string later_steps(const Results& results, const Palette& palette) {
   const auto count = std::ranges::count_if(results.tests, [&](const TestResult& result) {
@@ -255,24 +107,6 @@ std::string later_steps(const Results& results, const Palette& palette) {
   const std::string tests =
       count_of(count, "test of a later step fails", "tests of later steps fail");
   return "\n" + palette.faint(tests + ", too. That can wait.") + "\n";
-}
-
-std::string unfinished_tests(const Results& results) {
-  const std::size_t count = results.unfinished();
-  if (count == 0) return {};
-  if (std::cmp_equal(std::ranges::count_if(results.tests, &TestResult::is_postponed), count))
-    return fmt::format("\n{} run until the endless loop is gone.\n",
-                       count_of(count, "test won't", "tests won't"));
-
-  // Tests start in this order, so the first unfinished one has run longest.
-  const auto slow = std::ranges::find_if(results.tests, &TestResult::seeds_left);
-  return fmt::format(
-      "\nThe run reached its time limit. {} not finished; {} was still running.\n"
-      "Allow more minutes with --time-limit, or grade a single part or test.\n{}",
-      count_of(count, "test has", "tests have"), slow->registered.name(),
-      results.solution.kind == GradedCode::Kind::program
-          ? "\"Speed\" in stage4-raft/lessons/any-language.md says how to make a program faster.\n"
-          : "");
 }
 
 /// Suggests more seeds after full marks, since one seed can miss bugs that need a rare
@@ -364,7 +198,7 @@ std::string bare_report(const Results& results, std::optional<Screen> screen) {
 
 const TestResult* first_failure(const Results& results) {
   std::vector<Failures> groups = audit_findings(results);
-  if (groups.empty()) groups = group_by_cause(failures(results));
+  if (groups.empty()) groups = group_by_cause(reported_failures(results));
   return groups.empty() ? nullptr : groups.front().front();
 }
 
@@ -390,7 +224,7 @@ std::string scorecard(const Results& results, const ScorecardStyle& style) {
   } else {
     for (const Failures& tests : audit_findings(results))
       text += full_report(results, tests, palette);
-    text += full_reports(results, group_by_cause(failures(results)), palette);
+    text += full_reports(results, group_by_cause(reported_failures(results)), palette);
     text += missing_locations(results, palette);
     text += later_steps(results, palette);
     text += earlier_stage_advice(results);

@@ -197,7 +197,7 @@ int run(const Stage& stage, const std::vector<RegisteredTest>& selected,
   }
 
   Results results = all_results(*finished);
-  if (is_watched && results.unfinished() == 0) shown.shrink(results);
+  if (is_watched && !results.is_cut_short()) shown.shrink(results);
 
   const ScorecardStyle style{.color = stdout_has_colors(),
                              .screen = options.full ? std::nullopt : stdout_screen(),

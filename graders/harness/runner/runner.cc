@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "graders/harness/runner/endless_loops.h"
 #include "graders/harness/runner/further_runs.h"
 #include "graders/harness/runner/progress.h"
 #include "graders/harness/runner/supervisor_pool.h"
@@ -51,12 +52,7 @@ class Runner {
          const Listener& listener)
       : options_(options), listener_(listener), further_(tests.size()) {
     if (options.shows_progress) progress_.emplace(tests);
-    for (const RegisteredTest& registered : tests) {
-      results_.push_back({.registered = registered,
-                          .seed = options.seed,
-                          .seeds_left = options.seeds,
-                          .outcome = unfinished_outcome()});
-    }
+    for (const RegisteredTest& registered : tests) results_.push_back(not_started(registered));
 
     remove_traces(options.traces, tests);
     notify_listener();
@@ -77,21 +73,17 @@ class Runner {
   }
 
  private:
+  TestResult not_started(const RegisteredTest& test) const {
+    return {.registered = test,
+            .seed = options_.seed,
+            .seeds_left = options_.seeds,
+            .outcome = unfinished_outcome()};
+  }
+
   bool is_done() const {
     return std::ranges::all_of(results_, [](const TestResult& result) {
       return result.seeds_left == 0 || result.is_postponed;
     });
-  }
-
-  /// An endless loop costs seconds in each test that reaches it. Whoever wants just the first
-  /// failure isn't kept waiting for a complete score.
-  bool can_postpone(const RegisteredTest& test) const {
-    constexpr int enough_hangs = 2;
-    const auto has_hung = [&](const TestResult& other) {
-      return other.registered.part == test.part && other.outcome.has_hung_handler;
-    };
-    return !options_.explains_later_steps &&
-           std::ranges::count_if(results_, has_hung) >= enough_hangs;
   }
 
   bool has_room() const { return pool_.running() < options_.jobs; }
@@ -118,11 +110,10 @@ class Runner {
   /// regardless of timing.
   void start_requested_seed() {
     const std::size_t test = next_test_;
-    if (is_known_to_fail(results_[test])) {
-      end_seeds(test, options_.seeds - next_seed_);
+    if (results_[test].is_postponed) {
       next_seed_ = options_.seeds;
-    } else if (next_seed_ == 0 && can_postpone(results_[test].registered)) {
-      results_[test].is_postponed = true;
+    } else if (is_known_to_fail(results_[test])) {
+      end_seeds(test, options_.seeds - next_seed_);
       next_seed_ = options_.seeds;
     } else {
       const std::uint64_t seed = options_.seed + next_seed_;
@@ -192,6 +183,8 @@ class Runner {
 
   void record(std::size_t test, std::uint64_t seed, Outcome outcome) {
     TestResult& result = results_[test];
+    if (result.is_postponed) return;
+
     const bool first = result.seeds_run == 0;
     result.seeds_run += seeds_per_process_;
 
@@ -205,6 +198,7 @@ class Runner {
     TestResult& result = results_[test];
     result.seeds_left -= count;
     if (result.seeds_left > 0) return;
+    if (!options_.explains_later_steps) postpone_tests_after(test);
 
     FurtherRuns further({.first_seed = options_.seed,
                          .looks_for_harm = !result.registered.part->safety.empty(),
@@ -221,6 +215,21 @@ class Runner {
     if (!result.passed()) return;
     result.outcome = unfinished_outcome();
     result.seeds_run = 0;
+  }
+
+  /// We also discard the results of those that happen to have run already, which ensures the same
+  /// scorecard with any number of jobs.
+  void postpone_tests_after(std::size_t ended) {
+    loops_.record(ended, results_[ended].registered.part, results_[ended].outcome);
+
+    for (std::size_t test = ended + 1; test < results_.size(); ++test) {
+      TestResult& result = results_[test];
+      if (!loops_.postpone(test, result.registered.part)) continue;
+
+      result = not_started(result.registered);
+      result.is_postponed = true;
+      further_[test].reset();
+    }
   }
 
   void record_further(std::size_t test, const FurtherRuns::Run& run, Outcome outcome) {
@@ -260,7 +269,7 @@ class Runner {
     const std::span<TestResult> tests(results_.begin(), end);
 
     for (std::size_t test = 0; test < tests.size(); ++test) {
-      if (tests[test].seeds_left > 0 && !further_[test]) return {};
+      if (tests[test].seeds_left > 0 && !further_[test] && !tests[test].is_postponed) return {};
     }
     return tests;
   }
@@ -291,6 +300,7 @@ class Runner {
   std::optional<Progress> progress_;
   std::vector<TestResult> results_;
   std::vector<std::optional<FurtherRuns>> further_;  // by test, while it has such runs left
+  EndlessLoops loops_;
   SupervisorPool pool_;
   std::size_t next_test_ = 0;
   std::uint64_t next_seed_ = 0;

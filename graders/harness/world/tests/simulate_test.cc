@@ -171,7 +171,20 @@ TEST(Simulate, OnlyAStudentsOwnTestIsStrict) {
 TEST(Simulate, TwoHangsPostponeTheRestOfAPart) {
   EvilRun run({"--part", "9c", "--jobs", "1", "--explain-first-step"});
   EXPECT_EQ(run.wait(), 1);
-  EXPECT_TRUE(run.out().contains("3 tests won't run until the endless loop is gone")) << run.out();
+  EXPECT_TRUE(run.out().contains("3 tests won't run while Hangs.SpinsInALaterRun loops"))
+      << run.out();
+}
+
+TEST(Simulate, ALivelockPostponesTheSameTestsWithAnyNumberOfJobs) {
+  for (const char* const jobs : {"1", "4"}) {
+    EvilRun run({"--part", "9f", "--jobs", jobs, "--explain-first-step"});
+    EXPECT_EQ(run.wait(), 1);
+    EXPECT_TRUE(run.out().contains("1 test won't run while Restless.NeverRests loops"))
+        << run.out();
+    EXPECT_TRUE(run.out().contains("score: 1/3")) << run.out();
+  }
+
+  EXPECT_EQ(whole().tests.at("Restless.PassesLater")["passed"], true);
 }
 
 TEST(Simulate, AHandlerThatHangsIsNamed) {

@@ -270,6 +270,17 @@ GRADED_TEST(Hangs, InTheModelChecker, 2, "a handler hangs in the model checker")
   grading::model_check(toy::toys({.on_do = [](toy::Toy&, int, toy::Context&) { spin(); }}));
 }
 
+GRADED_TEST(Restless, PassesFirst, 1, "a test before a livelock") {}
+
+GRADED_TEST(Restless, NeverRests, 1, "a timer keeps resetting itself") {
+  simulate({}, [](sim::World& world) {
+    const auto reset = [](toy::Toy&, int, toy::Context& ctx) { ctx.set_timer(toy::Tick{1}, 0s); };
+    play_toys(world, {.on_do = reset, .on_tick = reset});
+  });
+}
+
+GRADED_TEST(Restless, PassesLater, 1, "a test after a livelock, which finishes sooner") {}
+
 void send_to_a_stranger(sim::World& world) {
   play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.send(9, toy::Say{}); }});
 }
@@ -301,6 +312,7 @@ int main(int argc, char** argv) {
           {.id = "9b", .title = "Bad", .points = 90, .suites = {"Fails"}},
           {.id = "9c", .title = "Endless", .points = 8, .suites = {"Hangs"}, .challenge = true},
           {.id = "9d", .title = "Harmful", .points = 2, .suites = {"Harm"}, .safety = {"1"}},
-          {.id = "9e", .title = "Her own", .points = 3, .suites = {"My"}}}};
+          {.id = "9e", .title = "Her own", .points = 3, .suites = {"My"}},
+          {.id = "9f", .title = "Restless", .points = 3, .suites = {"Restless"}}}};
   return grade(stage, argc, argv);
 }
