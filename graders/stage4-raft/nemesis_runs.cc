@@ -236,6 +236,7 @@ struct DrawnLimits {
   grading::Magnitudes workload = {};
   int turns = 1;
   std::uint64_t lonely_timeouts = 0;  // see age_terms()
+  bool has_slow_timers = false;
 };
 
 void run_drawn(World& world, const NemesisRuns& options, const DrawnLimits& limits) {
@@ -244,6 +245,10 @@ void run_drawn(World& world, const NemesisRuns& options, const DrawnLimits& limi
   Config config = draw_config(world, options, random);
   config.max_bytes = grading::log_uniform(random, 100'000);
   if (grading::one_in(random, 8)) config.servers.resize(1);
+  if (limits.has_slow_timers) {
+    config.election_timeout = 5s;  // more nanoseconds than fit in 32 bits
+    config.heartbeat_interval = 2s;
+  }
 
   CheckedCluster cluster(world, config.servers.size(), config, all_rules(options));
   limit_the_links(world, config.heartbeat_interval);
@@ -289,7 +294,11 @@ void simulate_random_workloads(const NemesisRuns& nemesis) {
 
   constexpr DrawnLimits many_terms = {.turns = 5, .lonely_timeouts = 1'700};
   simulate({.runs = 2}, run_drawn, nemesis, many_terms);
-  if (!nemesis.proposals) return;
+  if (!nemesis.proposals) {
+    constexpr DrawnLimits slow_timers = {.turns = 3, .has_slow_timers = true};
+    simulate({.runs = 3}, run_drawn, nemesis, slow_timers);
+    return;
+  }
 
   constexpr DrawnLimits long_commands = {{.age = 15, .bytes = 100'000}};
   simulate({.runs = nemesis.runs / 4}, run_drawn, nemesis, long_commands);

@@ -113,7 +113,7 @@ GRADED_TEST(Rpc, RetriesAreBounded, 1,
             "a client that gets no reply retries after 1 to 10 times retry_interval" +
                 cite("2c.1")) {
   simulate({}, play_ten_calls);
-  for (const Duration retry_interval : {Duration(100ms), Duration(3s)}) {
+  for (const Duration retry_interval : {Duration(100ms), Duration(3s), Duration(1min)}) {
     simulate({}, [&](World& world) { play_one_call(world, retry_interval); });
   }
 }

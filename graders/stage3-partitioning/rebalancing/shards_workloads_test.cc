@@ -32,7 +32,8 @@ struct ExpectedKey {
   }
 };
 
-/// Sends each request directly to the server that serves its key, or skips it if there is none.
+/// Sends each request directly to the server that serves its key, or skips it if there is none. It
+/// also sets the servers' wall clocks, which all show the same time.
 class SequentialClients {
  public:
   SequentialClients(World& world, ShardCluster& cluster, grading::DrawnWorkload& workload,
@@ -41,12 +42,14 @@ class SequentialClients {
     const int shift = one_of<int>(random, {0, 32, 56});
     for (std::uint64_t left = log_uniform(random, 63); left > 0; --left)
       clients_.push_back({.next = {left << shift, draw_counter(random)}});
+
+    if (one_in(calendar_, 2)) advance_wall_clocks(std::chrono::years(56));
   }
 
   void request(Random& random) {
     const std::string key = workload_.key(random);
     const std::string value = workload_.value(random);
-    const WallTime expires = now() + 1ms * static_cast<int>(log_uniform(random, 30'000));
+    const WallTime expires = now() + draw_lifetime(random);
     const WallTime expired = std::max(now() - 1s, WallTime());
     const auto operation =
         one_of<Operation>(random, {Get{key}, Get{key}, Put{key, value}, Put{key, value, expires},
@@ -84,18 +87,48 @@ class SequentialClients {
     for (const auto& [key, expected] : keys_) execute(clients_.front(), Get{key});
   }
 
+  /// Visits the expiry times that the run hasn't reached, and reads each value before and after.
+  void outlive_values() {
+    constexpr std::size_t max_keys = 8;
+    std::multimap<WallTime, std::string> expiring;
+    for (const auto& [key, expected] : keys_) {
+      if (expected.expires && expiring.size() < max_keys) expiring.emplace(*expected.expires, key);
+    }
+
+    for (const auto& [expires, key] : expiring) {
+      for (const WallTime time : {expires - 2 * expiry_margin, expires}) {
+        if (time > now()) advance_wall_clocks(time - now());
+        execute(clients_.front(), Get{key});
+      }
+    }
+  }
+
  private:
+  /// A value that expired during a request would allow two results, so we keep this far away.
+  static constexpr Duration expiry_margin = 100ms;
+
   struct Client {
     RequestId next;
     std::optional<std::pair<Request, Result>> write = {};  // the latest request, if it wrote
   };
 
-  WallTime now() const { return WallTime(world_.now()); }
+  WallTime now() const { return WallTime(world_.now() + wall_clock_offset_); }
+
+  void advance_wall_clocks(Duration by) {
+    for (const NodeId id : cluster_.servers()) world_.jump_clock(id, by);
+    wall_clock_offset_ += by;
+  }
+
+  /// Most values expire during the run, but some last for up to 30 years.
+  Duration draw_lifetime(Random& random) {
+    const Duration brief = 1ms * static_cast<int>(log_uniform(random, 30'000));
+    if (!one_in(calendar_, 4)) return brief;
+    return brief + 1s * static_cast<int>(log_uniform(calendar_, 1'000'000'000));
+  }
 
   void execute(Client& client, const Operation& operation) {
     ExpectedKey& key = keys_[key_of(operation)];
-    // A value that expired during the request would allow two results.
-    if (key.expires && now() < *key.expires && *key.expires < now() + 100ms)
+    if (key.expires && now() < *key.expires && *key.expires < now() + expiry_margin)
       world_.run_for(*key.expires - now());
 
     const WallTime begin = now();
@@ -145,6 +178,8 @@ class SequentialClients {
   World& world_;
   ShardCluster& cluster_;
   grading::DrawnWorkload& workload_;
+  Random calendar_{world_.seed(), "calendar"};
+  Duration wall_clock_offset_{};
   std::vector<Client> clients_;
   std::uint64_t last_stray_client_ = 1'000;
   std::vector<Request> writes_;  // all that have completed
@@ -252,6 +287,8 @@ void move_drawn_data(World& world, const grading::Magnitudes& limits, std::uint6
   constexpr std::uint64_t max_stray_timers = 20;  // half as many as one timer per retry interval
   EXPECT_LE(world.handled(servers.front()) - handled, max_stray_timers)
       << name(servers.front()) << " still handles events long after the last move" << cite("3b.8");
+
+  if (world.failure().empty()) clients.outlive_values();
   expect_deletions_to_last(world, cluster, map);
 }
 

@@ -18,9 +18,15 @@ using grading::log_uniform;
 using grading::one_in;
 using grading::one_of;
 
-SwimConfig draw_config(Random& random) {
+/// The result exceeds a round trip, and leaves the relays more than half of the period.
+Duration draw_ping_timeout(const World& world, Duration period) {
+  Random random(world.seed(), "ping timeout");
+  return one_of<Duration>(random, {50ms, period / 5, period * 3 / 7});
+}
+
+SwimConfig draw_config(const World& world, Random& random) {
   SwimConfig config{.protocol_period = one_of<Duration>(random, {400ms, 1s, 11s})};
-  config.ping_timeout = config.protocol_period / 5;
+  config.ping_timeout = draw_ping_timeout(world, config.protocol_period);
   config.relays = log_uniform(random, 7) - 1;
   config.suspicion_periods = 4 + static_cast<std::uint32_t>(log_uniform(random, 63));
   return config;
@@ -251,7 +257,7 @@ class Churn {
   Random random_{world_.seed(), "churn"};
   bool has_duplicates_ = false;
   bool has_shrunk_ = false;
-  const SwimConfig config_ = draw_config(random_);
+  const SwimConfig config_ = draw_config(world_, random_);
   Group group_;
   std::vector<NodeId> members_ = group_.ids();  // those that have neither crashed nor left
   TimingChecker timing_{world_, group_};
@@ -260,7 +266,7 @@ class Churn {
 /// Unlike Churn, this doesn't wait for the group to converge, so changes overlap.
 void overlap_changes(World& world) {
   Random random(world.seed(), "changes");
-  SwimConfig config = draw_config(random);
+  SwimConfig config = draw_config(world, random);
   // Both of these make a missing probe easier to see.
   if (one_in(random, 2)) config.relays = 0;
   if (one_in(random, 2)) config.suspicion_periods = 10'000;
@@ -301,7 +307,7 @@ void overlap_changes(World& world) {
 /// enough to overlap, so that a member often misses a refutation or hears of it in an unusual way.
 void overlap_suspicions(World& world) {
   Random random(world.seed(), "suspicions");
-  SwimConfig config = draw_config(random);
+  SwimConfig config = draw_config(world, random);
   config.suspicion_periods = one_of<std::uint32_t>(random, {15, 30});
   Group group(world, 3 + random.below(2), config);
   group.check_verdicts();

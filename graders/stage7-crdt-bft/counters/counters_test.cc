@@ -8,6 +8,7 @@
 #include "graders/harness/cost.h"
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
+#include "graders/harness/large_count.h"
 #include "graders/stage7-crdt-bft/counters/counter_types.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 
@@ -69,12 +70,33 @@ GRADED_TEST(
   replicas.restore(ann, replicas.save(bob), /*id=*/5);
 }
 
+/// Every crash adds a replica (7a.6), so an old counter has heard from any number of them.
+template <class Type>
+void count_at_many_replicas() {
+  const auto collector = Type::make(0);
+  for (ReplicaId id = 1; id <= grading::large_count; ++id) {
+    const auto counter = Type::make(id);
+    counter->increment(1);
+    collector->merge(counter->state());
+  }
+
+  const auto reader = Type::make(grading::large_count + 1);
+  for (int copy = 0; copy < 2; ++copy) reader->merge(collector->state());
+  if (reader->value() == grading::large_count) return;
+  grading::fail(fmt::format("{} replicas have each added 1, but a replica that has merged all of "
+                            "their increments twice shows {}",
+                            grading::large_count, reader->value()) +
+                cite("7a.2", "7a.6"));
+}
+
 GRADED_TEST(Counters, RandomHistories, 1,
             "counters show the right value after any sequence of updates, late states and crashes" +
                 cite("7a.2", "7a.5", "7a.6")) {
   grading::require_further_seeds(3);
   run_random_histories<GCounterType>(/*runs=*/100);
   run_random_histories<PnCounterType>(/*runs=*/100);
+  count_at_many_replicas<GCounterType>();
+  count_at_many_replicas<PnCounterType>();
 
   // No rule limits the size of a state, but ./lab compare shows it.
   const auto counter = GCounterType::make(1);

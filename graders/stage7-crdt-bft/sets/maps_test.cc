@@ -7,6 +7,7 @@
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
+#include "graders/stage7-crdt-bft/sets/old_removal.h"
 
 namespace octet::crdt::model {
 
@@ -258,6 +259,9 @@ GRADED_TEST(Maps, RandomWorkloads, 1,
   }
 
   for (const bool writes : {false, true}) churn_a_small_map(writes);
+  expect_an_old_removal_to_last<MapType>(
+      [](const std::string& value) { return AddValue{"k", value}; },
+      [](const std::string& value) { return RemoveValue{"k", value}; });
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "graders/harness/further_seeds.h"
 #include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
+#include "graders/stage7-crdt-bft/sets/old_removal.h"
 
 namespace octet::crdt::model {
 
@@ -212,6 +213,9 @@ GRADED_TEST(Sets, RandomWorkloads, 1,
   grading::require_further_seeds(4);
   run_drawn_histories<SetType>(/*runs=*/40);
   run_drawn_histories<SetType>(/*runs=*/30, {Add{"a"}, Remove{"a"}});
+  expect_an_old_removal_to_last<SetType>(
+      [](const std::string& element) { return Add{element}; },
+      [](const std::string& element) { return Remove{element}; });
 }
 
 }  // namespace

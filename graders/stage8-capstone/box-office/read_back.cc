@@ -67,8 +67,11 @@ void crash_and_read_back(sim::World& world, Site& site) {
     send_with_retries(world, site, buy);
   }
 
-  // An order that has paid must still get its seat.
-  for (const Buy& buy : site.ledger().paid_but_unconfirmed()) send_with_retries(world, site, buy);
+  // So must a seat that has been paid for, although its order has been silent for a day.
+  for (const Buy& buy : site.ledger().paid_but_unconfirmed()) {
+    send_with_retries(world, site, site.new_order(buy.section, buy.seat));
+    send_with_retries(world, site, buy);
+  }
 
   // If nobody has paid for a seat, one of its orders must be able to buy it.
   for (const std::vector<Buy>& rivals : sample_of(site.ledger().unpaid(), random)) {
