@@ -226,11 +226,10 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
   stalled_fetches_[worker] = unreachable;
 }
 
-std::size_t Cluster::time_out_stalled_fetches() {
+void Cluster::time_out_stalled_fetches() {
   fetches_to_stall_ = 0;
   const auto stalled = std::exchange(stalled_fetches_, {});
   for (const auto& [worker, outcome] : stalled) answer(worker, outcome);
-  return stalled.size();
 }
 
 void Cluster::finish(NodeId worker, std::uint64_t attempt) {
@@ -311,7 +310,7 @@ std::vector<std::uint32_t> Cluster::lost_outputs() const {
 }
 
 Violation Cluster::evidence_of_rerun(const Task& task) const {
-  return grading::about({coordinator}) + about_value(task) +
+  return grading::about({coordinator}) + about_value(task) + last_failed_fetch() +
          witnessed_by({attempts_at_.at(task).last_step});
 }
 

@@ -91,8 +91,8 @@ class Cluster {
   /// Makes the next `count` failed fetches block their attempts, like connections to a dead host.
   /// A worker that misses an output on its own disk still notices at once.
   void stall_failed_fetches(std::size_t count) { fetches_to_stall_ = count; }
-  /// Ends the stalled attempts with Unreachable, and returns how many there were.
-  std::size_t time_out_stalled_fetches();
+  /// Ends the stalled attempts with Unreachable.
+  void time_out_stalled_fetches();
 
   /// Runs until the output of every map task is stored on a live worker, or the job has ended.
   void wait_for_maps();
@@ -113,7 +113,8 @@ class Cluster {
   void expect_attempts_at_most(std::size_t max) const;
   /// Requires this many attempts at map tasks to have run on a worker storing their input (6b.4).
   void expect_local_attempts_at_least(std::size_t min) const;
-  /// Points the explanation to the task's latest attempt, which shouldn't have begun.
+  /// Points the explanation to the task's latest attempt, which shouldn't have begun, and describes
+  /// the last failed fetch.
   Violation evidence_of_rerun(const Task& task) const;
 
   /// Time that we allow for each fault (6b.5, 6b.6). It covers noticing the fault and then running

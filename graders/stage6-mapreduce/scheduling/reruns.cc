@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "runtime/describe.h"
-#include "runtime/text/count_of.h"
 
 namespace octet::mapreduce::grader {
 
@@ -43,14 +42,11 @@ void report_a_loss_late(World& world, Cluster& cluster, NodeId victim, Crash cra
   const std::vector<std::size_t> before = cluster.map_attempts();
   const bool has_recovered = cluster.lost_outputs().empty();
 
-  const std::size_t reports = cluster.time_out_stalled_fetches();
+  cluster.time_out_stalled_fetches();
   world.run_until([&] { return has_recovered && cluster.map_attempts() != before; }, 10s);
   for (std::uint32_t map = 0; has_recovered && map < before.size(); ++map) {
     if (cluster.map_attempts()[map] == before[map]) continue;
-    const std::string when =
-        reports == 0 ? "" : " after " + count_of(reports, "late report") + " of an earlier loss";
-    fail(describe("a live worker has the output of map task {}, but the task is rerun{}", map,
-                  when) +
+    fail(describe("a live worker has the output of map task {}, but the task is rerun", map) +
          cite("6b.10") + cluster.evidence_of_rerun({Phase::map, map}));
   }
   cluster.expect_done(/*faults=*/1);
