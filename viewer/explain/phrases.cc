@@ -62,13 +62,32 @@ Priority priority_of(const trace::Change& change, const Interest& interest) {
   return change.field.ends_with(']') ? Priority::container : Priority::variable;
 }
 
+/// Abbreviates the random ids among the keys of a path, so that they look as they do in messages.
+std::string text_of_path(std::string_view path) {
+  constexpr std::size_t unlimited = 100;
+
+  std::string text;
+  while (!path.empty()) {
+    const std::size_t digits = std::min(path.find_first_not_of("0123456789"), path.size());
+    const bool is_key =
+        digits > 0 && !text.empty() && std::string_view("[,:").contains(text.back());
+    const std::string_view token = path.substr(0, std::max<std::size_t>(digits, 1));
+    const std::string shown = is_key ? trace::text_of(token, unlimited) : "";
+
+    text += shown.starts_with('#') ? std::string_view(shown) : token;
+    path.remove_prefix(token.size());
+  }
+  return text;
+}
+
 std::string describe_one(const trace::Change& change, const Interest& interest) {
   const auto text = [&](const std::string& json) {
     return trace::text_of(json, interest.limit, interest.focus);
   };
-  if (change.after.empty()) return change.field + " removed";
-  if (change.before.empty()) return change.field + " = " + text(change.after);
-  return fmt::format("{} {} -> {}", change.field, text(change.before), text(change.after));
+  const std::string path = text_of_path(change.field);
+  if (change.after.empty()) return path + " removed";
+  if (change.before.empty()) return path + " = " + text(change.after);
+  return fmt::format("{} {} -> {}", path, text(change.before), text(change.after));
 }
 
 /// Returns the container that gains or loses an item in this change, or "".
@@ -90,10 +109,10 @@ Changes first_batch(Changes changes) {
 
 std::string describe_batch(Changes batch) {
   const std::string_view container = container_of(batch.front());
-  return fmt::format("{} {} {} items ({} to {})", container,
+  return fmt::format("{} {} {} items ({} to {})", text_of_path(container),
                      batch.front().after.empty() ? "loses" : "gains", batch.size(),
-                     batch.front().field.substr(container.size()),
-                     batch.back().field.substr(container.size()));
+                     text_of_path(batch.front().field.substr(container.size())),
+                     text_of_path(batch.back().field.substr(container.size())));
 }
 
 /// Of the objects in JSON, only maps have keys that don't begin like a name.
@@ -183,8 +202,8 @@ std::vector<Phrase> state_phrases(std::string_view state, trace::Layer layer,
                                   const Interest& interest) {
   std::vector<Phrase> phrases;
   const auto add = [&](Priority priority, const std::string& path, std::string_view json) {
-    phrases.push_back(
-        {priority, path + " " + trace::text_of(json, interest.limit, interest.focus)});
+    const std::string value = trace::text_of(json, interest.limit, interest.focus);
+    phrases.push_back({priority, text_of_path(path) + " " + value});
   };
 
   for (const trace::Change& variable : variables_in(state, layer)) {

@@ -17,6 +17,16 @@ std::span<const trace::Event> events_up_to_failure(const trace::Trace& trace) {
   return std::span(trace.events).first(std::min<Number>(end, trace.events.size()));
 }
 
+/// A key can also be a pair or a struct, such as a client and its incarnation.
+bool consists_of(std::string_view key, const std::vector<std::string>& values) {
+  if (std::ranges::contains(values, key)) return true;
+
+  const std::vector<trace::JsonItem> parts = trace::items_of(key);
+  return !parts.empty() && std::ranges::all_of(parts, [&](const trace::JsonItem& part) {
+    return consists_of(part.value, values);
+  });
+}
+
 void collect_entries(const std::string& path, std::string_view state,
                      const std::vector<std::string>& keys, std::vector<std::string>& found) {
   constexpr std::size_t max_entries = 3;
@@ -26,7 +36,7 @@ void collect_entries(const std::string& path, std::string_view state,
     if (!item.field.starts_with('[')) {
       collect_entries(path + (path.empty() ? "" : ".") + item.field, item.after, keys, found);
     } else if (found.size() < max_entries &&
-               std::ranges::contains(keys, item.field.substr(1, item.field.size() - 2))) {
+               consists_of(item.field.substr(1, item.field.size() - 2), keys)) {
       found.push_back(path + item.field);
     }
   }

@@ -69,6 +69,7 @@ class Run {
   std::vector<std::string> quoted_values() const;
 
   /// Returns the paths of a few map entries that a node has after `event`, by their keys in JSON.
+  /// A key with several parts matches if all of them are among `keys`.
   std::vector<std::string> entries_with_keys(NodeId node, Number event,
                                              const std::vector<std::string>& keys) const;
 

@@ -16,6 +16,7 @@ namespace edge {
 constexpr int restart = 1;
 constexpr int message = 2;
 constexpr int duplicate = 2;
+constexpr int removal = 2;
 constexpr int variable = 3;
 constexpr int fault = 6;
 constexpr int timer = 5;
@@ -169,7 +170,13 @@ void Search::follow_overwritten(Number step, int distance) {
   std::map<Number, std::string, std::greater<>> writers;
   for (const trace::Change& change : changes) {
     const Number writer = states.last_change(node, change.field, step);
-    if (writer > 0) writers.emplace(writer, change.field);
+    if (writer == 0) continue;
+
+    writers.emplace(writer, change.field);
+
+    // If the failing step brings an entry back, its removal may have come too early.
+    if (distance == 0 && change.before.empty())
+      add(edge::removal, {.event = writer, .path = change.field});
   }
   if (writers.empty()) writers.emplace(states.last_change(node, "", step), "");
 

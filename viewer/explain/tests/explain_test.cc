@@ -98,6 +98,33 @@ TEST(Explain, ShowsAStepThatWritesWhatTheFailingOneOnlyReads) {
   EXPECT_TRUE(std::ranges::contains(script.nearest(3), writer)) << script.text();
 }
 
+TEST(Explain, PrefersTheRemovalOfAnEntryThatComesBackToACounter) {
+  Script script;
+  const auto handle = [&](const std::string& name, const std::string& members) {
+    return script.step({.kind = Kind::input, .node = 2, .name = name}, members);
+  };
+  handle("Load", R"({"n_":1,"seen_":{"[7]":1,"[8]":1}})");
+  const Number removal = handle("Forget", R"({"n_":1,"seen_":{"[8]":1}})");
+  handle("Count", R"({"n_":2,"seen_":{"[8]":1}})");
+  const Number witness = handle("Add", R"({"n_":3,"seen_":{"[7]":1,"[8]":1}})");
+  script.trace.witnesses = {witness};
+
+  EXPECT_EQ(script.nearest(2), (Numbers{witness, removal})) << script.text();
+}
+
+TEST(Explain, ShowsTheEntryForASenderAndItsIncarnation) {
+  Script script;
+  script.step({.kind = Kind::input, .node = 2, .name = "Open"},
+              R"({"sessions_":{"[[1,5]]":3,"[[1,4204706680089609525]]":7}})");
+  const Number request =
+      script.deliver(script.step({.kind = Kind::input, .node = 1, .name = "Ask"}), "Request");
+  script.trace.events[request - 1].json = R"({"incarnation":4204706680089609525})";
+  script.trace.witnesses = {request};
+
+  EXPECT_PRED_FORMAT2(IsSubstring, "incarnation #8049", script.text());
+  EXPECT_PRED_FORMAT2(IsSubstring, "has sessions_[[1,#8049]] 7", script.text());
+}
+
 TEST(Explain, PointsOutARequestThatGetsNoReplyUnlikeAllOthers) {
   Script script;
   const auto ask = [&] {
