@@ -1,9 +1,9 @@
 // The entry point of the viewer, whose structure viewer/README.md explains.
 
+import { serverTransport } from './game/live/server.js';
 /** @import {PartDeclaration} from './part.js' */
 /** @import {Recording} from './run/recording.js' */
-import { startLiveGame } from './game/live/live_page.js';
-import { serverTransport } from './game/live/server.js';
+import { startLiveGame } from './game/live/start.js';
 import { startPuzzle } from './game/puzzle/puzzle_page.js';
 import { startSandbox } from './game/sandbox/sandbox_page.js';
 import { Part } from './part.js';

@@ -118,8 +118,8 @@ if (player) {
 
   check('the address keeps the place, and an earlier address restores it', () => {
     page.goTo(events[1]);
-    page.place.save();
-    assertEqual([location.hash, page.place.wasInScene], ['#event/2', true]);
+    page.bookmark.save();
+    assertEqual([location.hash, page.bookmark.wasInScene], ['#event/2', true]);
 
     history.replaceState(history.state, '', '#event/1');
     dispatchEvent(new PopStateEvent('popstate'));

@@ -107,6 +107,30 @@ check('a committed entry that was truncated is missing rather than compacted', (
   }
 });
 
+check('a log of which a view has only the length gets its terms from the variables', () => {
+  const display = displayWith({ fields: { x: log } }, {}, { cited: new Citations() });
+  /** @param {object} members */
+  const wordsWith = (members) => {
+    const subject = {
+      id: 1,
+      name: '',
+      view: parseJson('{"x":2}'),
+      members: JSON.stringify(members),
+    };
+    return drawFields([subject], [1], display)[0].rows[0].words;
+  };
+
+  const entries = [{ term: 1 }, { term: 3 }];
+  const withTerms = 'index 1, term 1; index 2, term 3';
+  assertEqual(wordsWith({ raft_: { entries_: entries }, votes_: [1, 2] }), withTerms);
+  assertEqual(wordsWith({ log_: [{ term: 0 }, ...entries] }), withTerms);
+
+  const withoutTerms = 'index 1; index 2';
+  assertEqual(wordsWith({ log_: entries.slice(1) }), withoutTerms);
+  assertEqual(wordsWith({ waiting_: entries }), withoutTerms);
+  assertEqual(wordsWith({ log_: entries, old_log_: entries }), withoutTerms);
+});
+
 check('long logs stay aligned, and keep their first conflict', () => {
   const conflictIndex = 40;
   const long = range(500).map((position) => ({ term: position + 1 < conflictIndex ? 1 : 2 }));

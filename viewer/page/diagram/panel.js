@@ -7,7 +7,15 @@
 import { drawFields, fieldTable } from '../drawings/fields.js';
 import { jsonBlock } from '../json/block.js';
 import { parseJson } from '../json/parse.js';
-import { exactState, handlerOf, isStep, numberOf, payloadOf, stepOf } from '../run/events.js';
+import {
+  exactState,
+  handlerOf,
+  isStep,
+  membersAfter,
+  numberOf,
+  payloadOf,
+  stepOf,
+} from '../run/events.js';
 import { clipped } from '../text/format.js';
 import { actorOf, detailedSentence } from '../text/sentences.js';
 import { hasFields } from '../text/summaries.js';
@@ -129,8 +137,15 @@ function drawnStates({ run, display, filter }, event) {
     const reports = run.log.hasLostState(id, event.index)
       ? []
       : run.log.stateReports(id, event.index);
-    const before = reports.at(-1) === event ? exactState(reports.at(-2)) : null;
-    return { id, name: display.names.full(id), view: exactState(reports.at(-1)), before };
+    const earlier = reports.at(-1) === event ? reports.slice(0, -1) : [];
+    return {
+      id,
+      name: display.names.full(id),
+      view: exactState(reports.at(-1)),
+      members: membersAfter(reports),
+      before: exactState(earlier.at(-1)),
+      membersBefore: membersAfter(earlier),
+    };
   });
   return drawFields(subjects, run.head.nodes, display).map(fieldTable);
 }

@@ -36,6 +36,8 @@ import { vectorDrawing } from './vector.js';
  * @property {string} name
  * @property {Json | null} view
  * @property {Json | null} [before] whatever differs from this view is outlined
+ * @property {string} [members] the node's variables as JSON, if they are known
+ * @property {string} [membersBefore]
  */
 
 /**
@@ -57,8 +59,8 @@ import { vectorDrawing } from './vector.js';
  * One kind of drawing.
  * @template Data
  * @typedef {object} Drawing
- * @property {(field: Json | undefined, view: Json, setting: Setting) => Data | null} read returns
- *   null if the field has the wrong shape
+ * @property {(field: Json | undefined, view: Json, setting: Setting, members: string) => Data | null}
+ *   read returns null if the field has the wrong shape
  * @property {(data: Data, comparison: Comparison<Data>, setting: Setting) => Picture} draw
  * @property {(all: Data[], setting: Setting) => HTMLElement[]} [ruler] the headings of the columns
  * @property {(all: Data[], setting: Setting) => string} [legend]
@@ -106,14 +108,18 @@ function drawField(name, subjects, setting) {
   const { options } = setting;
   const drawing = drawings[options.as];
   /** @param {Json | null | undefined} view */
-  const read = (view) => (view ? drawing.read(findField(view, name), view, setting) : null);
+  const read = (view, members = '') =>
+    view ? drawing.read(findField(view, name), view, setting, members) : null;
 
-  const readings = subjects.map((subject) => ({ subject, data: read(subject.view) }));
+  const readings = subjects.map((subject) => ({
+    subject,
+    data: read(subject.view, subject.members),
+  }));
   const drawable = readings.filter(({ data }) => data !== null);
   const all = drawable.map(({ data }) => data);
 
   const rows = drawable.map(({ subject, data }) => {
-    const old = read(subject.before) ?? data;
+    const old = read(subject.before, subject.membersBefore) ?? data;
     const { words, shapes } = drawing.draw(data, { old, all, id: subject.id }, setting);
     const attributes = { class: 'drawing', role: 'img', 'aria-label': words };
     return { subject, words, picture: element('span', attributes, ...shapes) };

@@ -4,6 +4,7 @@
 /** @import {Setting} from './fields.js' */
 import { unquoted } from '../json/format.js';
 import { findField, stringIn } from '../json/inspect.js';
+import { parseJson } from '../json/parse.js';
 import { readable } from '../text/format.js';
 import { ascending, present, range, unique } from '../util/lists.js';
 
@@ -15,7 +16,7 @@ import { ascending, present, range, unique } from '../util/lists.js';
  * @property {number} first
  * @property {number} last
  * @property {number} committed
- * @property {Map<number, LogEntry> | null} entries null if the view has only the last index
+ * @property {Map<number, LogEntry> | null} entries null if we know only the last index
  * @property {boolean} isSparse whether each entry carries its own index, so that any may be missing
  */
 
@@ -29,9 +30,10 @@ const maxColumnsWithGaps = 6;
  * @param {Json | undefined} field either the entries or the last index
  * @param {Json} view
  * @param {Setting} setting
+ * @param {string} members the node's variables as JSON, or ''
  * @returns {Log | null}
  */
-export function readLog(field, view, { options }) {
+export function readLog(field, view, { options }, members = '') {
   const first = indexIn(view, options.first, options.base) ?? 1;
   const isSparse = options.index !== undefined;
 
@@ -39,7 +41,8 @@ export function readLog(field, view, { options }) {
   const committed = numberIn(view, options.committed) ?? 0;
   const lastIndex = Number(field?.text);
   if (Number.isSafeInteger(lastIndex)) {
-    return { first, last: lastIndex, committed, entries: null, isSparse: false };
+    const entries = options.term ? entriesAmong(members, options.term, lastIndex) : null;
+    return { first, last: lastIndex, committed, entries, isSparse: false };
   }
   if (!field?.items) return null;
 
@@ -53,6 +56,37 @@ export function readLog(field, view, { options }) {
     last = Math.max(last, index);
   }
   return { first, last, committed, entries, isSparse };
+}
+
+/**
+ * Finds the terms of a log in a node's variables, which each solution names differently. Returns
+ * null unless exactly one list looks like a log of this length.
+ * @param {string} members as JSON, or ''
+ * @param {string} termField
+ * @param {number} length
+ * @returns {Map<number, LogEntry> | null}
+ */
+function entriesAmong(members, termField, length) {
+  const candidates = listsIn(members ? parseJson(members) : undefined)
+    .filter(({ name }) => /log|entries/i.test(name))
+    .map(({ items }) => items.map((item) => findField(item, termField)?.text ?? ''))
+    .map((terms) => (terms[0] === '0' ? terms.slice(1) : terms)) // a placeholder for index 0
+    .filter((terms) => terms.length === length && !terms.includes(''));
+  if (candidates.length !== 1) return null;
+
+  return new Map(candidates[0].map((term, position) => [position + 1, { term, text: '' }]));
+}
+
+/**
+ * Returns the fields that hold a list, at any depth of nested objects.
+ * @param {Json | undefined} value
+ * @returns {{name: string, items: Json[]}[]}
+ */
+function listsIn(value) {
+  const fields = value?.fields ?? [];
+  return fields.flatMap(([name, inner]) =>
+    inner.items ? [{ name, items: inner.items }] : listsIn(inner),
+  );
 }
 
 /**

@@ -120,9 +120,8 @@ export class MoveButtons {
 
     // A live game has its inputs on the cards, where there is little room.
     const isOnCard = verb === 'input' && this.#display.page === 'live game';
-    if (isOnCard)
-      return this.#nodeButton(node, move, plainWordsFor(payload, this.#display) ?? exact);
-    return this.#nodeButton(node, move, this.#withPlainWords(payload, exact));
+    if (isOnCard) return this.#nodeButton(node, move, this.#plainWords(node, payload) ?? exact);
+    return this.#nodeButton(node, move, this.#withPlainWords(node, payload, exact));
   }
 
   /**
@@ -137,7 +136,7 @@ export class MoveButtons {
     const copyCount = unique(moves.map(({ packet }) => packet)).length;
 
     const exact = this.#describeMessage(message, inbox, copyCount);
-    const description = this.#withPlainWords(payload, exact);
+    const description = this.#withPlainWords(node, payload, exact);
 
     /**
      * @param {string} verb of the move
@@ -180,12 +179,22 @@ export class MoveButtons {
 
   /**
    * Puts the topic's plain words, if it has any, above the exact description.
+   * @param {number} node
    * @param {Payload} payload
    * @param {string} exact
    */
-  #withPlainWords(payload, exact) {
-    const words = plainWordsFor(payload, this.#display);
+  #withPlainWords(node, payload, exact) {
+    const words = this.#plainWords(node, payload);
     return words ? span('', words, ' ', element('small', {}, exact)) : exact;
+  }
+
+  /**
+   * @param {number} node
+   * @param {Payload} payload what the node would handle
+   */
+  #plainWords(node, payload) {
+    const { view } = this.#match.game.table.hosts[this.#position.hosts[node]];
+    return plainWordsFor(payload, this.#display, view ? JSON.parse(view) : undefined);
   }
 
   /**

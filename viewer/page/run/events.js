@@ -144,3 +144,13 @@ export function exactState(event) {
   if (event?.state === undefined) return null;
   return parseJson(sourceOfField(event.source, 'state'));
 }
+
+/**
+ * Returns a node's variables as JSON, or '' if they are unknown. A report omits them if they are
+ * unchanged.
+ * @param {RunEvent[]} reports those of the node's state so far
+ */
+export function membersAfter(reports) {
+  const report = reports.findLast(({ source }) => sourceOfField(source, 'members') !== '');
+  return report ? sourceOfField(report.source, 'members') : '';
+}

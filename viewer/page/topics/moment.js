@@ -9,8 +9,7 @@
 /** @import {RunEvent} from '../run/events.js' */
 /** @import {WriteFate} from '../run/writes.js' */
 /** @import {AnyId} from '../text/names.js' */
-import { sourceOfField } from '../json/items.js';
-import { noNode } from '../run/events.js';
+import { membersAfter, noNode } from '../run/events.js';
 
 export class Moment {
   #log;
@@ -55,9 +54,8 @@ export class Moment {
    * @returns {any}
    */
   get members() {
-    const reports = this.#log.stateReports(this.id, this.last);
-    const report = reports.findLast(({ source }) => sourceOfField(source, 'members') !== '');
-    return report ? JSON.parse(sourceOfField(report.source, 'members')) : null;
+    const members = membersAfter(this.#log.stateReports(this.id, this.last));
+    return members ? JSON.parse(members) : null;
   }
 
   get isDown() {

@@ -19,8 +19,9 @@
  */
 
 /**
- * Puts messages, timers, inputs and outputs into plain words, by the names of their types.
- * @typedef {Record<string, (content: any, names: Names) => string | undefined>} Vocabulary
+ * Puts messages, timers, inputs and outputs into plain words, by the names of their types. For
+ * the label of a game's button, `view` is that of the node which is about to handle the event.
+ * @typedef {Record<string, (content: any, names: Names, view?: any) => string | undefined>} Vocabulary
  */
 
 /**

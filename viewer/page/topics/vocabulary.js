@@ -9,19 +9,21 @@ import { strictly, unlessFieldsDiffer } from './moment.js';
  * fields.
  * @param {{name: string, content: unknown}} event
  * @param {Display} display
+ * @param {unknown} [view] that of the node which is about to handle the event
  */
-export function plainWords({ name, content = {} }, { part: { topic }, names, page }) {
+export function plainWords({ name, content = {} }, { part: { topic }, names, page }, view) {
   const vocabulary = { ...topic.words, ...(page === 'tour' ? topic.tour?.words : {}) };
   if (!Object.hasOwn(vocabulary, name)) return undefined;
 
-  return unlessFieldsDiffer(() => vocabulary[name](strictly(content), names));
+  return unlessFieldsDiffer(() => vocabulary[name](strictly(content), names, view));
 }
 
 /**
  * Like plainWords(), but for a payload whose content is still JSON text.
  * @param {Payload} payload
  * @param {Display} display
+ * @param {unknown} [view]
  */
-export function plainWordsFor({ name, content }, display) {
-  return plainWords({ name, content: JSON.parse(content || '{}') }, display);
+export function plainWordsFor({ name, content }, display, view) {
+  return plainWords({ name, content: JSON.parse(content || '{}') }, display, view);
 }

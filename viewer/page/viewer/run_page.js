@@ -13,13 +13,13 @@ import { isAboutDisks } from '../player/stops.js';
 import { stepOf } from '../run/events.js';
 import { announce, byId, element, setChildren } from '../util/dom.js';
 import { button } from '../util/widgets.js';
+import { Bookmark } from './bookmark.js';
 import { Comparison } from './comparison.js';
 import { listenToKeys } from './diagram_keys.js';
 import { Explanation } from './explanation.js';
 import { exportMenu } from './export_menu.js';
 import { showHeader } from './header.js';
 import { isShowingScene, onNewColorScheme, setShowingScene } from './mode.js';
-import { Place } from './place.js';
 import { Search } from './search.js';
 
 const maxNodesInScene = 24;
@@ -44,7 +44,7 @@ export class RunPage {
     this.activePane = this.panes[0];
     this.comparison = runs.length > 1 ? new Comparison(this.panes[0], this.panes[1]) : null;
     this.search = new Search(this);
-    this.place = new Place(run);
+    this.bookmark = new Bookmark(run);
 
     showHeader(this.panes, simplifications, (pane, event) => this.follow(event, pane));
     if (run.findings.length > 0 && !this.comparison) {
@@ -54,7 +54,7 @@ export class RunPage {
     this.choose(this.activePane, null);
     this.#scrollToOpening();
 
-    const linked = this.place.eventInAddress;
+    const linked = this.bookmark.eventInAddress;
     const nodeCount = run.head.nodes.length;
     const fitsScene = nodeCount > 0 && nodeCount <= maxNodesInScene && run.events.length > 0;
     if (fitsScene && !this.comparison) this.#addPlayer(run, display);
@@ -84,7 +84,7 @@ export class RunPage {
     this.#updatePanel();
 
     if (!event) return;
-    if (!this.comparison) this.place.moveTo(event);
+    if (!this.comparison) this.bookmark.moveTo(event);
     if (this.player) {
       this.player.jumpTo(event);
     } else {
@@ -110,7 +110,7 @@ export class RunPage {
    * @param {Pane} pane
    */
   follow(event, pane = this.activePane) {
-    if (event && !this.comparison) this.place.jumpTo(event);
+    if (event && !this.comparison) this.bookmark.jumpTo(event);
     this.goTo(event, pane);
   }
 
@@ -187,11 +187,11 @@ export class RunPage {
     if (!run.isTour) this.player.onRest = () => this.#describePlayerEvent();
 
     // The linearizability checker's marks appear only in the diagram.
-    const linked = this.place.eventInAddress;
+    const linked = this.bookmark.eventInAddress;
     const hasCheckerMarks = run.operations.some(({ whyUnexplained }) => whyUnexplained);
     const isSmall = run.head.nodes.length <= maxNodesToOpenWithScene;
     const prefersScene = isSmall || this.#explanation !== null;
-    this.#showScene(linked ? this.place.wasInScene : prefersScene && !hasCheckerMarks);
+    this.#showScene(linked ? this.bookmark.wasInScene : prefersScene && !hasCheckerMarks);
 
     if (linked) {
       this.player.jumpTo(linked);
@@ -202,10 +202,10 @@ export class RunPage {
   }
 
   #returnToAddress() {
-    const event = this.place.eventInAddress;
+    const event = this.bookmark.eventInAddress;
     if (!event) return;
 
-    if (this.player) this.#showScene(this.place.wasInScene);
+    if (this.player) this.#showScene(this.bookmark.wasInScene);
     this.goTo(event);
   }
 
@@ -247,7 +247,7 @@ export class RunPage {
     const event = this.player?.event;
     if (!event || !isShowingScene() || event === this.activePane.chosen) return;
 
-    this.place.moveTo(event);
+    this.bookmark.moveTo(event);
     this.activePane.choose(event, { fadesUnrelated: false });
     this.#updatePanel();
   }
@@ -270,7 +270,7 @@ export class RunPage {
     if (!this.player) return;
 
     const { event } = this.player;
-    this.place.moveTo(event);
+    this.bookmark.moveTo(event);
     if (isShowingScene()) return;
 
     this.activePane.choose(event, { fadesUnrelated: false });

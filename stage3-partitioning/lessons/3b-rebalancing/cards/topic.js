@@ -31,7 +31,7 @@ export const topic = {
     Request: ({ operation }) => operationWords(operation),
     Done: ({ result }) => versionedWords(result),
     NotOwner: ({ map }) => `not mine: see map ${map.epoch}`,
-    NewMap: ({ map }) => `receive map ${map.epoch}`,
+    NewMap: ({ map }, _names, view) => newMapWords(map.epoch, view?.epoch),
     Offer: ({ slot }) => `want slot ${slot}?`,
     Pull: ({ slot }) => `send me slot ${slot}`,
     Transfer: ({ slot }) => `here is the data of slot ${slot}`,
@@ -48,6 +48,16 @@ export const topic = {
 
   tour: shardsTour,
 };
+
+/**
+ * The operator sends each server every map in turn, even one that it has learned from a peer.
+ * @param {number} epoch
+ * @param {number} knownEpoch
+ */
+function newMapWords(epoch, knownEpoch = 0) {
+  if (epoch < knownEpoch) return `receive outdated map ${epoch}`;
+  return epoch === knownEpoch ? `receive map ${epoch} again` : `receive map ${epoch}`;
+}
 
 /** @param {Record<string, any>} result */
 function versionedWords(result) {

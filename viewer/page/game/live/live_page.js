@@ -1,70 +1,28 @@
 // A live game, which runs real nodes and can play by itself.
 //
-// While it runs, the server plays a few dozen moves ahead (tools/student/play/live.h), and we
-// reveal the moves of that *plan* as their time comes. When the player interferes, we discard the
-// rest and ask for a new plan.
+// While it runs, we reveal the moves of the plan (planner.js) as their time comes. When the player
+// interferes, we discard the rest and ask for a new plan.
 
 /** @import {Part} from '../../part.js' */
 /** @import {Packet, Turn} from '../game.js' */
-/** @import {Snapshot, Transport} from './session.js' */
-import { prefersReducedMotion } from '../../util/animation.js';
+/** @import {Session, Snapshot} from './session.js' */
 import { setShowingScene } from '../../viewer/mode.js';
 import { displayOfGame, GameView } from '../game_view.js';
 import { Match, namesOf } from '../match.js';
-import { movesInAddress, storeMovesInAddress } from '../move_names.js';
+import { storeMovesInAddress } from '../move_names.js';
 import { ClockControls } from './clock_controls.js';
 import { commentOn } from './commentary.js';
-import { Session } from './session.js';
+import { maxMoves, Planner } from './planner.js';
 import { TaskList } from './task_list.js';
 import { Traffic } from './traffic.js';
 
-/** A request lists all moves, and the server accepts a megabyte. */
-const maxMoves = 20_000;
 const tooLongNotice = `A game runs by itself for ${maxMoves} moves. Continue by hand, or start again.`;
-const waitingNotice = 'The clock is stopped. Press Run to continue.';
-
-/** How much of the game's time each request adds to the plan. */
-const planAheadMs = 10_000;
-
-/** We extend the plan once less than both of these remain of it. */
-const planReserve = { ms: 5000, moves: 30 };
 
 /** A hidden tab gets no frames, and shouldn't catch up afterward. */
 const maxFrameMs = 100;
 
 /** The game slows down while the pointer is on a message, so that the player can click it. */
 const hoverSlowdown = 8;
-
-/**
- * Opens the game after the moves in the address, or after those of a counterexample. If there are
- * none, it starts running by itself.
- * @param {Part} part
- * @param {Transport} transport
- */
-export async function startLiveGame(part, transport) {
-  const session = new Session(transport);
-  const first = await session.play([]);
-  if (!first) throw new Error('the first request was canceled');
-
-  const page = new LivePage(session, first, part);
-  addEventListener('hashchange', () => page.go(movesInAddress() ?? []));
-
-  // The address lacks the moves that a running game has made by itself, which Back should restore.
-  addEventListener('click', ({ target }) => {
-    if (target instanceof HTMLAnchorElement) storeMovesInAddress(page.match.names);
-  });
-
-  const { opening } = first.game.table;
-  const moves = movesInAddress() ?? (opening.length > 0 ? opening : null);
-  if (moves) {
-    await page.go(moves);
-    const isWaiting = !page.showsHarm && page.match.turns.length === moves.length;
-    if (isWaiting) page.controls.showNotice(waitingNotice);
-  } else if (!first.verdict && !prefersReducedMotion()) {
-    await page.run([]);
-  }
-  return page;
-}
 
 export class LivePage {
   isRunning = false;
@@ -74,9 +32,9 @@ export class LivePage {
   isUntouched = true;
   /** The moves that the player wants. They are ahead of the match while a request is pending. */
   #wantedMoves = /** @type {string[]} */ ([]);
-  #isPlanning = false;
   #isOver = false;
   #tasks = new TaskList(() => this.startAgain());
+  #planner;
 
   /**
    * @param {Session} session
@@ -88,6 +46,7 @@ export class LivePage {
     this.session = session;
     this.traffic = new Traffic(first, display);
     this.match = new Match(first.game);
+    this.#planner = new Planner(session, this.traffic, (message) => this.#showFailure(message));
 
     this.controls = new ClockControls({
       toggle: () => (this.isRunning ? this.stop() : this.run(this.#wantedMoves)),
@@ -131,7 +90,7 @@ export class LivePage {
     this.#halt();
     this.#setWantedMoves(names);
 
-    const snapshot = await this.#request(names);
+    const snapshot = await this.#planner.play(names);
     if (!snapshot) return;
     this.#showStopped(snapshot, now);
     this.view.reportImpossibleMove(names);
@@ -158,7 +117,7 @@ export class LivePage {
     this.#setRunning(true);
     setShowingScene(true);
 
-    if (!(await this.#planAfter(names))) return;
+    if (!(await this.#planner.playAhead(names, this.now))) return;
     this.view.stage.showCards({ isOver: false, isRunning: true });
     this.view.stage.animator.loop((elapsedMs) => {
       if (!this.isOutOfSight) this.advance(Math.min(elapsedMs, maxFrameMs) * this.#pace());
@@ -173,7 +132,7 @@ export class LivePage {
   async step() {
     const madeCount = this.#wantedMoves.length;
     this.#halt();
-    if (!(await this.#planAfter(this.#wantedMoves))) return;
+    if (!(await this.#planner.playAhead(this.#wantedMoves, this.now))) return;
 
     const { turns, times, end } = this.traffic.plan;
     const next = turns.findIndex((turn, index) => index >= madeCount && hasTraffic(turn));
@@ -189,18 +148,10 @@ export class LivePage {
    */
   async wait(durationMs) {
     const deadline = Math.ceil(this.now + durationMs);
-    let names = this.#wantedMoves;
     this.#halt();
 
-    // Each request makes a limited number of moves.
-    for (;;) {
-      const plan = await this.#request([...names, `run.${deadline}`]);
-      if (!plan) return;
-
-      names = namesOf(plan.turns);
-      const isDone = plan.end >= deadline || plan.verdict !== '' || names.length >= maxMoves;
-      if (isDone) return this.go(names, plan.end);
-    }
+    const plan = await this.#planner.playUntil(this.#wantedMoves, deadline);
+    if (plan) await this.go(namesOf(plan.turns), plan.end);
   }
 
   async startAgain() {
@@ -254,16 +205,13 @@ export class LivePage {
    * @param {number} turnCount how many of the plan's turns have been shown
    */
   async #extendOrFinishPlan(turnCount) {
-    const { turns, end, verdict } = this.traffic.plan;
-    const turnsLeft = turns.length - turnCount;
-
-    const canContinue = verdict === '' && turns.length < maxMoves;
-    if (canContinue) {
-      const isRunningOut = turnsLeft < planReserve.moves && end - this.now < planReserve.ms;
-      if (isRunningOut && !this.#isPlanning) await this.#planAfter(namesOf(turns));
+    if (this.#planner.canContinue) {
+      await this.#planner.extend(turnCount, this.now);
       return;
     }
-    if (turnsLeft > 0) return;
+
+    const { turns, verdict } = this.traffic.plan;
+    if (turnCount < turns.length) return;
 
     await this.stop();
     if (!verdict) this.view.say(tooLongNotice);
@@ -312,33 +260,11 @@ export class LivePage {
     this.#showControls();
   }
 
-  /**
-   * Has the server play the named moves. Returns null if the request has failed or has become
-   * obsolete.
-   * @param {string[]} names
-   */
-  async #request(names) {
-    try {
-      const snapshot = await this.session.play(names);
-      if (snapshot) this.traffic.setPlan(snapshot);
-      return snapshot;
-    } catch (error) {
-      this.#halt();
-      this.#setRunning(false);
-      this.view.say(error instanceof Error ? error.message : String(error));
-      return null;
-    }
-  }
-
-  /**
-   * Has the server play ahead after the named moves. Returns whether there is a new plan.
-   * @param {string[]} names
-   */
-  async #planAfter(names) {
-    this.#isPlanning = true;
-    const plan = await this.#request([...names, `run.${Math.ceil(this.now + planAheadMs)}`]);
-    this.#isPlanning = false;
-    return plan !== null;
+  /** @param {string} message */
+  #showFailure(message) {
+    this.#halt();
+    this.#setRunning(false);
+    this.view.say(message);
   }
 
   /**

@@ -7,7 +7,7 @@
 /** @import {Switch} from './rule_switches.js' */
 import { element } from '../../util/dom.js';
 import { reportHeightToBook } from '../../viewer/book_frame.js';
-import { startLiveGame } from '../live/live_page.js';
+import { startLiveGame } from '../live/start.js';
 import {
   addressOf,
   choiceInAddress,

@@ -7,7 +7,7 @@ import { isShowingScene } from './mode.js';
 /** Browsers limit how often a page may change its address, and a slider would exceed that. */
 const writeDelayMs = 250;
 
-export class Place {
+export class Bookmark {
   /** @type {RunEvent | null} */
   #event = null;
   #timer = 0;
