@@ -159,8 +159,8 @@ Checks check_view(const Request& request) {
         browser.recorded_page(part.id + '-' + name);
         browser.add_test(part.id + '-' + name, "puzzle.js");
       }
+      browser.add_tests_of_lesson(stage, part);
     }
-    for (const lab::Part& part : stage.parts) browser.add_tests_of_lesson(stage, part);
   }
   browser.page_of_tours(tours);
   if (!tours.empty()) browser.add_test("tours", "tours.js");
