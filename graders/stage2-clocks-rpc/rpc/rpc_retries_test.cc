@@ -69,9 +69,9 @@ void play_one_call(World& world, Duration retry_interval) {
              fmt::format("the pause of {} before retry {}",
                          codec::duration_text(sent[i] - sent[i - 1]), i);
     };
-    EXPECT_GE(sent[i], sent[i - 1] + retry_interval - disk_latency)
+    ASSERT_GE(sent[i], sent[i - 1] + retry_interval - disk_latency)
         << pause() << " is shorter than retry_interval" << cite("2c.1");
-    EXPECT_LE(sent[i], sent[i - 1] + max_retry_backoff * retry_interval + disk_latency)
+    ASSERT_LE(sent[i], sent[i - 1] + max_retry_backoff * retry_interval + disk_latency)
         << pause() << " is longer than 10 times retry_interval" << cite("2c.1");
   }
 }
