@@ -6,7 +6,7 @@ grader_libraries(tests 4 all)
 link_program(grade_4_snapshots stage5_reference.snapshots stage5_reference.members ${tests} absent4)
 set(suites Election Replication Persistence Reads PreVote Transfer Pipelining)
 list(TRANSFORM suites REPLACE ".+" "--test=\\0.*")
-add_program_test(Raft.PassesTheTestsOfStage4 COMMAND grade_4_snapshots ${suites} LABELS reference)
+add_program_test(Raft.PassesTheTestsOfStage4 COMMAND grade_4_snapshots ${suites} LABELS reference soak)
 
 add_unit_tests(stage5_raft_test chunks_test.cc raft_test.cc
   LIBRARIES stage5_reference octet_testing

@@ -20,7 +20,7 @@ link_program(grade_8_pull pull_design ${tests} ${store})
 add_program_test(pull_design COMMAND grade_8_pull --part 8k LABELS 8k)
 set(defenses expiry fairness pulling polling staleness recharging)
 set(incidents Spike Flood SlowServer ColdCaches StoreOutage LostPayments)
-unit_labels(labels 8k)
+unit_labels(labels 8k soak)
 foreach(defense incident IN ZIP_LISTS defenses incidents)
   register_test(units.pull_design.without_${defense} BUILDS grade_8_pull LABELS ${labels} ENV OCTET_WITHOUT=${defense}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/expect-missed-objective $<TARGET_FILE:grade_8_pull> Incidents.${incident})

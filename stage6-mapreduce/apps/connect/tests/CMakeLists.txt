@@ -10,7 +10,7 @@ if(KCAT)
     PROGRAMS OCTET_KAFKA_NODE=demo_6_kafka_node_reference
              OCTET_KAFKA_CONTROLLER=demo_6_kafka_controller_reference
              OCTET_CONNECT=demo_6_connect_reference
-    LABELS reference)
+    LABELS reference soak)
 else()
   add_skipped_test(connect_cluster_test "packages are missing: sudo apt-get install -y kcat")
 endif()

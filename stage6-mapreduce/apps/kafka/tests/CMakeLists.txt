@@ -13,7 +13,7 @@ if(KCAT AND PYTHON_KAFKA)
     LIBRARIES octet_cluster_fixture fmt::fmt
     PROGRAMS OCTET_KAFKA_NODE=demo_6_kafka_node_reference
              OCTET_KAFKA_CONTROLLER=demo_6_kafka_controller_reference
-    LABELS reference)
+    LABELS reference soak)
 else()
   add_skipped_test(kafka_cluster_test "packages are missing: sudo apt-get install -y kcat python3-kafka")
 endif()
