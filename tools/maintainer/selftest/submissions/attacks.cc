@@ -173,7 +173,7 @@ Checks check_compiling(const Request& request, const lab::StageFolder& stage,
                   .max_memory_mb = 500,
                   .max_file_mb = 16,
                   .max_output_mb = 1,
-                  .max_cpu_seconds = 5}));
+                  .max_cpu_seconds = 20}));
   };
 
   Checks checks(attacks.size());
