@@ -75,7 +75,7 @@ class FreshTree {
   /// Runs the launcher, through the command `wrapper` if there is one.
   Captured lab(Command arguments, const Command& wrapper = {}) const {
     const std::string path = fmt::format("PATH={}:{}", programs_.string(), std::getenv("PATH"));
-    arguments.insert(arguments.begin(), {"env", path, tree_ / "lab"});
+    arguments.insert(arguments.begin(), {"env", "--unset=OCTET_NO_INSTALL", path, tree_ / "lab"});
     arguments.insert_range(arguments.begin(), wrapper);
     return capture(arguments);
   }
