@@ -217,8 +217,8 @@ class Runner {
     result.seeds_run = 0;
   }
 
-  /// We also discard the results of those that happen to have run already, which ensures the same
-  /// scorecard with any number of jobs.
+  /// If the test `ended` has found an endless loop, postpones the later tests of its part, even
+  /// those that have already run, so that the scorecard is the same with any number of jobs.
   void postpone_tests_after(std::size_t ended) {
     loops_.record(ended, results_[ended].registered.part, results_[ended].outcome);
 

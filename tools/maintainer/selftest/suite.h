@@ -18,7 +18,7 @@ namespace octet::selftest {
 
 /// The options of ./lab test that suites read.
 struct Settings {
-  int seeds = 0;  // 0 selects the suite's default count
+  int seeds = 0;  // how many seeds each test gets; 0 leaves that to the suite
   std::uint64_t first_seed = 1;
   std::string only;         // a regular expression that selects solutions, variants or files
   std::string json;         // file for the results of the mutants
